@@ -6,7 +6,23 @@ find_package(CURL 7.87 REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
 find_package(CLI11 2.1 REQUIRED)
 
-add_executable(nesoi main.cpp commands.cpp document.cpp eventloop.cpp nodes.cpp output.cpp program.cpp registration.cpp run.cpp)
+add_executable(nesoi
+    main.cpp
+    commands.cpp
+    document.cpp
+    eventloop.cpp
+    nodes.cpp
+    output.cpp
+
+    # nesoi run
+    configuration.cpp
+    environment.cpp
+    filewriter.cpp
+    program.cpp
+    registration.cpp
+    run.cpp
+    runarguments.cpp
+)
 set_target_properties(nesoi PROPERTIES AUTOMOC OFF)
 nesoi_options(nesoi)
 target_include_directories(nesoi PRIVATE ${PROJECT_SOURCE_DIR}/core)

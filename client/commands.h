@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "configuration.h"
 #include "document.h"
 #include "nodes.h"
 

@@ -5,14 +5,11 @@
 
 #include "commands.h"
 #include "output.h"
-#include "run.h"
+#include "runarguments.h"
 
 #include <CLI/CLI.hpp>
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <array>
 #include <csignal>
 #include <cstdio>
 #include <map>
@@ -38,15 +35,9 @@ struct Arguments {
     std::string file = "-";
     bool isDryRun = false;
 
-    std::vector<std::string> applications; ///< "NAME=FILE"
     std::vector<std::string> labels;
     std::string host;
-    std::string onChange;
-    std::string service; ///< "SERVICE" or "SERVICE/HOST"
-    std::vector<std::string> endpoints; ///< "NAME=URI"
-    std::vector<std::string> attributes; ///< "KEY=VALUE"
-    RunOptions run;
-    HostOptions registration;
+    RunArguments run;
 };
 
 /// Help in the style of GNU programs, from which help2man makes a manual page.
@@ -98,13 +89,6 @@ private:
     }
 };
 
-/// Adds an option that can be given several times.
-CLI::Option *addList(CLI::App *app, const std::string &name, std::vector<std::string> &values,
-                     const std::string &valueName, const std::string &help)
-{
-    return app->add_option(name, values, help)->allow_extra_args(false)->option_text(valueName);
-}
-
 void addGeneralOptions(CLI::App &app, Arguments &arguments)
 {
     app.set_help_flag("-h,--help", "Shows this help; after a command, that of the command");
@@ -124,55 +108,6 @@ void addGeneralOptions(CLI::App &app, Arguments &arguments)
     app.add_flag("--json", arguments.printsJson, "Prints responses as the REST API sends them");
 }
 
-void addRunOptions(CLI::App *run, Arguments &arguments)
-{
-    addList(
-        run, "--app", arguments.applications, "NAME=FILE",
-        "Writes the configuration of this application to the\nfile before the program starts and after each change");
-    run->add_option(
-           "--env", arguments.run.environmentPrefix,
-           "Also passes strings, numbers and booleans of the\nconfiguration as variables, such as PREFIX_COLOR")
-        ->option_text("PREFIX_");
-    run->add_option(
-           "--on-change", arguments.onChange,
-           "What happens to the program after a change: HUP,\nUSR1 or USR2 sends a signal, restart restarts it")
-        ->option_text("ACTION");
-    run->add_option("--splay", arguments.run.splay,
-                    "Waits a random time of up to this before a change,\nso that not all instances restart at once")
-        ->option_text("SECONDS")
-        ->check(CLI::Range(0.0, 86400.0));
-    addList(run, "--label", arguments.labels, "LABEL",
-            "Gets the configuration for instances with this\nlabel; see \"Gradual rollout\" in the documentation");
-
-    CLI::Option *service
-        = run->add_option(
-                 "--srv", arguments.service,
-                 "Registers the program as a host of this service.\nThe default for HOST is the name of the machine")
-              ->option_text("SERVICE[/HOST]");
-    addList(run, "--endpoint", arguments.endpoints, "NAME=URI",
-            "An endpoint of the host. Without a host in the URI,\nas in http://:8080/, it gets this machine's address")
-        ->needs(service);
-    addList(
-        run, "--attribute", arguments.attributes, "KEY=VALUE",
-        "An attribute of the host. true, false, whole numbers,\narrays and objects are JSON, everything else is text")
-        ->needs(service);
-    run->add_option("--check", arguments.registration.check,
-                    "The host is registered while this succeeds: http or\nhttps (any 2xx status), or tcp://HOST:PORT")
-        ->option_text("URL")
-        ->needs(service);
-    run->add_option("--ttl", arguments.registration.ttl,
-                    "The host expires this long after its last successful\ncheck. There are three checks in this time. "
-                    "Default: 10")
-        ->option_text("SECONDS")
-        ->check(CLI::Range(1, 86400))
-        ->needs(service);
-    run->add_option("--drain", arguments.run.drain,
-                    "Waits after the host is deleted and before the\nprogram gets SIGTERM. Default: 0")
-        ->option_text("SECONDS")
-        ->check(CLI::Range(0.0, 86400.0))
-        ->needs(service);
-}
-
 void addCommands(CLI::App &app, Arguments &arguments)
 {
     app.require_subcommand(0, 1);
@@ -183,7 +118,7 @@ void addCommands(CLI::App &app, Arguments &arguments)
     };
 
     addRunOptions(app.add_subcommand("run", "Runs a program with its configuration and registers it as a host"),
-                  arguments);
+                  arguments.run);
 
     CLI::App *get = app.add_subcommand("get", "Shows a resource or a collection");
     addPath(get, "Such as /app/shop or /srv/shop");
@@ -214,15 +149,6 @@ void addCommands(CLI::App &app, Arguments &arguments)
                "Examples:\n"
                "  $ nesoi get /app/shop\n"
                "  $ nesoi run --app shop=/etc/shop.json --on-change HUP -- ./shop-server");
-}
-
-/// Splits "NAME=VALUE".
-std::optional<std::pair<std::string, std::string>> splitPair(const std::string &text)
-{
-    const std::size_t sign = text.find('=');
-    if (sign == std::string::npos || sign == 0 || sign + 1 == text.size())
-        return std::nullopt;
-    return std::pair(text.substr(0, sign), text.substr(sign + 1));
 }
 
 std::optional<Problem> readNodes(Nodes &nodes)
@@ -260,136 +186,24 @@ std::optional<Problem> readPaths(const Arguments &arguments)
     return std::nullopt;
 }
 
-std::optional<Problem> readOnChange(const std::string &text, RunOptions &run)
-{
-    static const std::map<std::string, int> signals{{"HUP", SIGHUP}, {"USR1", SIGUSR1}, {"USR2", SIGUSR2}};
-    if (text.empty())
-        return std::nullopt;
-    if (text == "restart") {
-        run.onChange = RunOptions::OnChange::Restart;
-        return std::nullopt;
-    }
-    const auto signal = signals.find(text.starts_with("SIG") ? text.substr(3) : text);
-    if (signal == signals.end())
-        return Problem{"--on-change must be HUP, USR1, USR2 or restart, not \"" + text + "\"."};
-    run.onChange = RunOptions::OnChange::Signal;
-    run.signal = signal->second;
-    return std::nullopt;
-}
-
-std::optional<Problem> readAttributes(const std::vector<std::string> &texts, Json &attributes)
-{
-    static constexpr std::array reserved{"endpoints", "labels", "name", "reap", "ttl", "updated_at", "using"};
-    for (const std::string &text : texts) {
-        const auto attribute = splitPair(text);
-        if (!attribute)
-            return Problem{"--attribute must be KEY=VALUE, not \"" + text + "\"."};
-        if (std::find(reserved.begin(), reserved.end(), attribute->first) != reserved.end())
-            return Problem{"--attribute cannot set \"" + attribute->first + "\": nesoi sets it itself."};
-        const std::optional<Json> value = parseJson(attribute->second);
-        const bool isJson = value && !value->is_number_float(); // The version 1.10 must not become 1.1.
-        attributes[attribute->first] = isJson ? *value : Json(attribute->second);
-    }
-    return std::nullopt;
-}
-
-std::optional<Problem> readEndpoints(const std::vector<std::string> &texts, Json &endpoints)
-{
-    for (const std::string &text : texts) {
-        const auto endpoint = splitPair(text);
-        if (!endpoint)
-            return Problem{"--endpoint must be NAME=URI, such as http=http://:8080/, not \"" + text + "\"."};
-        endpoints[endpoint->first] = endpoint->second;
-    }
-    return std::nullopt;
-}
-
-std::optional<Problem> readApplications(const std::vector<std::string> &texts, RunOptions &run)
-{
-    for (const std::string &text : texts) {
-        const auto application = splitPair(text);
-        if (!application || !isName(application->first))
-            return Problem{"--app must be NAME=FILE, such as shop=/etc/shop.json, not \"" + text + "\"."};
-        run.applications.push_back({application->first, application->second});
-    }
-    if (run.applications.empty() && (!run.environmentPrefix.empty() || run.onChange != RunOptions::OnChange::Nothing))
-        return Problem{"--env and --on-change need an application: add --app NAME=FILE."};
-    const std::string &prefix = run.environmentPrefix;
-    if (!prefix.empty() && (!isName(prefix) || prefix.find_first_of(".-") != std::string::npos || prefix[0] <= '9'))
-        return Problem{"--env must be the beginning of a variable's name, such as SHOP_, not \"" + prefix + "\"."};
-    return std::nullopt;
-}
-
-std::string machineName()
-{
-    std::array<char, 256> name{};
-    gethostname(name.data(), name.size() - 1);
-    return name.data();
-}
-
-/// Sets the names of the service and of the host.
-std::optional<Problem> readService(Arguments &arguments)
-{
-    const std::size_t slash = arguments.service.find('/');
-    HostOptions &host = arguments.registration;
-    host.service = arguments.service.substr(0, slash);
-    host.name = slash == std::string::npos ? machineName() : arguments.service.substr(slash + 1);
-    arguments.run.instance = {arguments.labels, host.name};
-    if (arguments.service.empty())
-        return std::nullopt;
-    if (!isName(host.service) || !isName(host.name))
-        return Problem{"--srv must be SERVICE or SERVICE/HOST, with letters, digits and \"._-\", not \"" + host.service
-                       + '/' + host.name + "\"."};
-    const std::string &check = host.check;
-    const bool isKnown = check.starts_with("http://") || check.starts_with("https://") || check.starts_with("tcp://");
-    if (!check.empty() && !isKnown)
-        return Problem{"--check must be a URL with http, https or tcp, such as tcp://127.0.0.1:5432, not \"" + check
-                       + "\"."};
-    return std::nullopt;
-}
-
-std::optional<Problem> readRunOptions(Arguments &arguments)
-{
-    if (arguments.command.empty())
-        return Problem{"Name the program after \"--\": nesoi run [OPTION]... -- PROGRAM [ARGUMENT]..."};
-    std::optional<Problem> problem = readOnChange(arguments.onChange, arguments.run);
-    if (!problem)
-        problem = readApplications(arguments.applications, arguments.run);
-    if (!problem)
-        problem = readService(arguments);
-    if (!problem)
-        problem = readEndpoints(arguments.endpoints, arguments.registration.endpoints);
-    if (!problem)
-        problem = readAttributes(arguments.attributes, arguments.registration.attributes);
-    if (problem)
-        return problem;
-    if (!arguments.labels.empty())
-        arguments.registration.attributes["labels"] = arguments.labels;
-    if (!arguments.service.empty())
-        arguments.run.host = arguments.registration;
-    arguments.run.command = arguments.command;
-    return std::nullopt;
-}
-
 std::optional<Problem> readArguments(const std::string &command, Arguments &arguments)
 {
-    const auto label = std::find_if_not(arguments.labels.begin(), arguments.labels.end(), isName);
-    if (label != arguments.labels.end())
-        return Problem{"--label must have letters, digits and \"._-\" only, not \"" + *label + "\"."};
+    if (std::optional<Problem> problem = checkLabels(arguments.labels))
+        return problem;
     if (!arguments.command.empty() && command != "run" && command != "watch")
         return Problem{"Only run and watch have a \"--\" and a command after it."};
     std::optional<Problem> problem = readNodes(arguments.nodes);
     if (!problem)
         problem = readPaths(arguments);
     if (!problem && command == "run")
-        problem = readRunOptions(arguments);
+        problem = readRunOptions(arguments.run, arguments.command);
     return problem;
 }
 
 int execute(const std::string &command, const Arguments &arguments)
 {
     if (command == "run")
-        return run(arguments.nodes, arguments.run);
+        return run(arguments.nodes, arguments.run.run);
     Commands commands(arguments.nodes, arguments.printsJson);
     if (command == "get" && arguments.labels.empty() && arguments.host.empty())
         return commands.get(arguments.path);

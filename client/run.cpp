@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "run.h"
+#include "environment.h"
+#include "filewriter.h"
 #include "output.h"
 #include "program.h"
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "document.h"
+#include "configuration.h"
 #include "nodes.h"
 #include "registration.h"
 

@@ -37,7 +37,8 @@ install(CODE "
 " COMPONENT nesoid)
 
 nesoi_command(nesoi nesoi-client 1 "client of Nesoi, the coordination and configuration manager" --help-option=--help-all)
-install(FILES copyright ${PROJECT_SOURCE_DIR}/docs/client.md DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoi-client
+install(FILES copyright ${PROJECT_SOURCE_DIR}/docs/client.md ${PROJECT_SOURCE_DIR}/docs/run.md
+    DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoi-client
     COMPONENT nesoi-client)
 
 if(NESOI_GUI)

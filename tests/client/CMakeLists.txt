@@ -8,7 +8,14 @@ if(NOT Python3_FOUND)
     return()
 endif()
 
-foreach(case Commands Configuration Registration Supervision)
+foreach(case
+    Commands
+
+    # nesoi run
+    Configuration
+    Registration
+    Supervision
+)
     string(TOLOWER client_${case} name)
     add_test(NAME ${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run
         --nesoid $<TARGET_FILE:nesoid> --nesoi $<TARGET_FILE:nesoi> ${case})
