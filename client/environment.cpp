@@ -18,7 +18,9 @@ std::vector<std::string> environmentVariables(const std::string &prefix, const J
             continue;
         std::string variable = prefix;
         for (const char c : key)
-            variable += std::isalnum(static_cast<unsigned char>(c)) != 0 ? (c >= 'a' ? static_cast<char>(c - 'a' + 'A') : c) : '_';
+            variable += std::isalnum(static_cast<unsigned char>(c)) != 0
+                ? (c >= 'a' ? static_cast<char>(c - 'a' + 'A') : c)
+                : '_';
         variable += '=' + (value.is_string() ? value.get<std::string>() : value.dump());
         if (variable.find('\0') == std::string::npos)
             variables.push_back(std::move(variable));

@@ -3,6 +3,8 @@
 
 find_library(NESOI_LIBSODIUM sodium REQUIRED)
 
+add_subdirectory(config)
+
 add_library(nesoi-core STATIC
     access/clusterkeys.cpp
     access/envelope.cpp
@@ -26,10 +28,10 @@ add_library(nesoi-core STATIC
     hooks/notification.cpp
     hooks/notificationqueue.cpp
     hooks/notifier.cpp
+    resource/application.cpp
     resource/canonicaljson.cpp
     resource/document.cpp
     resource/hookregistration.cpp
-    resource/jsonscanner.cpp
     resource/pathfilter.cpp
     resource/problem.cpp
     resource/resourcepath.cpp
@@ -43,7 +45,7 @@ add_library(nesoi-core STATIC
 )
 nesoi_target(nesoi-core)
 target_include_directories(nesoi-core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(nesoi-core PUBLIC Qt6::Core PRIVATE ${NESOI_LIBSODIUM})
+target_link_libraries(nesoi-core PUBLIC nesoi-config Qt6::Core PRIVATE ${NESOI_LIBSODIUM})
 # What most sources include, compiled once for all targets (nesoi_target()).
 target_precompile_headers(nesoi-core PRIVATE
     <QByteArray> <QByteArrayView> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QObject> <QString> <QTimer>

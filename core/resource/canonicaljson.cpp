@@ -3,12 +3,11 @@
 
 #include "resource/canonicaljson.h"
 
-#include "resource/jsonscanner.h"
+#include "config/encoding.h"
+#include "config/jsonscanner.h"
+#include "config/jsonsyntax.h"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
-#include <cmath>
 #include <optional>
 #include <span>
 #include <string>
@@ -21,156 +20,6 @@ namespace
 {
 
 using Type = JsonMember::Type;
-
-// ---- Printing
-
-std::string_view asStd(QByteArrayView view)
-{
-    return {view.data(), static_cast<size_t>(view.size())};
-}
-
-QByteArray toByteArray(std::string_view text)
-{
-    return {text.data(), static_cast<qsizetype>(text.size())};
-}
-
-// Text is built in std::string, because appending single characters to it is inlined.
-
-void appendEscaped(std::string &out, char character)
-{
-    constexpr std::string_view special("\"\\\b\f\n\r\t");
-    constexpr std::string_view letters("\"\\bfnrt");
-    constexpr std::string_view hexDigits("0123456789abcdef");
-    out += '\\';
-    if (const size_t i = special.find(character); i != std::string_view::npos) {
-        out += letters[i];
-        return;
-    }
-    const auto code = static_cast<uchar>(character);
-    out += "u00";
-    out += hexDigits[code >> 4];
-    out += hexDigits[code & 0xF];
-}
-
-void appendString(std::string &out, std::string_view utf8)
-{
-    out += '"';
-    size_t plain = 0; // Where the characters that need no escaping begin
-    for (size_t i = 0; i < utf8.size(); ++i) {
-        if (static_cast<uchar>(utf8[i]) >= 0x20 && utf8[i] != '"' && utf8[i] != '\\')
-            continue;
-        out.append(utf8, plain, i - plain);
-        appendEscaped(out, utf8[i]);
-        plain = i + 1;
-    }
-    out.append(utf8, plain);
-    out += '"';
-}
-
-void appendLineBreak(std::string &out, size_t depth)
-{
-    out += '\n';
-    out.append(2 * depth, ' ');
-}
-
-/// Returns the end of the string that begins with a quote at this offset of valid JSON.
-size_t endOfString(std::string_view json, size_t begin)
-{
-    size_t i = begin + 1;
-    while (json[i] != '"')
-        i += json[i] == '\\' ? 2 : 1;
-    return i + 1;
-}
-
-/// Returns valid JSON in canonical layout. compact: without white space. depth: of the surrounding container.
-std::string indented(std::string_view compact, size_t depth)
-{
-    std::string out;
-    out.reserve(2 * compact.size());
-    for (size_t i = 0; i < compact.size(); ++i) {
-        const char c = compact[i];
-        if (c == '"') {
-            const size_t end = endOfString(compact, i);
-            out.append(compact, i, end - i);
-            i = end - 1;
-        } else if (c == '{' || c == '[') {
-            out += c;
-            const char next = compact[i + 1];
-            if (next == '}' || next == ']')
-                out += compact[++i];
-            else
-                appendLineBreak(out, ++depth);
-        } else if (c == '}' || c == ']') {
-            appendLineBreak(out, --depth);
-            out += c;
-        } else if (c == ',') {
-            out += c;
-            appendLineBreak(out, depth);
-        } else if (c == ':') {
-            out += ": ";
-        } else {
-            out += c;
-        }
-    }
-    return out;
-}
-
-// ---- Numbers
-
-/// Returns the digits of a number from its first to its last that is not 0; none for zero.
-std::string significantDigits(std::string_view number)
-{
-    std::string digits;
-    size_t significant = 0;
-    for (const char c : number) {
-        if (c == 'e' || c == 'E')
-            break;
-        if (!JsonScanner::isDigit(c) || (c == '0' && digits.empty()))
-            continue;
-        digits += c;
-        if (c != '0')
-            significant = digits.size();
-    }
-    digits.resize(significant);
-    return digits;
-}
-
-/// Returns whether the nearest double of a decimal, printed with as many significant digits, has the same digits.
-bool isHeldByDouble(std::string_view decimal)
-{
-    constexpr size_t maxDigits = 767; // No double has more, written out exactly.
-    const std::string digits = significantDigits(decimal);
-    if (digits.empty())
-        return true;
-    double value = 0;
-    const auto read = std::from_chars(decimal.data(), decimal.data() + decimal.size(), value);
-    if (read.ec != std::errc{} || value == 0 || digits.size() > maxDigits)
-        return false;
-    std::array<char, maxDigits + 16> text;
-    const auto printed = std::to_chars(text.data(), text.data() + text.size(), std::abs(value),
-                                       std::chars_format::scientific, static_cast<int>(digits.size()) - 1);
-    return significantDigits({text.data(), printed.ptr}) == digits;
-}
-
-bool isInteger(std::string_view number)
-{
-    return std::all_of(number.begin(), number.end(), [](char c) { return c == '-' || JsonScanner::isDigit(c); });
-}
-
-template <typename Integer>
-bool fitsInto(std::string_view number)
-{
-    Integer value = 0;
-    return std::from_chars(number.data(), number.data() + number.size(), value).ec == std::errc{};
-}
-
-/// Returns whether programs that read this number as an integer of 64 bits or a double keep all of its digits.
-bool isKept(std::string_view number)
-{
-    if (!isInteger(number))
-        return isHeldByDouble(number);
-    return number.front() == '-' ? fitsInto<qint64>(number) : fitsInto<quint64>(number);
-}
 
 // ---- Faults
 
@@ -215,10 +64,11 @@ constexpr size_t maxIndentation = 8 * 1024 * 1024;
 class Reader
 {
 public:
-    Reader(QByteArrayView json, int maxDepth)
+    Reader(QByteArrayView json, int maxDepth, KeyOrder order)
         : m_json(json)
         , m_scanner(asStd(json))
         , m_maxDepth(maxDepth)
+        , m_order(order)
     {
         // Enough for most documents.
         m_object.members.reserve(12);
@@ -257,6 +107,7 @@ private:
     bool end(const Frame &frame);
     bool endTopLevel();
     bool orderMembers(const Frame &frame);
+    [[nodiscard]] bool keepsOrder() const;
     bool fail(QByteArray type, QByteArray detail);
     bool failHere(QByteArrayView fault);
     bool failNumber(std::string_view letters);
@@ -267,6 +118,7 @@ private:
     QByteArrayView m_json;
     JsonScanner m_scanner;
     int m_maxDepth;
+    KeyOrder m_order;
     CanonicalObject m_object;
     std::vector<Frame> m_frames; ///< From the outermost to the innermost.
     std::vector<Member> m_members; ///< Members of all open objects below the top level.
@@ -302,7 +154,7 @@ void Reader::endValue()
     if (m_frames.size() == 1) {
         JsonMember &member = m_object.members.back();
         const bool isContainer = member.type == Type::Array || member.type == Type::Object;
-        member.text = isContainer ? toByteArray(indented(m_compact, 1)) : toByteArray(m_compact);
+        member.text = isContainer ? toByteArray(indentJson(m_compact, 1)) : toByteArray(m_compact);
         m_compact.clear();
     } else if (frame.type == Type::Object) {
         m_members.back().size = m_compact.size() - m_members.back().begin;
@@ -408,7 +260,7 @@ bool Reader::readString()
 void Reader::appendCanonical(const JsonScanner::String &string)
 {
     if (string.hasEscapes)
-        appendString(m_compact, string.value());
+        appendJsonString(m_compact, string.value());
     else
         m_compact += string.written;
 }
@@ -418,7 +270,7 @@ bool Reader::readNumber()
     std::string_view number;
     if (!m_scanner.takeNumber(number))
         return failHere(m_scanner.fault());
-    return isKept(number) || m_frames.empty() ? scalar(Type::Number, number) : failNumber(number);
+    return isPortableNumber(number) || m_frames.empty() ? scalar(Type::Number, number) : failNumber(number);
 }
 
 bool Reader::start(Type type)
@@ -464,7 +316,14 @@ bool Reader::endTopLevel()
     return true;
 }
 
-/// Sorts the members of a complete object and drops them; only its text remains.
+/// Returns whether objects in the current top-level member keep their order.
+bool Reader::keepsOrder() const
+{
+    const QByteArray &key = m_object.members.back().key;
+    return m_order == KeyOrder::Kept || (m_order == KeyOrder::Application && (key == "config" || key == "for"));
+}
+
+/// Checks the keys of a complete object, orders its members and drops them; only its text remains.
 bool Reader::orderMembers(const Frame &frame)
 {
     const std::span members = std::span(m_members).subspan(frame.firstMember);
@@ -472,8 +331,10 @@ bool Reader::orderMembers(const Frame &frame)
         return true;
     const size_t firstKey = members.front().key;
     const auto byKey = [this](const Member &a, const Member &b) { return keyOf(a) < keyOf(b); };
-    if (!std::is_sorted(members.begin(), members.end(), byKey)) {
+    const bool isSorted = std::is_sorted(members.begin(), members.end(), byKey);
+    if (!isSorted)
         std::sort(members.begin(), members.end(), byKey);
+    if (!isSorted && !keepsOrder()) {
         const std::string unordered = m_compact.substr(frame.begin);
         m_compact.resize(frame.begin);
         for (const Member &member : members)
@@ -498,13 +359,18 @@ bool Reader::fail(QByteArray type, QByteArray detail)
 /// Explains what is malformed at the scanner's position.
 bool Reader::failHere(QByteArrayView fault)
 {
+    const std::string_view rest = asStd(m_json).substr(m_scanner.position());
+    if (rest.starts_with("//") || rest.starts_with("/*") || rest.starts_with('#'))
+        fault = "leave out this comment";
+    else if (m_frames.empty() && m_object.members.empty() && !m_json.trimmed().startsWith('{'))
+        fault = "this is another format, because it does not begin with {";
     m_problem = badJson(m_json, static_cast<qsizetype>(m_scanner.position()) + 1, fault, pointer(m_isAtValue));
     return false;
 }
 
 bool Reader::failNumber(std::string_view letters)
 {
-    if (isInteger(letters))
+    if (isJsonInteger(letters))
         return fail("bad-number",
                     "Use an integer from -9223372036854775808 to 18446744073709551615, or put it into a string: "
                     "this one would come back different.");
@@ -596,7 +462,7 @@ QByteArray CanonicalObject::print() const
     out.reserve(size);
     std::string opening = "{\n  ";
     for (const JsonMember &member : members) {
-        appendString(opening, asStd(member.key));
+        appendJsonString(opening, asStd(member.key));
         opening += ": ";
         out.append(QByteArrayView(opening)).append(member.text);
         opening = ",\n  ";
@@ -604,11 +470,26 @@ QByteArray CanonicalObject::print() const
     return out.append("\n}\n");
 }
 
-Result<CanonicalObject, Problem> parseCanonicalObject(QByteArrayView json, int maxDepth)
+Result<CanonicalObject, Problem> parseCanonicalObject(QByteArrayView json, int maxDepth, KeyOrder order)
 {
     if (std::optional<Problem> problem = refuseBeforeParsing(json))
         return *std::move(problem);
-    return Reader(json, maxDepth).read();
+    return Reader(json, maxDepth, order).read();
+}
+
+QByteArray normalizeJsonFile(QByteArrayView file)
+{
+    QByteArray json = toByteArray(normalizeUnicode(asStd(file)));
+    bool isLineBlank = true;
+    bool isComment = false;
+    for (char &c : json) { // No string of JSON has a line end in it.
+        const bool isLineEnd = c == '\n' || c == '\r';
+        isComment = !isLineEnd && (isComment || (isLineBlank && c == '#'));
+        isLineBlank = isLineEnd || (isLineBlank && (c == ' ' || c == '\t'));
+        if (isComment)
+            c = ' ';
+    }
+    return json;
 }
 
 QByteArrayView topLevelMember(QByteArrayView canonicalText, QByteArrayView key)
@@ -634,7 +515,7 @@ QByteArrayView topLevelMember(QByteArrayView canonicalText, QByteArrayView key)
 QByteArray jsonString(QByteArrayView utf8)
 {
     std::string out;
-    appendString(out, asStd(utf8));
+    appendJsonString(out, asStd(utf8));
     return toByteArray(out);
 }
 

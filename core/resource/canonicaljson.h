@@ -9,10 +9,28 @@
 #include <QByteArray>
 #include <QByteArrayView>
 
+#include <string_view>
 #include <vector>
 
 namespace nesoi
 {
+
+[[nodiscard]] inline std::string_view asStd(QByteArrayView view)
+{
+    return {view.data(), static_cast<size_t>(view.size())};
+}
+
+[[nodiscard]] inline QByteArray toByteArray(std::string_view text)
+{
+    return {text.data(), static_cast<qsizetype>(text.size())};
+}
+
+/// The order of keys below the top level. The top level is always sorted.
+enum class KeyOrder : quint8 {
+    Sorted, ///< By their bytes.
+    Application, ///< As they were written inside `config` and `for`, and sorted elsewhere.
+    Kept, ///< As they were written. This is for texts that contain documents, such as an export.
+};
 
 /// A member of a JSON object in canonical form.
 struct JsonMember {
@@ -26,9 +44,9 @@ struct JsonMember {
     bool operator==(const JsonMember &) const = default;
 };
 
-/// A JSON object that is parsed strictly and printed canonically: UTF-8, indented by two spaces, keys sorted by their
-/// bytes, numbers exactly as they were written, only what must be escaped escaped (", \, U+0000…U+001F), "{}" and "[]"
-/// if empty.
+/// A JSON object that is parsed strictly and printed canonically: UTF-8, indented by two spaces, keys in a
+/// KeyOrder, numbers exactly as they were written, only what must be escaped escaped (", \, U+0000…U+001F), "{}" and
+/// "[]" if empty.
 ///
 /// Strings contain no raw line breaks. So each line that begins with exactly two spaces and a quote begins a top-level
 /// member. topLevelMember() relies on that, and programs that read the data file may do so, too.
@@ -50,7 +68,11 @@ struct CanonicalObject {
 /// that a double cannot represent with all its digits or that is out of its range, and a top level that is not an
 /// object. Never recurses. Memory is linear in the size of the input, which the caller bounds. Input that would grow by
 /// more than about 8 MiB through indentation (`[0,0,…]` at a deep level) is refused as nested too deeply.
-[[nodiscard]] Result<CanonicalObject, Problem> parseCanonicalObject(QByteArrayView json, int maxDepth);
+[[nodiscard]] Result<CanonicalObject, Problem> parseCanonicalObject(QByteArrayView json, int maxDepth,
+                                                                    KeyOrder order = KeyOrder::Sorted);
+
+/// Returns a JSON file as UTF-8 without a byte order mark. Lines that begin with # become blank lines.
+[[nodiscard]] QByteArray normalizeJsonFile(QByteArrayView file);
 
 /// Returns the value of a scalar top-level member in a canonical text, without parsing all of it; null if there is
 /// none. Of an array or object it returns the first line. key: plain ASCII that needs no escaping.

@@ -3,6 +3,7 @@
 
 #include "resource/document.h"
 
+#include "resource/application.h"
 #include "resource/hookregistration.h"
 
 #include <QUrl>
@@ -50,13 +51,6 @@ Result<const JsonMember *, Problem> require(const CanonicalObject &object, QByte
     if (member->type != type)
         return wrongType(key, what);
     return member;
-}
-
-std::optional<Problem> checkApplication(const CanonicalObject &object)
-{
-    if (!object.find("config"))
-        return missingMember("config", "any JSON, such as {}");
-    return std::nullopt;
 }
 
 std::optional<Problem> checkEndpoints(const CanonicalObject &object, const DocumentLimits &limits)
@@ -168,12 +162,11 @@ std::optional<Problem> check(const CanonicalObject &object, const ResourcePath &
     if (auto problem = checkName(object, path))
         return problem;
     switch (path.kind()) {
-    case ResourcePath::Kind::Application:
-        return checkApplication(object);
     case ResourcePath::Kind::Host:
         return checkHost(object, limits);
     case ResourcePath::Kind::Hook:
         return checkHook(object);
+    case ResourcePath::Kind::Application:
     case ResourcePath::Kind::Applications:
     case ResourcePath::Kind::Services:
     case ResourcePath::Kind::Service:
@@ -220,6 +213,8 @@ void Document::stamp(QByteArrayView updatedAt)
 Result<Document, Problem> parseDocument(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,
                                         const HookContext &hook)
 {
+    if (path.kind() == ResourcePath::Kind::Application)
+        return parseApplication(path, body, limits);
     Result<CanonicalObject, Problem> object = parseCanonicalObject(body, limits.maxDepth);
     if (!object)
         return object.error();

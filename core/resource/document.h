@@ -10,6 +10,7 @@
 
 #include <QByteArray>
 
+#include <limits>
 #include <optional>
 
 namespace nesoi
@@ -30,6 +31,10 @@ struct Document {
 
 struct DocumentLimits {
     int maxDepth = 64; ///< Of a request's JSON.
+    qint64 maxFileBytes = std::numeric_limits<qint64>::max(); ///< Of an application's file.
+    qint64 maxJsonBytes = std::numeric_limits<qint64>::max(); ///< Of the rest of an application, as compact JSON.
+    /// Stores `config` and `config_file` unchecked if there are both. This restores whatever a node has stored.
+    bool acceptsMismatch = false;
 };
 
 /// Parts of a web-hook's document that do not come from its client.
@@ -41,7 +46,7 @@ struct HookContext {
 /// Parses the body of a PUT to an Application, a Host or a Hook. (Tokens: parseToken().) Checks the members that the
 /// API defines:
 ///  - `name` a string that equals the path's name;
-///  - Application: `config` present, any JSON;
+///  - Application: `config` any JSON, or a `config_file`, or both if they agree;
 ///  - Host: `endpoints` an object of strings; `master` true or false where present; `ttl` and `reap` numbers above 0
 ///    where present;
 ///  - Hook: `endpoint` an absolute http or https URI with a host; `refreshes` true or false where present; `secret` a

@@ -57,7 +57,12 @@ QByteArray ExportFile::print() const
 
 Result<std::vector<JsonMember>, Problem> parseExport(QByteArrayView file, int maxDepth)
 {
-    const auto object = parseCanonicalObject(file, maxDepth + 2);
+    const auto object = parseCanonicalObject(normalizeJsonFile(file), maxDepth + 2, KeyOrder::Kept);
+    if (!object && object.error().type == "not-an-object")
+        return Problem{400, "not-an-object",
+                       "Send what GET /export has returned: a JSON object. Exports of other programs, such as the list "
+                       "of `consul kv export`, cannot be imported.",
+                       ""};
     if (!object)
         return object.error();
     const JsonMember *format = object->find("nesoi_export");
@@ -65,7 +70,7 @@ Result<std::vector<JsonMember>, Problem> parseExport(QByteArrayView file, int ma
     if (!format || format->text != exportVersion || !resources || resources->type != Type::Object)
         return Problem{400, "bad-export",
                        "Send what GET /export has returned: an object with `nesoi_export`: 1 and `resources`."};
-    auto list = parseCanonicalObject(resources->text, maxDepth + 1);
+    auto list = parseCanonicalObject(resources->text, maxDepth + 1, KeyOrder::Kept);
     if (!list)
         return list.error();
     return std::move(list->members);

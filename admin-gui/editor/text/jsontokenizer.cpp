@@ -3,7 +3,7 @@
 
 #include "editor/text/jsontokenizer.h"
 
-#include "resource/jsonscanner.h"
+#include "config/jsonscanner.h"
 
 #include <algorithm>
 

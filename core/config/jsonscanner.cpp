@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "resource/jsonscanner.h"
+#include "config/jsonscanner.h"
 
-#include <QByteArray>
-#include <QChar>
-#include <QStringView>
+#include "config/encoding.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 
@@ -30,7 +29,7 @@ constexpr std::array<bool, 256> plainBytes = [] {
 /// Returns the value of four hexadecimal digits, which were already checked.
 char16_t codeUnit(std::string_view digits)
 {
-    quint16 unit = 0;
+    std::uint16_t unit = 0;
     std::from_chars(digits.data(), digits.data() + 4, unit, 16);
     return unit;
 }
@@ -52,12 +51,12 @@ std::string JsonScanner::String::value() const
         } else {
             std::array units{codeUnit(text.substr(i + 1)), char16_t()};
             i += 4;
-            const bool isPair = QChar::isHighSurrogate(units[0]);
+            const bool isPair = isHighSurrogate(units[0]);
             if (isPair) {
                 units[1] = codeUnit(text.substr(i + 3));
                 i += 6;
             }
-            value += QStringView(units.data(), isPair ? 2 : 1).toUtf8().toStdString();
+            value += *toUtf8(std::u16string_view(units.data(), isPair ? 2 : 1));
         }
     }
     return value;
@@ -72,6 +71,19 @@ char JsonScanner::next()
         ++m_position;
     }
     return '\0';
+}
+
+bool JsonScanner::skipComments()
+{
+    while (next() == '/' && (at(m_position + 1) == '/' || at(m_position + 1) == '*')) {
+        if (at(m_position + 1) == '/')
+            m_position = std::min(m_json.find_first_of("\r\n", m_position), m_json.size());
+        else if (const size_t end = m_json.find("*/", m_position + 2); end != std::string_view::npos)
+            m_position = end + 2;
+        else
+            return fail("this comment has no closing */");
+    }
+    return true;
 }
 
 bool JsonScanner::take(String &string)
@@ -108,15 +120,14 @@ bool JsonScanner::takeEscape()
     unsigned unit = 0;
     if (!takeCodeUnit(unit))
         return false;
-    if (QChar::isLowSurrogate(unit))
+    if (isLowSurrogate(unit))
         return fail("the first half of this surrogate pair is missing");
-    if (!QChar::isHighSurrogate(unit))
+    if (!isHighSurrogate(unit))
         return true;
     if (at(m_position) != '\\' || at(m_position + 1) != 'u')
         return fail("the second half of this surrogate pair is missing");
     ++m_position;
-    return takeCodeUnit(unit)
-        && (QChar::isLowSurrogate(unit) || fail("the second half of this surrogate pair is missing"));
+    return takeCodeUnit(unit) && (isLowSurrogate(unit) || fail("the second half of this surrogate pair is missing"));
 }
 
 bool JsonScanner::takeCodeUnit(unsigned &unit)
@@ -132,20 +143,12 @@ bool JsonScanner::takeCodeUnit(unsigned &unit)
 /// Takes a character that is not ASCII (RFC 3629).
 bool JsonScanner::takeCharacter()
 {
-    const auto byte = [this](size_t i) { return static_cast<unsigned char>(at(m_position + i)); };
-    const unsigned char lead = byte(0);
     if (isAtEnd())
         return fail("the text has no closing quote");
-    if (lead < 0x20)
+    if (static_cast<unsigned char>(at(m_position)) < 0x20)
         return fail("escape this control character, for example a line break as \\n");
-    const size_t size = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : 2;
-    // The second byte is limited further, so that each character has one form, is at most U+10FFFF and no surrogate.
-    const unsigned char least = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
-    const unsigned char most = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
-    bool isValid = lead >= 0xC2 && lead <= 0xF4 && byte(1) >= least && byte(1) <= most;
-    for (size_t i = 2; i < size; ++i)
-        isValid = isValid && (byte(i) & 0xC0) == 0x80;
-    if (!isValid)
+    const size_t size = utf8CharacterSize(m_json.substr(m_position));
+    if (size == 0)
         return fail("this is not UTF-8");
     m_position += size;
     return true;

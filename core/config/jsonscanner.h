@@ -47,6 +47,7 @@ public:
     bool take(String &string); ///< Call it for a value only if a quote comes next: fault() speaks of a key.
     bool takeNumber(std::string_view &number);
     bool takeWord(std::string_view word); ///< true, false or null
+    bool skipComments(); ///< Takes any number of comments as in JavaScript, also none.
 
     [[nodiscard]] size_t position() const { return m_position; }
     [[nodiscard]] const char *fault() const { return m_fault; }

@@ -1,0 +1,25 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+# The formats of configuration files. This library has no Qt, because the client uses it, too.
+find_path(NESOI_YAML_INCLUDE yaml.h REQUIRED)
+find_path(NESOI_TOML_INCLUDE toml++/toml.h REQUIRED) # Only its headers: tomlparser.cpp says why.
+
+add_library(nesoi-config STATIC
+    configfile.cpp
+    encoding.cpp
+    format.cpp
+    jsonparser.cpp
+    jsonscanner.cpp
+    jsonsyntax.cpp
+    keyvalueparsers.cpp
+    tomlparser.cpp
+    value.cpp
+    yamlparser.cpp
+    yamlsource.cpp
+)
+set_target_properties(nesoi-config PROPERTIES AUTOMOC OFF)
+nesoi_options(nesoi-config)
+target_include_directories(nesoi-config PUBLIC ${PROJECT_SOURCE_DIR}/core)
+target_include_directories(nesoi-config SYSTEM PRIVATE ${NESOI_YAML_INCLUDE} ${NESOI_TOML_INCLUDE})
+target_link_libraries(nesoi-config PRIVATE yaml) # By its name, so that -static picks the archive.

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/encoding.h"
+#include "config/format.h"
+#include "config/value.h"
+#include "result.h"
+
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+/// The file from which the `config` of an application was parsed. It is stored as the member `config_file`.
+struct ConfigFile {
+    ConfigFormat format = ConfigFormat::Json;
+    Encoding encoding = Encoding::Utf8; ///< Has all characters of text.
+    std::string text{}; ///< DecodedText::text.
+
+    /// Returns the file as the user sent it.
+    [[nodiscard]] std::string bytes() const;
+
+    /// Returns the member `config_file`. config: the values of this file.
+    [[nodiscard]] ConfigValue toMember(const ConfigValue &config) const;
+    /// Parses a member `config_file` that has the marker. The error is a sentence that says what to correct.
+    [[nodiscard]] static Result<ConfigFile, std::string> fromMember(const ConfigValue &member);
+};
+
+/// Returns whether a member `config_file` is Nesoi's, which `"nesoi_file": 1` marks. Otherwise it is the user's.
+[[nodiscard]] bool hasFileMarker(const ConfigValue &member);
+
+/// The file that the programs of an application get.
+struct EffectiveFile {
+    enum class Source : std::uint8_t {
+        File, ///< `config_file`
+        Config, ///< `config` as JSON, because the application has no file
+        /// `config`, because `config_file` disagrees with it. It is JSON, or text if a file of the format `text` was
+        /// replaced by another string. Nodes of version 0.1.0 can store such a pair. Warn the user.
+        Mismatch,
+    };
+
+    ConfigFile file;
+    Source source = Source::Config;
+};
+
+/// Returns the file of an application's document, without the patches of `for`. Returns nothing if there is no
+/// `config`. The file is parsed only if its checksum shows that one of the two members was changed.
+[[nodiscard]] std::optional<EffectiveFile> effectiveFile(const ConfigValue &document);
+
+} // namespace nesoi

@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "config/value.h"
+
+#include "config/jsonsyntax.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+using Type = ConfigValue::Type;
+
+void appendCompact(std::string &out, const ConfigValue &value)
+{
+    const bool isObject = value.type == Type::Object;
+    if (isObject || value.type == Type::Array) {
+        out += isObject ? '{' : '[';
+        for (const ConfigValue &child : value.children) {
+            if (&child != value.children.data())
+                out += ',';
+            if (isObject) {
+                appendJsonString(out, child.key);
+                out += ':';
+            }
+            appendCompact(out, child);
+        }
+        out += isObject ? '}' : ']';
+    } else if (value.type == Type::String) {
+        appendJsonString(out, value.text);
+    } else {
+        out += value.type == Type::Null ? "null" : std::string_view(value.text);
+    }
+}
+
+/// Compares two integers exactly, and other numbers as the doubles that programs read.
+bool isSameNumber(std::string_view a, std::string_view b)
+{
+    const auto parse = [](std::string_view text, double &number) {
+        return std::from_chars(text.data(), text.data() + text.size(), number).ec == std::errc();
+    };
+    double x = 0;
+    double y = 0;
+    return a == b || (parse(a, x) && parse(b, y) && x == y && (x == 0 || !isJsonInteger(a) || !isJsonInteger(b)));
+}
+
+std::map<std::string_view, const ConfigValue *> membersByKey(const ConfigValue &object)
+{
+    std::map<std::string_view, const ConfigValue *> members;
+    for (const ConfigValue &member : object.children)
+        members.emplace(member.key, &member);
+    return members;
+}
+
+} // namespace
+
+const ConfigValue *ConfigValue::find(std::string_view name) const
+{
+    const auto member = std::ranges::find(children, name, &ConfigValue::key);
+    return type == Type::Object && member != children.end() ? &*member : nullptr;
+}
+
+void ConfigValue::set(std::string name, ConfigValue value)
+{
+    const auto member = std::ranges::find(children, name, &ConfigValue::key);
+    value.key = std::move(name);
+    (member == children.end() ? children.emplace_back() : *member) = std::move(value);
+}
+
+void ObjectBuilder::set(std::string key, ConfigValue value)
+{
+    const auto [place, isNew] = m_places.try_emplace(key, m_object.children.size());
+    value.key = std::move(key);
+    (isNew ? m_object.children.emplace_back() : m_object.children[place->second]) = std::move(value);
+}
+
+std::string printCompact(const ConfigValue &value)
+{
+    std::string out;
+    appendCompact(out, value);
+    return out;
+}
+
+std::string printIndented(const ConfigValue &value)
+{
+    return indentJson(printCompact(value), 0) + '\n';
+}
+
+bool haveSameValues(const ConfigValue &a, const ConfigValue &b)
+{
+    if (a.type != b.type)
+        return false;
+    if (a.type == Type::Number)
+        return isSameNumber(a.text, b.text);
+    if (a.type != Type::Object)
+        return a.text == b.text && std::ranges::equal(a.children, b.children, haveSameValues);
+    return std::ranges::equal(membersByKey(a), membersByKey(b), [](const auto &x, const auto &y) {
+        return x.first == y.first && haveSameValues(*x.second, *y.second);
+    });
+}
+
+void applyMergePatch(ConfigValue &target, const ConfigValue &patch)
+{
+    if (patch.type != Type::Object) {
+        target = {patch.type, patch.text, patch.children, target.key};
+        return;
+    }
+    if (target.type != Type::Object)
+        target = {.type = Type::Object, .key = target.key};
+    auto pending = membersByKey(patch);
+    for (ConfigValue &member : std::exchange(target.children, {})) {
+        const auto change = pending.extract(member.key);
+        if (!change)
+            target.children.push_back(std::move(member));
+        else if (change.mapped()->type != Type::Null)
+            applyMergePatch(target.children.emplace_back(std::move(member)), *change.mapped());
+    }
+    for (const ConfigValue &change : patch.children) {
+        if (change.type != Type::Null && pending.contains(change.key))
+            applyMergePatch(target.children.emplace_back(ConfigValue{.key = change.key}), change);
+    }
+}
+
+} // namespace nesoi

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace nesoi
+{
+
+/// A JSON value whose members keep their order, and whose numbers keep their spelling.
+///
+/// Functions on it are recursive. The parsers limit its depth.
+struct ConfigValue {
+    enum class Type : std::uint8_t { Null, Boolean, Number, String, Array, Object };
+
+    Type type = Type::Null;
+    std::string text{}; ///< A decoded string, a number as it was written, "true" or "false". Otherwise empty.
+    std::vector<ConfigValue> children{}; ///< Elements of an array, or members of an object.
+    std::string key{}; ///< Name of this value if it is a member of an object. No object has a key twice.
+
+    [[nodiscard]] static ConfigValue string(std::string text) { return {Type::String, std::move(text)}; }
+
+    /// Returns the member with this key. Returns null if there is none, or if this is no object. Takes linear time.
+    [[nodiscard]] const ConfigValue *find(std::string_view name) const;
+    /// Replaces a member of an object in its place, or appends it. Takes linear time.
+    void set(std::string name, ConfigValue value);
+};
+
+/// Builds an object of any size. It finds a member in logarithmic time.
+class ObjectBuilder
+{
+public:
+    [[nodiscard]] bool contains(const std::string &key) const { return m_places.contains(key); }
+    /// Replaces a member in its place, or appends it.
+    void set(std::string key, ConfigValue value);
+    [[nodiscard]] ConfigValue finish() && { return std::move(m_object); }
+
+private:
+    ConfigValue m_object{ConfigValue::Type::Object};
+    std::map<std::string, std::size_t> m_places;
+};
+
+/// Returns JSON without white space.
+[[nodiscard]] std::string printCompact(const ConfigValue &value);
+/// Returns JSON that is indented by two spaces, with a line end after it.
+[[nodiscard]] std::string printIndented(const ConfigValue &value);
+
+/// Returns whether two values are equal, apart from the order of members and the spelling of numbers.
+[[nodiscard]] bool haveSameValues(const ConfigValue &a, const ConfigValue &b);
+
+/// Applies a JSON merge patch (RFC 7396). Members keep their places, and new ones are appended.
+void applyMergePatch(ConfigValue &target, const ConfigValue &patch);
+
+} // namespace nesoi

@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "resource/application.h"
+
+#include "config/jsonsyntax.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr int maxStoredDepth = 1000; ///< The highest value of --max-depth.
+
+/// Returns the member `config_file` if it is Nesoi's.
+std::optional<ConfigValue> markedFile(const CanonicalObject &object)
+{
+    const JsonMember *member = object.find("config_file");
+    if (!member || !member->text.contains("\n    \"nesoi_file\": "))
+        return std::nullopt;
+    auto value = parseStrictJson(asStd(member->text));
+    return value && hasFileMarker(*value) ? std::optional(*std::move(value)) : std::nullopt;
+}
+
+Problem documentTooLarge()
+{
+    return {413, "body-too-large",
+            "With its file and its indented values, an application may have at most 16 MiB: split the file, or store "
+            "it with format=text."};
+}
+
+Result<ConfigValue, Problem> parseValues(const ConfigFile &file, const DocumentLimits &limits)
+{
+    if (file.text.size() > maxFileDocumentBytes)
+        return documentTooLarge();
+    auto values = parseConfig(file.format, file.text,
+                              {.maxDepth = size_t(limits.maxDepth - 1), // The document is one level.
+                               .maxAliasBytes = std::min(size_t(limits.maxFileBytes), maxFileDocumentBytes)});
+    if (values)
+        return *std::move(values);
+    return Problem{400, "bad-syntax",
+                   "Correct the " + toByteArray(formatName(file.format)) + " file at "
+                       + toByteArray(values.error().message())
+                       + ". Or name another format: format=text stores any file without parsing it."};
+}
+
+Result<FileMembers, Problem> makeFileMembers(const ConfigFile &file, const ConfigValue &values,
+                                             const DocumentLimits &limits)
+{
+    const std::string json
+        = R"({"config":)" + printCompact(values) + R"(,"config_file":)" + printCompact(file.toMember(values)) + '}';
+    if (json.size() > maxFileDocumentBytes)
+        return documentTooLarge();
+    // The reader of all documents makes sure that this one can be sent back.
+    auto object = parseCanonicalObject(QByteArrayView(json), limits.maxDepth, KeyOrder::Application);
+    if (!object)
+        return object.error();
+    return FileMembers{file.format, std::move(object->members[0]), std::move(object->members[1])};
+}
+
+Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObject &&object, const FileMembers &members)
+{
+    const JsonMember *patches = object.find("for");
+    if (members.format != ConfigFormat::Json && patches && patches->type == JsonMember::Type::Object
+        && patches->text != "{}")
+        return Problem{400, "for-needs-json",
+                       "`for` has JSON merge patches, which cannot change a file of the format "
+                           + toByteArray(formatName(members.format))
+                           + ": remove `for` from the application, or use the format json."};
+    object.set(members.config);
+    object.set(members.file);
+    Document document = printDocument(path, std::move(object));
+    if (size_t(document.text.size()) > maxFileDocumentBytes)
+        return documentTooLarge();
+    return document;
+}
+
+/// Parses the member `config_file` of a request. config: null if the request has none.
+Result<FileMembers, Problem> parseMarkedFile(const ConfigValue &member, const JsonMember *config,
+                                             const DocumentLimits &limits)
+{
+    const auto file = ConfigFile::fromMember(member);
+    if (!file)
+        return Problem{400, "bad-file", toByteArray(file.error()), "/config_file"};
+    if (std::ssize(file->bytes()) > limits.maxFileBytes)
+        return Problem{413, "body-too-large",
+                       "A file may have at most " + QByteArray::number(limits.maxFileBytes)
+                           + " bytes: send less, or raise --max-body.",
+                       "/config_file/text"};
+    const auto values = parseValues(*file, limits);
+    if (!values)
+        return Problem{values.error().status, values.error().type, values.error().detail, "/config_file/text"};
+    if (config && !haveSameValues(*values, *parseStrictJson(asStd(config->text))))
+        return Problem{400, "file-mismatch",
+                       "`config` differs from the values in `config_file`. To keep the file, change its `text` and "
+                       "leave out `config`, or use `nesoi edit`. To give up the file, leave out `config_file`.",
+                       "/config"};
+    return makeFileMembers(*file, *values, limits);
+}
+
+/// Returns the size of a document as compact JSON, without what Nesoi adds, and without a file and its values.
+qint64 countedSize(const CanonicalObject &object, bool hasFile)
+{
+    qint64 size = 1;
+    for (const JsonMember &member : object.members) {
+        const bool isOfFile = hasFile && (member.key == "config" || member.key == "config_file");
+        if (!isOfFile && member.key != "updated_at")
+            size += jsonString(member.key).size() + qint64(compactJsonSize(asStd(member.text))) + 2;
+    }
+    return size;
+}
+
+Problem jsonTooLarge(const DocumentLimits &limits)
+{
+    return {413, "body-too-large",
+            "As compact JSON, an application may hold at most " + QByteArray::number(limits.maxJsonBytes)
+                + " bytes: send less, or raise --max-body."};
+}
+
+/// Adds the way out for a user who has sent a bare file instead of a document.
+Problem suggestFileRoute(Problem problem, const ResourcePath &path)
+{
+    if (problem.type == "bad-json" || problem.type == "not-an-object" || problem.type == "missing-member")
+        problem.detail += " To store a configuration file as it is, send it to " + path.text() + "/config.";
+    return problem;
+}
+
+} // namespace
+
+Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits)
+{
+    const bool isLarge = body.size() > limits.maxJsonBytes;
+    auto object = parseCanonicalObject(body, limits.maxDepth, KeyOrder::Application);
+    if (!object)
+        return isLarge && !body.contains("nesoi_file") ? jsonTooLarge(limits) : suggestFileRoute(object.error(), path);
+    const auto file = markedFile(*object);
+    if (isLarge && countedSize(*object, file.has_value()) > limits.maxJsonBytes)
+        return jsonTooLarge(limits);
+    const JsonMember *config = object->find("config");
+    if (auto problem = checkName(*object, path))
+        return config ? *problem : suggestFileRoute(*problem, path);
+    if (config && (!file || limits.acceptsMismatch))
+        return printDocument(path, *std::move(object));
+    if (!file)
+        return Problem{400, "missing-member", "Add the member `config`: any JSON, such as {}.", ""};
+    const auto members = parseMarkedFile(*file, config, limits);
+    if (!members)
+        return members.error();
+    return printWithFile(path, *std::move(object), *members);
+}
+
+Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayView bytes, const DocumentLimits &limits)
+{
+    DecodedText decoded = decodeText(asStd(bytes));
+    const ConfigFile file{format, decoded.encoding, std::move(decoded.text)};
+    const auto values = parseValues(file, limits);
+    if (!values)
+        return values.error();
+    return makeFileMembers(file, *values, limits);
+}
+
+Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArrayView currentText,
+                                            const FileMembers &members)
+{
+    auto object = parseCanonicalObject(currentText.isEmpty() ? "{}" : currentText, maxStoredDepth, KeyOrder::Kept);
+    if (!object)
+        return object.error();
+    if (object->find("config_file") && !markedFile(*object))
+        return Problem{409, "conflict",
+                       path.text()
+                           + " has a member `config_file` of its own, and Nesoi needs this name to store a file: "
+                             "rename that member first."};
+    object->set({"name", JsonMember::Type::String, jsonString(path.name())});
+    return printWithFile(path, *std::move(object), members);
+}
+
+ConfigFormat storedFormat(QByteArrayView text)
+{
+    const auto object = parseCanonicalObject(text, maxStoredDepth, KeyOrder::Kept);
+    const auto file = object ? markedFile(*object) : std::nullopt;
+    const ConfigValue *format = file ? file->find("format") : nullptr;
+    return parseFormat(format ? format->text : "").value_or(ConfigFormat::Json);
+}
+
+} // namespace nesoi

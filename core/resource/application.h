@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/configfile.h"
+#include "resource/document.h"
+
+// Applications and their configuration files (docs/files.md).
+
+namespace nesoi
+{
+
+/// Implements parseDocument() for an application. If it has a file, `config` gets the values of the file.
+[[nodiscard]] Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayView body,
+                                                         const DocumentLimits &limits);
+
+/// The members `config` and `config_file` of a file that was parsed and checked.
+struct FileMembers {
+    ConfigFormat format = ConfigFormat::Json;
+    JsonMember config;
+    JsonMember file;
+};
+
+/// Parses the bytes of a file.
+[[nodiscard]] Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayView bytes,
+                                                            const DocumentLimits &limits);
+
+/// Returns an application with another file. Its other members stay. currentText: empty if it does not exist.
+[[nodiscard]] Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArrayView currentText,
+                                                          const FileMembers &members);
+
+/// Returns the format of a stored application's file; Json if it has none.
+[[nodiscard]] ConfigFormat storedFormat(QByteArrayView text);
+
+} // namespace nesoi
