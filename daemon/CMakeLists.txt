@@ -58,6 +58,7 @@ add_library(nesoi-daemon STATIC
     node.cpp
     options.cpp
     rest/accesscontrol.cpp
+    rest/applicationhandler.cpp
     rest/clusterhandler.cpp
     rest/collectionhandler.cpp
     rest/crossorigin.cpp

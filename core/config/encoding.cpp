@@ -14,17 +14,18 @@ namespace
 
 struct EncodingRow {
     std::string_view name;
+    std::string_view charset;
     std::string_view byteOrderMark;
 };
 
 /// In the order of Encoding.
-constexpr std::array<EncodingRow, 7> encodingRows{{{"utf-8", ""},
-                                                   {"utf-8-bom", "\xEF\xBB\xBF"},
-                                                   {"utf-16le", ""},
-                                                   {"utf-16le-bom", "\xFF\xFE"},
-                                                   {"utf-16be", ""},
-                                                   {"utf-16be-bom", "\xFE\xFF"},
-                                                   {"latin-1", ""}}};
+constexpr std::array<EncodingRow, 7> encodingRows{{{"utf-8", "utf-8", ""},
+                                                   {"utf-8-bom", "utf-8", "\xEF\xBB\xBF"},
+                                                   {"utf-16le", "utf-16le", ""},
+                                                   {"utf-16le-bom", "utf-16", "\xFF\xFE"},
+                                                   {"utf-16be", "utf-16be", ""},
+                                                   {"utf-16be-bom", "utf-16", "\xFE\xFF"},
+                                                   {"latin-1", "iso-8859-1", ""}}};
 
 std::string_view byteOrderMark(Encoding encoding)
 {
@@ -92,6 +93,11 @@ std::optional<Encoding> parseEncoding(std::string_view name)
 {
     const auto *row = std::ranges::find(encodingRows, name, &EncodingRow::name);
     return row == encodingRows.end() ? std::nullopt : std::optional(Encoding(row - encodingRows.begin()));
+}
+
+std::string_view charsetName(Encoding encoding)
+{
+    return encodingRows[static_cast<size_t>(encoding)].charset;
 }
 
 DecodedText decodeText(std::string_view bytes)

@@ -17,6 +17,8 @@ enum class Encoding : std::uint8_t { Utf8, Utf8Bom, Utf16Le, Utf16LeBom, Utf16Be
 /// Returns the name that the API uses, such as "utf-16le-bom".
 [[nodiscard]] std::string_view encodingName(Encoding encoding);
 [[nodiscard]] std::optional<Encoding> parseEncoding(std::string_view name);
+/// Returns the `charset` for a Content-Type.
+[[nodiscard]] std::string_view charsetName(Encoding encoding);
 
 struct DecodedText {
     std::string text; ///< Valid UTF-8, without the byte order mark. Line ends are unchanged.

@@ -177,12 +177,10 @@ Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArray
     return printWithFile(path, *std::move(object), members);
 }
 
-ConfigFormat storedFormat(QByteArrayView text)
+std::optional<EffectiveFile> storedFile(QByteArrayView text)
 {
-    const auto object = parseCanonicalObject(text, maxStoredDepth, KeyOrder::Kept);
-    const auto file = object ? markedFile(*object) : std::nullopt;
-    const ConfigValue *format = file ? file->find("format") : nullptr;
-    return parseFormat(format ? format->text : "").value_or(ConfigFormat::Json);
+    const auto document = parseStrictJson(asStd(text));
+    return document ? effectiveFile(*document) : std::nullopt;
 }
 
 } // namespace nesoi

@@ -30,7 +30,7 @@ struct FileMembers {
 [[nodiscard]] Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArrayView currentText,
                                                           const FileMembers &members);
 
-/// Returns the format of a stored application's file; Json if it has none.
-[[nodiscard]] ConfigFormat storedFormat(QByteArrayView text);
+/// Returns the effectiveFile() of a stored application.
+[[nodiscard]] std::optional<EffectiveFile> storedFile(QByteArrayView text);
 
 } // namespace nesoi

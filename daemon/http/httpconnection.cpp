@@ -234,7 +234,7 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
             return false;
         }
     }
-    const qint64 maxBody = limits.maxBodyAt(head->target);
+    const qint64 maxBody = limits.maxBodyOf(*head);
     if (head->isChunked) {
         position += head->size;
         if (head->expectsContinue && position == input.size())
@@ -287,7 +287,7 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body)
 {
     m_unfinished = false;
     if (std::exchange(head.isGzip, false) && !body.isEmpty()) {
-        const auto decompressed = decompressGzip(body, m_worker.m_budget.limits.maxBodyAt(head.target));
+        const auto decompressed = decompressGzip(body, m_worker.m_budget.limits.maxBodyOf(head));
         if (decompressed)
             return handleRequest(std::move(head), *decompressed);
         refuse(decompressed.error(), refusalOf(decompressed.error()), head.forwarded);

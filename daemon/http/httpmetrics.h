@@ -17,6 +17,7 @@ enum class Route : quint8 {
     Index,
     Applications,
     Application,
+    ConfigFile,
     Services,
     Service,
     Host,

@@ -165,6 +165,8 @@ std::optional<Problem> noteClient(QByteArrayView name, QByteArrayView value, Req
         if (!head.authorization.isEmpty())
             return badRequest("Authorization occurs twice: send it once.");
         head.authorization = value;
+    } else if (isSameToken(name, "content-type")) {
+        head.contentType = value;
     } else if (isSameToken(name, "origin")) {
         head.hasOrigin = true;
     } else if (isSameToken(name, "accept-language")) {

@@ -27,6 +27,7 @@ struct RequestHead {
     QByteArray forwarded;
     qsizetype size = 0; ///< Bytes of the head, the empty line at its end included.
     qint64 contentLength = 0; ///< Bytes of the body that follows; 0 if it is chunked.
+    QByteArrayView contentType; ///< The value of Content-Type; empty: there is none.
     bool isChunked = false; ///< A chunked body follows (see ChunkedBody).
     bool isGzip = false; ///< The body is compressed (see decompressGzip()).
     bool keepAlive = true; ///< The client wants to send more requests on this connection.

@@ -34,7 +34,7 @@ QByteArray CrossOrigin::fields(const QHttpServerRequest &message) const
         answer.addField("Vary", "Origin");
     if (const QByteArray origin = allowed(message); !origin.isEmpty()) {
         answer.addField("Access-Control-Allow-Origin", origin);
-        answer.addField("Access-Control-Expose-Headers", "ETag, Link, Preference-Applied");
+        answer.addField("Access-Control-Expose-Headers", "ETag, Link, Preference-Applied, Nesoi-Format, Nesoi-Warning");
     }
     return answer.fields;
 }

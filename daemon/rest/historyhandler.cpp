@@ -212,12 +212,12 @@ std::optional<Response> HistoryHandler::text(const ResourcePath &path, const QBy
         const auto name = parseRecordTag(version);
         if (!name)
             return Response::of(noSuchVersion(path));
-        readText({path, *name}, respond);
+        readText({path, *name}, call.isOfFile, respond);
         return std::nullopt;
     }
-    const auto readPrevious = [this, path, respond](const HistoryPage &page) {
+    const auto readPrevious = [this, path, isOfFile = call.isOfFile, respond](const HistoryPage &page) {
         if (const Version *previous = previousOf(page.versions))
-            readText({path, previous->record->version()}, respond);
+            readText({path, previous->record->version()}, isOfFile, respond);
         else
             respond(Response::of({404, "not-found", "No earlier text of " + path.text() + " is known."}));
     };
@@ -226,11 +226,13 @@ std::optional<Response> HistoryHandler::text(const ResourcePath &path, const QBy
     return std::nullopt;
 }
 
-void HistoryHandler::readText(const VersionName &version, const Respond &respond) const
+void HistoryHandler::readText(const VersionName &version, bool isOfFile, const Respond &respond) const
 {
-    const auto print = [this, path = version.path, respond](const std::vector<RecordPointer> &records) {
+    const auto print = [this, path = version.path, isOfFile, respond](const std::vector<RecordPointer> &records) {
         if (records.empty() || records.front()->isTombstone())
             respond(Response::of(noSuchVersion(path)));
+        else if (isOfFile)
+            respond(fileResponse(*records.front()));
         else
             respond({.body = restorableText(*records.front()), .entityTag = entityTag(*records.front())});
     };

@@ -30,6 +30,7 @@ public:
         const Target &target;
         const TokenPointer &access; ///< The client's token.
         QByteArray fields; ///< Further header fields for responses that are sent later.
+        bool isOfFile = false; ///< The client wants the bare file of an application.
     };
     /// GET …/history
     [[nodiscard]] std::optional<Response> versionsOf(const ResourcePath &path, const Call &call) const;
@@ -52,7 +53,7 @@ private:
     [[nodiscard]] std::optional<Response> list(std::vector<QByteArray> &&paths, const Call &call) const;
     [[nodiscard]] std::optional<Response> stateAt(const QByteArray &time, std::vector<QByteArray> &&paths,
                                                   const Call &call) const;
-    void readText(const VersionName &version, const Respond &respond) const;
+    void readText(const VersionName &version, bool isOfFile, const Respond &respond) const;
     [[nodiscard]] QByteArray restorableText(const Record &record) const;
 
     const NodeContext &m_node;

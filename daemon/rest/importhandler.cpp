@@ -102,7 +102,11 @@ Result<std::optional<ImportHandler::Difference>, Problem> ImportHandler::compare
     if (missing)
         return forbidden(*access, *missing);
     const bool isHook = path->kind() == ResourcePath::Kind::Hook;
-    auto document = m_records.parse(*path, isHook ? restorableHook(m_node.store, *path, resource.text) : resource.text);
+    DocumentLimits limits = m_records.limits();
+    limits.maxJsonBytes = DocumentLimits().maxJsonBytes; // Only the whole import has a limit.
+    limits.acceptsMismatch = true;
+    auto document
+        = m_records.parse(*path, isHook ? restorableHook(m_node.store, *path, resource.text) : resource.text, limits);
     if (!document)
         return document.error();
     const RecordPointer current = m_node.store.find(*path);

@@ -36,6 +36,7 @@ struct Read {
     // Of a record:
     /// ?seen=: a version that the client knows. The response must not be older.
     std::optional<RecordVersion> seen{};
+    bool isOfFile = false; ///< Of an Application: only its bare file.
 
     Precondition conditions{};
     QByteArray baseUrl{}; ///< The beginning of links: baseUrl().

@@ -6,6 +6,7 @@
 #include "access/token.h"
 #include "hooks/checkpoint.h"
 #include "hooks/endpointpolicy.h"
+#include "resource/application.h"
 #include "resource/hookregistration.h"
 
 #include <QHttpServerRequest>
@@ -52,6 +53,13 @@ Result<Document, Problem> checkEndpoint(const EndpointPolicy &policy, Result<Doc
                    "/endpoint"};
 }
 
+/// Returns a body without a byte order mark, and converted to UTF-8 if it is UTF-16. Other bodies are not copied.
+QByteArray asUtf8(QByteArrayView body)
+{
+    const bool isPlain = body.size() < 2 || (body[0] == '{' && body[1] != '\0');
+    return isPlain ? QByteArray::fromRawData(body.data(), body.size()) : toByteArray(normalizeUnicode(asStd(body)));
+}
+
 } // namespace
 
 QByteArray shownText(const Record &record, const QByteArray &newSecret)
@@ -59,6 +67,26 @@ QByteArray shownText(const Record &record, const QByteArray &newSecret)
     if (record.pathKind() == Kind::Token)
         return shownToken(record.body(), newSecret);
     return record.pathKind() == Kind::Hook ? shownHook(record.body()) : record.body().toByteArray();
+}
+
+Response fileResponse(const Record &application)
+{
+    const auto stored = storedFile(application.body());
+    if (!stored)
+        return notFound(application.path());
+    const ConfigFile &file = stored->file;
+    Response response{.contentType
+                      = toByteArray(mediaType(file.format)) + "; charset=" + toByteArray(charsetName(file.encoding)),
+                      .body = toByteArray(file.bytes()),
+                      .entityTag = entityTag(application)};
+    response.addField("Nesoi-Format", formatName(file.format));
+    if (stored->source == EffectiveFile::Source::Mismatch)
+        response.addField("Nesoi-Warning",
+                          "This is `config`, because `config_file` disagrees with it: store the file again.");
+    // A file may be HTML or JavaScript. No browser may run it with the rights of this origin.
+    response.addField("X-Content-Type-Options", "nosniff");
+    response.addField("Content-Security-Policy", "default-src 'none'; sandbox");
+    return response;
 }
 
 Response getRecord(const Store &store, const Read &read)
@@ -71,6 +99,8 @@ Response getRecord(const Store &store, const Read &read)
         response = notFound(path);
     } else if (auto answer = answerConditions(read.conditions, tag)) {
         response = *std::move(answer);
+    } else if (read.isOfFile) {
+        response = fileResponse(*record);
     } else {
         response.body = shownText(*record);
         response.entityTag = std::move(tag);
@@ -86,53 +116,71 @@ RecordHandler::RecordHandler(const NodeContext &node, WriteListener &listener)
 {
 }
 
-Result<Document, Problem> RecordHandler::parse(const ResourcePath &path, QByteArrayView body) const
+DocumentLimits RecordHandler::limits() const
 {
-    const DocumentLimits limits{m_node.budget.limits.maxDepth};
+    const HttpLimits &http = m_node.budget.limits;
+    return {.maxDepth = http.maxDepth, .maxFileBytes = http.maxBody, .maxJsonBytes = http.maxBody};
+}
+
+Result<Document, Problem> RecordHandler::parse(const ResourcePath &path, QByteArrayView body,
+                                               const DocumentLimits &limits) const
+{
+    const QByteArray json = asUtf8(body);
     if (path.kind() == Kind::Token)
-        return parseTokenDocument(path, body, limits, randomSecret());
+        return parseTokenDocument(path, json, limits, randomSecret());
     if (path.kind() == Kind::Hook)
-        return checkEndpoint(m_node.hookPolicy, parseDocument(path, body, limits, hookContext(m_node, path)));
-    return parseDocument(path, body, limits);
+        return checkEndpoint(m_node.hookPolicy, parseDocument(path, json, limits, hookContext(m_node, path)));
+    return parseDocument(path, json, limits);
 }
 
 std::optional<Response> RecordHandler::put(const ResourcePath &path, const Request &request,
                                            const QByteArray &client) const
 {
-    return submit(WriteRequest::Operation::Put, parse(path, request.body), request, client);
+    return submit(prepare(WriteRequest::Operation::Put, parse(path, request.body, limits()), request, client),
+                  request.isAlone);
 }
 
 std::optional<Response> RecordHandler::remove(const ResourcePath &path, const Request &request,
                                               const QByteArray &client) const
 {
-    return submit(WriteRequest::Operation::Delete, Document{.path = path, .text = {}}, request, client);
+    return submit(prepare(WriteRequest::Operation::Delete, Document{.path = path, .text = {}}, request, client),
+                  request.isAlone);
 }
 
 std::optional<Response> RecordHandler::post(const ResourcePath &hooks, const Request &request,
                                             const QByteArray &client) const
 {
-    auto hook = parseNewHook(hooks, request.body, {m_node.budget.limits.maxDepth}, hookContext(m_node, hooks));
-    return submit(WriteRequest::Operation::Create, checkEndpoint(m_node.hookPolicy, std::move(hook)), request, client);
+    auto hook = parseNewHook(hooks, asUtf8(request.body), limits(), hookContext(m_node, hooks));
+    return submit(
+        prepare(WriteRequest::Operation::Create, checkEndpoint(m_node.hookPolicy, std::move(hook)), request, client),
+        request.isAlone);
 }
 
-std::optional<Response> RecordHandler::submit(WriteRequest::Operation operation, Result<Document, Problem> &&document,
-                                              const Request &request, const QByteArray &client) const
+Result<WriteRequest, Problem> RecordHandler::prepare(WriteRequest::Operation operation,
+                                                     Result<Document, Problem> &&document, const Request &request,
+                                                     const QByteArray &client) const
 {
     if (!document)
-        return Response::of(document.error());
+        return document.error();
     auto conditions = parseConditions(request.message);
     if (!conditions)
-        return Response::of(conditions.error());
+        return conditions.error();
     if (document->path.kind() == Kind::Hook)
         conditions->keepFirstParts();
-    const auto outcome
-        = m_node.writer.submit({.operation = operation,
-                                .document = *std::move(document),
-                                .precondition = *std::move(conditions),
-                                .listener = &m_listener,
-                                .token = request.token,
-                                .client = client},
-                               request.isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued);
+    return WriteRequest{.operation = operation,
+                        .document = *std::move(document),
+                        .precondition = *std::move(conditions),
+                        .listener = &m_listener,
+                        .token = request.token,
+                        .client = client};
+}
+
+std::optional<Response> RecordHandler::submit(Result<WriteRequest, Problem> &&write, bool isAlone) const
+{
+    if (!write)
+        return Response::of(write.error());
+    const auto outcome = m_node.writer.submit(*std::move(write),
+                                              isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued);
     return outcome ? std::optional(written(*outcome)) : std::nullopt;
 }
 

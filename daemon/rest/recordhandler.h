@@ -15,6 +15,9 @@ namespace nesoi
 /// Returns the text of a resource that clients see. newSecret: see shownToken().
 [[nodiscard]] QByteArray shownText(const Record &record, const QByteArray &newSecret = {});
 
+/// Returns the bare file of an application.
+[[nodiscard]] Response fileResponse(const Record &application);
+
 /// Returns the response to GET of an application, a host or a token. (Web-hooks: HookHandler.)
 [[nodiscard]] Response getRecord(const Store &store, const Read &read);
 
@@ -26,8 +29,10 @@ public:
     /// listener: receives the outcomes of the writes.
     RecordHandler(const NodeContext &node, WriteListener &listener);
 
+    [[nodiscard]] DocumentLimits limits() const;
     /// Parses the body of a PUT.
-    [[nodiscard]] Result<Document, Problem> parse(const ResourcePath &path, QByteArrayView body) const;
+    [[nodiscard]] Result<Document, Problem> parse(const ResourcePath &path, QByteArrayView body,
+                                                  const DocumentLimits &limits) const;
 
     // client: Record::client.
     [[nodiscard]] std::optional<Response> put(const ResourcePath &path, const Request &request,
@@ -37,13 +42,16 @@ public:
     [[nodiscard]] std::optional<Response> post(const ResourcePath &hooks, const Request &request,
                                                const QByteArray &client) const;
 
+    /// Returns the write of a document with the conditions of the request.
+    [[nodiscard]] Result<WriteRequest, Problem> prepare(WriteRequest::Operation operation,
+                                                        Result<Document, Problem> &&document, const Request &request,
+                                                        const QByteArray &client) const;
+    /// Returns nothing if the listener receives the outcome. isAlone: Request::isAlone.
+    [[nodiscard]] std::optional<Response> submit(Result<WriteRequest, Problem> &&write, bool isAlone) const;
+
     [[nodiscard]] static Response written(const WriteOutcome &outcome);
 
 private:
-    [[nodiscard]] std::optional<Response> submit(WriteRequest::Operation operation,
-                                                 Result<Document, Problem> &&document, const Request &request,
-                                                 const QByteArray &client) const;
-
     const NodeContext &m_node;
     WriteListener &m_listener;
 };

@@ -53,6 +53,7 @@ RestApi::RestApi(const NodeContext &node, HttpWorker &worker)
     , m_access(node)
     , m_inbox(std::make_shared<WorkerInbox>(worker))
     , m_records(node, *this)
+    , m_applications(node, m_records, worker, m_inbox)
     , m_collections(node.store, node.liveness, node.representations)
     , m_hooks(node, worker, m_inbox)
     , m_history(node, worker, m_inbox)
@@ -193,6 +194,10 @@ std::optional<Response> RestApi::write(const Call &call)
         return m_imports.handle(request, target, access, client);
     if (method == Method::Post && route == Route::Hooks)
         return m_records.post(*match.path, request, client);
+    if (method == Method::Put && route == Route::Application)
+        return m_applications.put(*match.path, request, target, client);
+    if (method == Method::Put && route == Route::ConfigFile)
+        return m_applications.putFile(*match.path, request, target, client);
     const bool isRecord
         = route == Route::Application || route == Route::Host || route == Route::Hook || route == Route::Token;
     if (method == Method::Put && isRecord)
@@ -205,7 +210,8 @@ std::optional<Response> RestApi::write(const Call &call)
 std::optional<Response> RestApi::readHistory(const Call &call) const
 {
     const auto &[request, target, match, access] = call;
-    const HistoryHandler::Call ofHistory{request, target, access, m_crossOrigin.fields(request.message)};
+    const HistoryHandler::Call ofHistory{request, target, access, m_crossOrigin.fields(request.message),
+                                         match.isOfFile};
     if (match.route == Route::AllHistory)
         return m_history.allVersions(ofHistory);
     return match.version.isEmpty() ? m_history.versionsOf(*match.path, ofHistory)
@@ -221,6 +227,7 @@ std::optional<Response> RestApi::readResource(const Call &call, Route &route)
         return Response::of(read.error());
     read->baseUrl = baseUrl(request, m_node);
     read->access = access;
+    read->isOfFile = match.isOfFile;
     const bool mayWait = read->wait || !read->isSeen(m_node.store);
     if (!mayWait) {
         auto answer = evaluate(*read);

@@ -5,6 +5,7 @@
 
 #include "http/requesthandler.h"
 #include "rest/accesscontrol.h"
+#include "rest/applicationhandler.h"
 #include "rest/clusterhandler.h"
 #include "rest/collectionhandler.h"
 #include "rest/crossorigin.h"
@@ -77,6 +78,7 @@ private:
     Clock::time_point m_nextAccessCheck{}; ///< When to look for clients whose tokens have changed.
     std::shared_ptr<WorkerInbox> m_inbox;
     RecordHandler m_records;
+    ApplicationHandler m_applications;
     CollectionHandler m_collections;
     HookHandler m_hooks;
     HistoryHandler m_history;

@@ -89,6 +89,23 @@ std::optional<RouteMatch> findHookPart(QByteArrayView path)
     return RouteMatch{.route = route, .path = *hook};
 }
 
+/// Finds a resource, a collection or /app/NAME/config.
+RouteMatch findResource(QByteArrayView path)
+{
+    auto resource = ResourcePath::parse(path);
+    if (resource)
+        return {.route = routeOf(resource->kind()), .path = *std::move(resource)};
+    const QByteArrayView part(path.endsWith('/') ? "config/" : "config");
+    if (path.endsWith(part) && path.chopped(part.size()).endsWith('/')) {
+        auto application = ResourcePath::parse(path.chopped(part.size()));
+        if (!application && application.error().status == 400)
+            return {.problem = application.error()};
+        if (application && application->kind() == Kind::Application)
+            return {.route = Route::ConfigFile, .path = *std::move(application), .isOfFile = true};
+    }
+    return {.problem = resource.error()};
+}
+
 /// Finds …/history and …/history/VERSION of a resource.
 std::optional<RouteMatch> findHistory(QByteArrayView path)
 {
@@ -99,11 +116,12 @@ std::optional<RouteMatch> findHistory(QByteArrayView path)
     for (const qsizetype end : {path.size(), slash}) { // Without and with a version.
         if (end <= part.size() || !path.first(end).endsWith(part) || path[end - part.size() - 1] == '/')
             continue;
-        const auto resource = ResourcePath::parse(path.first(end - part.size()));
-        if (resource && resource->isRecord())
+        const RouteMatch resource = findResource(path.first(end - part.size()));
+        if (resource.path && resource.path->isRecord())
             return RouteMatch{.route = Route::History,
-                              .path = *resource,
-                              .version = end == slash ? path.sliced(slash + 1).toByteArray() : QByteArray()};
+                              .path = resource.path,
+                              .version = end == slash ? path.sliced(slash + 1).toByteArray() : QByteArray(),
+                              .isOfFile = resource.isOfFile};
     }
     return std::nullopt;
 }
@@ -118,10 +136,7 @@ RouteMatch matchRoute(const QByteArray &path)
         return *std::move(part);
     if (auto history = findHistory(path))
         return *std::move(history);
-    auto resource = ResourcePath::parse(path);
-    if (!resource)
-        return {.problem = resource.error()};
-    return {.route = routeOf(resource->kind()), .path = *std::move(resource)};
+    return findResource(path);
 }
 
 QByteArrayView methodsOf(Route route)
@@ -132,6 +147,8 @@ QByteArrayView methodsOf(Route route)
     case Route::Hook:
     case Route::Token:
         return "GET, HEAD, PUT, DELETE, OPTIONS";
+    case Route::ConfigFile:
+        return "GET, HEAD, PUT, OPTIONS";
     case Route::Hooks:
         return "GET, HEAD, POST, OPTIONS";
     case Route::HookTest:

@@ -18,10 +18,11 @@ namespace nesoi
 /// What the path of a request stands for.
 struct RouteMatch {
     Route route = Route::Other;
-    /// The resource or collection; of HookDeliveries and HookTest, the web-hook; of History, the resource. Nothing for
-    /// other routes.
+    /// The resource or collection; of HookDeliveries and HookTest, the web-hook; of History, the resource; of
+    /// ConfigFile, the application. Nothing for other routes.
     std::optional<ResourcePath> path{};
     QByteArray version{}; ///< Of History: an ETag or "previous"; empty: all versions.
+    bool isOfFile = false; ///< The path is /app/NAME/config, or its history.
     std::optional<Problem> problem{}; ///< Why the path stands for nothing. The route is Other.
 };
 

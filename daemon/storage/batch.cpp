@@ -114,6 +114,12 @@ WriteOutcome Batch::decide(WriteRequest &request)
     const RecordPointer live = before && !before->isTombstone() ? before : RecordPointer();
     if (auto problem = refusal(request, live))
         return {.token = request.token, .problem = std::move(problem)};
+    if (request.derivation && request.derivation->base != live) {
+        auto document = request.derivation->derive(live);
+        if (!document)
+            return {.token = request.token, .problem = document.error()};
+        request.document = *std::move(document);
+    }
     const qint64 growth = growthBy(request, before);
     if (growth > 0 && m_context.store.size().stored + m_growth + growth > m_context.maxStorage)
         return {.token = request.token, .problem = storageFull()};

@@ -42,6 +42,14 @@ struct WriteRequest {
     WriteListener *listener = nullptr; ///< Receives the outcome; must outlive the Writer.
     quint64 token = 0; ///< Chosen by the listener and returned to it.
     QByteArray client{}; ///< Record::client.
+
+    /// How the document was made from the resource that it replaces.
+    struct Derivation {
+        RecordPointer base; ///< Null if the resource did not exist.
+        /// Makes the document again, on the thread that writes, if another write has replaced the base meanwhile.
+        std::function<Result<Document, Problem>(const RecordPointer &base)> derive;
+    };
+    std::shared_ptr<const Derivation> derivation{}; ///< Null if the client has sent the whole document.
 };
 
 /// The outcome of a write.
