@@ -15,6 +15,7 @@ endfunction()
 
 find_package(nlohmann_json 3.11 REQUIRED)
 nesoi_fuzzer(fuzz_resource nesoi-core nlohmann_json::nlohmann_json)
+nesoi_fuzzer(fuzz_config nesoi-core nlohmann_json::nlohmann_json)
 nesoi_fuzzer(fuzz_access nesoi-core)
 nesoi_fuzzer(fuzz_compare nesoi-core)
 nesoi_fuzzer(fuzz_dns nesoi-daemon)
