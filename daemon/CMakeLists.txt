@@ -48,6 +48,7 @@ add_library(nesoi-daemon STATIC
     http/requestbody.cpp
     http/requesthead.cpp
     http/response.cpp
+    http/textfile.cpp
     http/tlsserver.cpp
     keyfile.cpp
     live/eventbuffer.cpp
@@ -84,6 +85,7 @@ add_library(nesoi-daemon STATIC
     rest/tokenindex.cpp
     rest/workerinbox.cpp
     setting.cpp
+    settingsfile.cpp
     stopsignals.cpp
     storage/batch.cpp
     storage/database.cpp

@@ -3,6 +3,7 @@
 
 #include "keyfile.h"
 
+#include "http/textfile.h"
 #include "logging.h"
 
 #include <QFile>
@@ -18,7 +19,15 @@ namespace
 {
 
 constexpr int readAgainMs = 30'000;
-constexpr qint64 maxFileBytes = 4096;
+
+/// Returns the text of a key file without its comments. All lines keep their numbers.
+QByteArray withoutKeyComments(const QByteArray &text)
+{
+    QByteArrayList lines = text.split('\n');
+    for (QByteArray &line : lines)
+        line = QString::fromUtf8(line).section(u'#', 0, 0).trimmed().toUtf8();
+    return lines.join('\n');
+}
 
 } // namespace
 
@@ -32,13 +41,13 @@ KeyFile::KeyFile(QString file, const ClusterKeys &keys)
 
 Result<ClusterKeys, QString> KeyFile::read(const QString &file)
 {
-    QFile keyFile(file);
-    if (!keyFile.open(QFile::ReadOnly))
+    const auto text = readTextFile(file);
+    if (!text)
         return u"The cluster key file %1 cannot be read (%2): name a file that this user may read, or make one with "
-               "--new-cluster-key."_s.arg(file, keyFile.errorString());
-    if (keyFile.permissions().testFlag(QFile::ReadOther))
+               "--new-cluster-key."_s.arg(file, text.error());
+    if (QFile::permissions(file).testFlag(QFile::ReadOther))
         return u"All users can read the cluster key file %1: run \"chmod o= %1\"."_s.arg(file);
-    auto keys = ClusterKeys::parse(keyFile.read(maxFileBytes));
+    auto keys = ClusterKeys::parse(withoutKeyComments(*text));
     if (!keys)
         return u"The cluster key file %1 is faulty: %2"_s.arg(file, keys.error());
     return keys;

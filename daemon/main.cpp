@@ -128,6 +128,8 @@ int showAdminToken(const Options &options)
 int run(const Options &options)
 {
     installLogging(options.logFormat, options.logLevel);
+    for (const QString &warning : options.warnings)
+        qCWarning(lcNode, "%ls", qUtf16Printable(warning));
     const StopSignals signals;
     const auto keys = readKeys(options);
     if (!keys)
@@ -160,6 +162,10 @@ int main(int argc, char *argv[])
     if (!options) {
         say(stderr, u"nesoid: %1\nTry 'nesoid --help'.\n"_s.arg(options.error()));
         return WrongUsage;
+    }
+    if (options->action != Options::Action::Run) { // A node writes them to its log.
+        for (const QString &warning : options->warnings)
+            say(stderr, u"nesoid: warning: %1\n"_s.arg(warning));
     }
     switch (options->action) {
     case Options::Action::ShowHelp:

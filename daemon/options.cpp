@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "options.h"
+#include "http/textfile.h"
 #include "setting.h"
+#include "settingsfile.h"
 
 #include <QCommandLineParser>
 #include <QFileInfo>
 #include <QHash>
-#include <QSettings>
+#include <QSet>
 
 #include <algorithm>
 #include <functional>
@@ -92,14 +94,15 @@ bool isKey(const Setting &setting)
 
 // Sources
 
-/// The values of a setting in one source.
+/// The values of a setting on the command line, in a variable, or in one line of the settings file.
 struct Given {
     QString where; ///< The beginning of the sentence "--port must be …".
     QStringList texts; ///< In order. Only the last one counts, unless the setting is repeatable.
+    QString warning{}; ///< SettingsEntry::warning.
 };
 
 /// The settings of one source, by name.
-using Source = QHash<QString, Given>;
+using Source = QHash<QString, QList<Given>>;
 
 void defineOptions(QCommandLineParser &parser)
 {
@@ -131,7 +134,7 @@ Source fromCommandLine(const QCommandLineParser &parser)
         if (!parser.isSet(setting.name))
             continue;
         const QStringList texts = setting.valueName.isEmpty() ? QStringList{{}} : parser.values(setting.name);
-        source.insert(setting.name, {setting.optionName(), texts});
+        source.insert(setting.name, {Given{setting.optionName(), texts}});
     }
     return source;
 }
@@ -149,55 +152,62 @@ Result<Source, QString> fromEnvironment(const QProcessEnvironment &environment)
     for (const Setting &setting : settings()) {
         const QString variable = setting.variableName();
         if (isVariable(setting) && environment.contains(variable))
-            source.insert(setting.name, {variable, {environment.value(variable)}});
+            source.insert(setting.name, {Given{variable, {environment.value(variable)}}});
     }
     return source;
 }
 
-/// Reads one key of the settings file. key: as QSettings names it, "port" or "nesoi/port". Returns what is wrong with
-/// it.
-std::optional<QString> addKey(Source &source, const QString &key, const QVariant &value, const QString &file)
+/// Adds one entry of the settings file. Returns what is wrong with it. earlierKeys: those of all entries before it.
+std::optional<QString> addKey(Source &source, const SettingsEntry &entry, const QSet<QString> &earlierKeys,
+                              const QString &file)
 {
-    const QString name = key.startsWith("nesoi/"_L1) ? key.mid(6) : key;
+    const QString name = entry.key.startsWith("nesoi/"_L1) ? entry.key.mid(6) : entry.key;
+    const QString place = u"%1, line %2"_s.arg(file, QString::number(entry.line));
     const auto known = std::find_if(settings().begin(), settings().end(),
                                     [&](const Setting &setting) { return isKey(setting) && setting.name == name; });
     if (name.contains(u'/'))
-        return u"%1 has a section [%2]; settings stand at its top or in the section [nesoi]."_s.arg(
-            file, name.section(u'/', 0, 0));
+        return u"%1 is in the section [%2]; settings stand at the top or in the section [nesoi]."_s.arg(
+            place, name.section(u'/', 0, 0));
     if (known == settings().end()) {
         const QStringList keys = names([](const Setting &setting) { return QString(setting.name); }, isKey);
-        return u"%1 has an unknown key %2"_s.arg(file, quoted(name)) + suggestion(name, keys);
+        return u"%1 has an unknown key %2"_s.arg(place, quoted(name)) + suggestion(name, keys);
     }
-    if (source.contains(name))
-        return u"%1 sets %2 at its top and again in the section [nesoi]; keep one of them."_s.arg(file, name);
-
-    const QStringList texts = value.toStringList();
-    if (texts.size() > 1 && !isList(*known))
-        return u"%1 in %2 must stand in double quotes because it holds a comma."_s.arg(name, file);
-    source.insert(name, {u"%1 in %2"_s.arg(name, file), texts});
+    Given given{u"%1 in %2"_s.arg(name, place), entry.values, entry.warning};
+    if (!isList(*known) && source.remove(name)) {
+        if (!earlierKeys.contains(entry.key))
+            return u"%1: the file sets %2 at its top and again in the section [nesoi]; keep one of them."_s.arg(place,
+                                                                                                                name);
+        given.warning = u"It overrides an earlier line; keep one of them. %1"_s.arg(given.warning).trimmed();
+    }
+    source[name] << given;
     return std::nullopt;
 }
 
 Result<Source, QString> fromFile(const QString &file)
 {
-    const QFileInfo info(file);
-    if (!info.exists())
+    if (!QFileInfo::exists(file))
         return u"There is no settings file %1."_s.arg(file);
-    if (!info.isFile() || !info.isReadable())
-        return u"The settings file %1 cannot be read; it must be a file that this user may read."_s.arg(file);
-
-    const QSettings ini(file, QSettings::IniFormat);
-    const QStringList keys = ini.allKeys();
-    const bool hasHashComment
-        = std::any_of(keys.begin(), keys.end(), [](const QString &key) { return key.startsWith(u'#'); });
-    if (ini.status() != QSettings::NoError || hasHashComment)
-        return u"%1 is no INI file: a line is \"key = value\", \"[nesoi]\" or a comment that begins with a semicolon."_s
-            .arg(file);
+    const auto text = readTextFile(file);
+    if (!text)
+        return u"The settings file %1 cannot be read (%2); it must be a file that this user may read."_s.arg(
+            file, text.error());
+    const auto entries = parseSettingsFile(QString::fromUtf8(*text));
+    if (!entries)
+        return uR"(%1 is no INI file: line %2 must be "key = value", "[nesoi]" or a comment that begins with # or ;.)"_s
+            .arg(file, QString::number(entries.error()));
 
     Source source;
-    for (const QString &key : keys) {
-        if (const std::optional<QString> fault = addKey(source, key, ini.value(key), file))
+    QSet<QString> keys;
+    for (const SettingsEntry &entry : *entries) {
+        if (const std::optional<QString> fault = addKey(source, entry, keys, file))
             return *fault;
+        keys << entry.key;
+    }
+    for (const Setting &setting : settings()) {
+        const Given given = source.value(setting.name).value(0);
+        if (!isList(setting) && given.texts.size() > 1)
+            return u"%1 must stand in double quotes because it holds a comma. %2"_s.arg(given.where, given.warning)
+                .trimmed();
     }
     return source;
 }
@@ -211,8 +221,11 @@ std::optional<QString> apply(const Setting &setting, const Given &given, Options
                                               : given.texts.mid(given.texts.size() - 1);
     for (const QString &text : texts) {
         if (!setting.value.read(options, isList(setting) ? text.trimmed() : text))
-            return u"%1 must be %2, not %3."_s.arg(given.where, setting.value.allowed, quoted(text));
+            return u"%1 must be %2, not %3. %4"_s.arg(given.where, setting.value.allowed, quoted(text), given.warning)
+                .trimmed();
     }
+    if (!given.warning.isEmpty())
+        options.warnings << u"%1: %2"_s.arg(given.where, given.warning);
     return std::nullopt;
 }
 
@@ -245,10 +258,11 @@ Result<Options, QString> read(const Source &source)
 {
     Options options;
     for (const Setting &setting : settings()) {
-        if (!source.contains(setting.name))
-            continue;
-        if (const std::optional<QString> fault = apply(setting, source.value(setting.name), options))
-            return *fault;
+        const QList<Given> all = source.value(setting.name);
+        for (const Given &given : all) {
+            if (const std::optional<QString> fault = apply(setting, given, options))
+                return *fault;
+        }
     }
     if (options.action == Options::Action::CreateClusterKey)
         return options;
@@ -326,7 +340,7 @@ Result<Options, QString> Options::parse(const QStringList &arguments, const QPro
     addMissing(source, *variables);
 
     if (source.contains("config"_L1)) {
-        const Result<Source, QString> keys = fromFile(source.value("config"_L1).texts.last());
+        const Result<Source, QString> keys = fromFile(source.value("config"_L1).constLast().texts.last());
         if (!keys)
             return keys.error();
         addMissing(source, *keys);

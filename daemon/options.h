@@ -62,6 +62,8 @@ struct Options {
     LogFormat logFormat = LogFormat::Text;
     LogLevel logLevel = LogLevel::Info;
 
+    QStringList warnings; ///< About lines of the settings file that may not say what the user meant.
+
     /// Reads the settings from the command line, NESOI_* variables, the INI file that --config (or NESOI_CONFIG) names,
     /// and the defaults, in this order of precedence. The error is one sentence that says what is wrong and how to fix
     /// it.

@@ -19,7 +19,7 @@ struct Setting {
     enum class Occurrence : quint8 {
         Optional,
         Required,
-        Repeatable, ///< A list: the option may be given several times, variable and key are comma separated.
+        Repeatable, ///< A list: option and key may be given several times, and commas separate values.
     };
 
     /// Where the setting is accepted.

@@ -3,10 +3,12 @@
 
 #include "http/tlsserver.h"
 
-#include <QByteArrayView>
-#include <QFile>
+#include "http/textfile.h"
+
+#include <QByteArrayList>
 
 #include <openssl/err.h>
+#include <openssl/pem.h>
 #include <openssl/ssl.h>
 
 #include <utility>
@@ -32,6 +34,46 @@ QString reason()
 int noPassword(char * /*buffer*/, int /*size*/, int /*isWriting*/, void * /*data*/)
 {
     return 0;
+}
+
+/// Uses the first certificate of a PEM text, and all others as its chain.
+bool useCertificates(SSL_CTX *tls, BIO *pem)
+{
+    using Certificate = std::unique_ptr<X509, decltype(&X509_free)>;
+    const Certificate own(PEM_read_bio_X509_AUX(pem, nullptr, noPassword, nullptr), X509_free);
+    if (!own || SSL_CTX_use_certificate(tls, own.get()) != 1)
+        return false;
+    while (const Certificate issuer{PEM_read_bio_X509(pem, nullptr, noPassword, nullptr), X509_free}) {
+        if (SSL_CTX_ctrl(tls, SSL_CTRL_CHAIN_CERT, 1, issuer.get()) != 1) // SSL_CTX_add1_chain_cert() without its cast
+            return false;
+    }
+    return ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE; // The end of the text
+}
+
+bool usePrivateKey(SSL_CTX *tls, BIO *pem)
+{
+    const std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> key(
+        PEM_read_bio_PrivateKey(pem, nullptr, noPassword, nullptr), EVP_PKEY_free);
+    return key && SSL_CTX_use_PrivateKey(tls, key.get()) == 1;
+}
+
+/// Passes the text of a PEM file to a function. Returns why this failed.
+std::optional<QString> loadPemFile(SSL_CTX *tls, const QString &file, bool (*use)(SSL_CTX *, BIO *))
+{
+    const auto saved = readTextFile(file);
+    if (!saved)
+        return saved.error();
+    QByteArray text;
+    for (const QByteArray &line : saved->split('\n')) {
+        if (!line.trimmed().isEmpty()) // OpenSSL skips an indented certificate, and refuses one with an empty line.
+            text += line.trimmed() + '\n';
+    }
+    const std::unique_ptr<BIO, decltype(&BIO_free)> pem(
+        BIO_new_mem_buf(text.constData(), static_cast<int>(text.size())), BIO_free);
+    if (!pem || !use(tls, pem.get()))
+        return reason();
+    ERR_clear_error();
+    return std::nullopt;
 }
 
 /// Chooses HTTP/1.1 if the client offers protocols (RFC 7301).
@@ -67,14 +109,13 @@ std::optional<QString> TlsServer::load(const QString &certificateFile, const QSt
     SSL_CTX_set_mode(tls,
                      SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER | SSL_MODE_RELEASE_BUFFERS);
     SSL_CTX_set_session_cache_mode(tls, SSL_SESS_CACHE_OFF); // Clients keep their sessions themselves, as tickets.
-    SSL_CTX_set_default_passwd_cb(tls, noPassword);
     SSL_CTX_set_alpn_select_cb(tls, chooseProtocol, nullptr);
 
-    if (SSL_CTX_use_certificate_chain_file(tls, QFile::encodeName(certificateFile).constData()) != 1)
-        return u"Cannot use the certificate in %1 (%2). It must be a PEM file."_s.arg(certificateFile, reason());
-    if (SSL_CTX_use_PrivateKey_file(tls, QFile::encodeName(keyFile).constData(), SSL_FILETYPE_PEM) != 1)
+    if (const auto fault = loadPemFile(tls, certificateFile, useCertificates))
+        return u"Cannot use the certificate in %1 (%2). It must be a PEM file."_s.arg(certificateFile, *fault);
+    if (const auto fault = loadPemFile(tls, keyFile, usePrivateKey))
         return u"Cannot use the private key in %1 (%2). It must be a PEM file without a password, and belong to %3."_s
-            .arg(keyFile, reason(), certificateFile);
+            .arg(keyFile, *fault, certificateFile);
     const std::lock_guard lock(m_mutex);
     m_context = std::move(context); // Open connections keep theirs.
     return std::nullopt;

@@ -4,6 +4,7 @@
 #include "access/clusterkeys.h"
 #include "nodeprocess.h"
 #include "restclient.h"
+#include "savedtexts.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -79,6 +80,7 @@ private Q_SLOTS:
 
     void aNewFileIsPrivateAndReplacesNone();
     void theTokenOfTheFirstKeyIsPrinted();
+    void aFileIsReadAsPeopleSaveIt();
     void aFileThatAllUsersCanReadIsRefused();
     void aNodeThatHadAKeyDoesNotStartWithoutOne();
     void aChangedFileIsReadAfterSighup();
@@ -121,6 +123,21 @@ void TestKeyFile::theTokenOfTheFirstKeyIsPrinted()
     QCOMPARE(program.exitCode(), 0);
     QCOMPARE(program.readAllStandardOutput(),
              ClusterKeys::parse(contentOf(m_file))->adminTokens().constFirst() + QByteArray("\n"));
+}
+
+void TestKeyFile::aFileIsReadAsPeopleSaveIt()
+{
+    const auto outputFor = [this](const QByteArray &content) {
+        write(m_file, content);
+        QProcess program;
+        program.setProcessChannelMode(QProcess::MergedChannels);
+        program.start(QStringLiteral(NESOID_PATH), withKey(m_file) + QStringList{u"--admin-token"_s});
+        return program.waitForFinished(patienceMs) ? program.readAll().trimmed() : QByteArray();
+    };
+    const QByteArray key = ClusterKeys::newLine();
+    for (const QByteArray &saved : savedTexts(key + ClusterKeys::newLine().trimmed() + " # old\n"))
+        QCOMPARE(outputFor(saved), ClusterKeys::parse(key)->adminTokens().constFirst());
+    QVERIFY(outputFor("# new\r\n" + key + "faulty\r\n").contains("Line 3 is no key"));
 }
 
 void TestKeyFile::aFileThatAllUsersCanReadIsRefused()

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "options.h"
+#include "savedtexts.h"
 #include "setting.h"
+#include "settingsfile.h"
 
 #include <QRegularExpression>
 #include <QTemporaryDir>
@@ -115,6 +117,11 @@ private Q_SLOTS:
     void unreadableSettingsFileIsRefused();
     void settingsFileMayQuoteAComma();
     void settingsFileIsUtf8();
+    void settingsFileIsReadAsPeopleSaveIt();
+    void repeatedListKeysAddUp();
+    void doubtfulValuesStayWithAWarning_data();
+    void doubtfulValuesStayWithAWarning();
+    void valuesMeanWhatTheyMeanToQSettings();
 
     void actionIsWhatWasAskedFor_data();
     void actionIsWhatWasAskedFor();
@@ -407,7 +414,7 @@ void OptionsTest::badValueSaysItsSourceAndWhatIsAllowed_data()
     const QString rest = u" must be a whole number from 0 to 65535, not \"abc\"."_s;
     QTest::newRow("command line") << u"--port"_s << "--port"_L1 + rest;
     QTest::newRow("environment") << u"NESOI_PORT"_s << "NESOI_PORT"_L1 + rest;
-    QTest::newRow("file") << u"port"_s << "port in %1"_L1 + rest;
+    QTest::newRow("file") << u"port"_s << "port in %1, line 1"_L1 + rest;
 }
 
 void OptionsTest::badValueSaysItsSourceAndWhatIsAllowed()
@@ -539,8 +546,10 @@ void OptionsTest::settingsFileIsRefused_data()
     QTest::addColumn<QString>("saying");
 
     QTest::newRow("no equals sign") << QByteArray("threads 5\n") << u"no INI file"_s;
-    QTest::newRow("hash comment") << QByteArray("# threads\n") << u"no INI file"_s;
-    QTest::newRow("hash comment with equals sign") << QByteArray("# threads = 5\n") << u"no INI file"_s;
+    QTest::newRow("line of an error") << "# a\r\nseed = a:1,\\\r\nb:1\r\n\r\nthreads\r\n"_ba << u"line 5 "_s;
+    QTest::newRow("line of a key") << "\nthread = 1\n"_ba << u"line 2 "_s;
+    QTest::newRow("first of two lines") << "seed = nonsense\nseed = a:1\n"_ba << u"line 1 "_s;
+    QTest::newRow("hash after a number") << "threads = 5 # five\n"_ba << u"The # is part of the value"_s;
     QTest::newRow("broken section") << QByteArray("[nesoi\nthreads = 5\n") << u"no INI file"_s;
     QTest::newRow("other section") << QByteArray("[other]\nthreads = 5\n") << u"section [other]"_s;
     QTest::newRow("twice") << QByteArray("threads = 5\n[nesoi]\nthreads = 5\n")
@@ -587,6 +596,80 @@ void OptionsTest::settingsFileIsUtf8()
     const auto options = parse(others + QStringList{u"--config"_s, settingsFile("data-file = åland.db\r\n")});
     QVERIFY2(options, qPrintable(faultOf(options)));
     QCOMPARE(options->dataFile, u"åland.db"_s);
+}
+
+void OptionsTest::settingsFileIsReadAsPeopleSaveIt()
+{
+    for (const QByteArray &saved : savedTexts("[nesoi]\n# 3\" disk = C:\\\nthreads = 5\ndata-file = \"å #1.db\"\n")) {
+        const auto options = parse(required.mid(0, 4) + QStringList{u"--config"_s, settingsFile(saved)});
+        QVERIFY2(options, qPrintable(faultOf(options)));
+        QCOMPARE(options->threads, 5);
+        QCOMPARE(options->dataFile, u"å #1.db"_s);
+        QCOMPARE(options->warnings, QStringList());
+    }
+}
+
+void OptionsTest::repeatedListKeysAddUp()
+{
+    const QString file = settingsFile("seed = a:1\n[nesoi]\nhook-deny = 10.0.0.0/8\nseed = b:1, c:1\n"
+                                      "hook-deny = 127.0.0.0/8\nhook-deny =\n");
+    const auto options = parse(required + QStringList{u"--config"_s, file});
+    QVERIFY2(options, qPrintable(faultOf(options)));
+    QCOMPARE(options->seeds.join(u' '), u"a:1 b:1 c:1"_s);
+    QCOMPARE(printed(options->hookDeny), u"10.0.0.0/8 127.0.0.0/8"_s);
+}
+
+void OptionsTest::doubtfulValuesStayWithAWarning_data()
+{
+    QTest::addColumn<QByteArray>("content");
+    QTest::addColumn<QString>("value");
+    QTest::addColumn<QString>("saying");
+
+    QTest::newRow("hash") << "a.db # data"_ba << u"a.db # data"_s << u"line 1: The #"_s;
+    QTest::newRow("single quotes") << "'a.db'"_ba << u"'a.db'"_s << u"double quotes"_s;
+    QTest::newRow("backslash") << "a\\tb"_ba << u"a\tb"_s << u"backslash"_s;
+    QTest::newRow("open quote") << "\"a\nthreads = 5"_ba << u"a\nthreads = 5"_s << u"not closed"_s;
+    QTest::newRow("Latin-1") << "\xE5.db"_ba << u"\uFFFD.db"_s << u"UTF-8"_s;
+    QTest::newRow("no-break space") << "a\xC2\xA0"_ba << u"a\u00A0"_s << u"invisible"_s;
+    QTest::newRow("repeated") << "a, b\ndata-file = c"_ba << u"c"_s << u"line 2: It overrides"_s;
+}
+
+void OptionsTest::doubtfulValuesStayWithAWarning()
+{
+    QFETCH(QByteArray, content);
+    QFETCH(QString, saying);
+    const auto options = parse(required.mid(0, 4) + QStringList{u"--config"_s, settingsFile("data-file = " + content)});
+    QVERIFY2(options, qPrintable(faultOf(options)));
+    QTEST(options->dataFile, "value");
+    QCOMPARE(options->warnings.size(), 1);
+    QVERIFY2(options->warnings.first().contains(saying), qPrintable(options->warnings.first()));
+}
+
+/// Version 0.1.0 reads its settings with QSettings.
+void OptionsTest::valuesMeanWhatTheyMeanToQSettings()
+{
+    const QByteArrayList parts = "a|t|x|4|9|å|😀| | |\t|\"|\"|'|\\|,|;|#|=|@|%|[|\\\nb=|\nc="_ba.split('|');
+    const QByteArrayList heads{"k=", " k = ", "[General]\nk=", "[ nesoi ] x\nk%2Dl=", "nesoi\\k="};
+    QRandomGenerator random(1);
+    for (int i = 0; i < 2000; ++i) {
+        QByteArray text = heads[random.bounded(heads.size())];
+        for (int count = random.bounded(10); count > 0; --count)
+            text += parts[random.bounded(parts.size())];
+        const QString file = m_folder->filePath(QString::number(i)); // QSettings has a cache for each name.
+        QVERIFY(QFile::rename(settingsFile(text), file));
+        const QSettings ini(file, QSettings::IniFormat);
+        QMap<QString, QStringList> expected;
+        for (const QString &key : ini.allKeys())
+            expected[key] = ini.value(key).toStringList();
+        if (ini.status() != QSettings::NoError)
+            continue;
+        const auto entries = parseSettingsFile(QString::fromUtf8(text));
+        QVERIFY2(entries, text.constData());
+        QMap<QString, QStringList> actual;
+        for (const SettingsEntry &entry : *entries)
+            actual[entry.key] = entry.values;
+        QVERIFY2(actual == expected, qPrintable(QDebug::toString(text) + QDebug::toString(expected)));
+    }
 }
 
 void OptionsTest::actionIsWhatWasAskedFor_data()

@@ -7,6 +7,7 @@
 #include "nodeprocess.h"
 #include "rawclient.h"
 #include "restclient.h"
+#include "savedtexts.h"
 
 #include <QFile>
 #include <QProcess>
@@ -46,6 +47,7 @@ private Q_SLOTS:
     void sendingToAClientThatHasLeftFails();
     void slowHandshakesDoNotDelayOthers();
     void aNewCertificateIsUsedAfterSighup();
+    void filesAreReadAsPeopleSaveThem();
     void faultyFilesAreNamed_data();
     void faultyFilesAreNamed();
 
@@ -276,6 +278,26 @@ void TestTls::aNewCertificateIsUsedAfterSighup()
     certificate.write(text);
     certificate.close();
     QVERIFY(!number().isEmpty());
+}
+
+void TestTls::filesAreReadAsPeopleSaveThem()
+{
+    QByteArray text;
+    for (const QString &name : {u"cert.pem"_s, u"cert.pem"_s, u"key.pem"_s}) {
+        QFile part(file(name));
+        QVERIFY(part.open(QFile::ReadOnly));
+        text += part.readAll();
+    }
+    for (const QByteArray &saved : savedTexts(text)) {
+        QFile all(file(u"all.pem"_s));
+        QVERIFY(all.open(QFile::WriteOnly) && all.write(saved) == saved.size() && all.flush());
+        TlsServer server;
+        QCOMPARE(server.load(all.fileName(), all.fileName()).value_or(QString()), QString());
+        const TlsSession session = server.accept(-1);
+        STACK_OF(X509) *chain = nullptr;
+        SSL_get0_chain_certs(session.get(), &chain);
+        QCOMPARE(sk_X509_num(chain), 1);
+    }
 }
 
 void TestTls::faultyFilesAreNamed_data()
