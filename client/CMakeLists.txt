@@ -15,16 +15,23 @@ add_executable(nesoi
     output.cpp
 
     # nesoi run
+    applicationwatch.cpp
     configuration.cpp
     environment.cpp
     filewriter.cpp
+    jobcontrol.cpp
+    keeper.cpp
+    offline.cpp
+    processtable.cpp
+    processtree.cpp
     program.cpp
     registration.cpp
+    regularfile.cpp
     run.cpp
     runarguments.cpp
 )
 set_target_properties(nesoi PROPERTIES AUTOMOC OFF)
 nesoi_options(nesoi)
 target_include_directories(nesoi PRIVATE ${PROJECT_SOURCE_DIR}/core)
-target_link_libraries(nesoi PRIVATE CURL::libcurl nlohmann_json::nlohmann_json CLI11::CLI11)
+target_link_libraries(nesoi PRIVATE nesoi-config CURL::libcurl nlohmann_json::nlohmann_json CLI11::CLI11)
 install(TARGETS nesoi COMPONENT nesoi-client)

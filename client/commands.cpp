@@ -189,13 +189,12 @@ int Commands::getConfiguration(const std::string &path, const Instance &instance
     const std::optional<std::string> text = request("GET", path);
     if (!text)
         return failure();
-    const std::optional<Json> document = parseJson(*text);
-    const Result<Json, Problem> configuration = configurationFor(instance, document.value_or(Json()));
+    const Result<Configuration, Problem> configuration = configurationFor(instance, *text);
     if (!configuration) {
         log(configuration.error().text);
         return Failure;
     }
-    print(toText(*configuration));
+    print(configuration->bytes);
     return Success;
 }
 

@@ -8,26 +8,61 @@
 namespace nesoi
 {
 
-Result<Json, Problem> configurationFor(const Instance &instance, const Json &document)
+namespace
 {
-    const auto config = document.find("config");
-    if (config == document.end())
-        return Problem{"The document has no member `config`."};
-    Json result = *config;
-    const auto patches = document.find("for");
-    if (patches == document.end())
-        return result;
-    if (!patches->is_object())
-        return Problem{"The member `for` must be an object with labels or names of hosts."};
 
+/// Returns the patches of an instance in the order in which they apply. A `for` that is no object has none.
+std::vector<const ConfigValue *> patchesFor(const Instance &instance, const ConfigValue &document)
+{
+    const ConfigValue *all = document.find("for");
+    if (all == nullptr)
+        return {};
     std::vector<std::string> keys = instance.labels;
-    if (std::find(keys.begin(), keys.end(), instance.host) == keys.end())
+    if (!instance.host.empty() && std::find(keys.begin(), keys.end(), instance.host) == keys.end())
         keys.push_back(instance.host);
+    std::vector<const ConfigValue *> patches;
     for (const std::string &key : keys) {
-        if (const auto patch = patches->find(key); patch != patches->end())
-            result.merge_patch(*patch);
+        if (const ConfigValue *patch = all->find(key))
+            patches.push_back(patch);
     }
-    return result;
+    return patches;
+}
+
+void applyPatches(Configuration &configuration, const std::vector<const ConfigValue *> &patches)
+{
+    if (patches.empty())
+        return;
+    if (configuration.format != ConfigFormat::Json) {
+        configuration.warning += configuration.warning.empty() ? "" : " ";
+        configuration.warning += "The member `for` is ignored, because it patches JSON only. Remove it.";
+        return;
+    }
+    const std::string before = printCompact(configuration.values);
+    for (const ConfigValue *patch : patches)
+        applyMergePatch(configuration.values, *patch);
+    if (printCompact(configuration.values) != before)
+        configuration.bytes = printIndented(configuration.values);
+}
+
+} // namespace
+
+Result<Configuration, Problem> configurationFor(const Instance &instance, std::string_view documentText)
+{
+    const Result<ConfigValue, SyntaxError> document = parseStrictJson(documentText);
+    if (!document)
+        return Problem{"The node has not responded with JSON."};
+    const std::optional<EffectiveFile> effective = effectiveFile(*document);
+    const ConfigValue *values = document->find("config");
+    if (!effective || values == nullptr)
+        return Problem{"The document has no member `config`."};
+
+    Configuration configuration{.bytes = effective->file.bytes(), .format = effective->file.format, .values = *values};
+    if (const ConfigValue *version = document->find("updated_at"))
+        configuration.version = version->text;
+    if (effective->source == EffectiveFile::Source::Mismatch)
+        configuration.warning = "`config` and `config_file` disagree, so `config` is used. Store the file again.";
+    applyPatches(configuration, patchesFor(instance, *document));
+    return configuration;
 }
 
 } // namespace nesoi

@@ -3,7 +3,12 @@
 
 #pragma once
 
+#include "config/configfile.h"
 #include "document.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
 
 namespace nesoi
 {
@@ -14,8 +19,17 @@ struct Instance {
     std::string host;
 };
 
-/// Returns the configuration of an application for one instance: the member `config` with the patches (RFC 7396) for
-/// its labels and its host, which are in the member `for`.
-Result<Json, Problem> configurationFor(const Instance &instance, const Json &document);
+/// What one instance gets of an application.
+struct Configuration {
+    std::string bytes{}; ///< The file
+    ConfigFormat format = ConfigFormat::Json;
+    ConfigValue values{};
+    std::string version{}; ///< `updated_at` of the document; empty if it is unknown
+    std::string warning{}; ///< Sentences for the user; usually empty
+};
+
+/// Returns the configuration of an application for one instance. This is the application's file, unless the patches
+/// (RFC 7396) in the member `for` change it for the labels or the host. documentText: the response of a node.
+Result<Configuration, Problem> configurationFor(const Instance &instance, std::string_view documentText);
 
 } // namespace nesoi

@@ -4,12 +4,38 @@
 #pragma once
 
 #include "document.h"
+#include "eventloop.h"
+
+#include <optional>
+#include <string>
 
 namespace nesoi
 {
 
-/// Replaces a file in one step, so that readers see either the old text or the new one. It keeps its owner and its
-/// permissions. Only this user can read a new file. Returns why this failed.
-std::optional<Problem> replaceFile(const std::string &path, std::string_view text);
+/// Writes to whatever a path names. Follows symbolic links, and replaces nothing but regular files.
+class FileWriter
+{
+public:
+    FileWriter(EventLoop &loop, std::string path);
+    ~FileWriter();
+    FileWriter(const FileWriter &) = delete;
+    FileWriter &operator=(const FileWriter &) = delete;
+
+    /// Returns why this failed. A FIFO gets the bytes later, when it has a reader.
+    std::optional<Problem> write(const std::string &bytes);
+
+    /// Returns whether the path names something that does not store its content: a device, a FIFO or a descriptor.
+    [[nodiscard]] bool isStream() const;
+
+private:
+    std::optional<Problem> continueStream();
+
+    std::string m_path;
+    std::string m_warning; ///< The last one that was logged
+    Timer m_retry;
+    int m_stream = -1; ///< File descriptor of the FIFO or device while it is written
+    std::string m_inFlight; ///< What m_stream has not accepted yet
+    std::optional<std::string> m_pending; ///< The content for the next reader
+};
 
 } // namespace nesoi

@@ -12,11 +12,11 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <charconv>
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
 #include <set>
 #include <system_error>
 
@@ -32,6 +32,8 @@ std::set<int> openFileDescriptors()
     std::error_code error;
     for (const auto &entry : std::filesystem::directory_iterator("/proc/self/fd", error))
         descriptors.insert(std::atoi(entry.path().filename().c_str()));
+    for (int descriptor = 0; error && descriptor < 1024; ++descriptor) // Without /proc
+        descriptors.insert(descriptor);
     std::erase_if(descriptors, [](int descriptor) { return fcntl(descriptor, F_GETFD) < 0; }); // That of the iterator
     return descriptors;
 }
@@ -71,13 +73,18 @@ std::vector<char *> pointers(std::vector<std::string> &texts)
     return result;
 }
 
+/// The variable with which systemd passes sockets to this process. A program uses them only if it has its own ID.
+const std::string ownListenVariable = "LISTEN_PID=" + std::to_string(getpid());
+
 /// Becomes the program, or returns errno. Runs between fork() and exec(), so it must not allocate memory.
-int execute(const ProgramStart &start, char *const *arguments, char *const *environment, pid_t parent)
+int execute(const ProgramStart &start, char *const *arguments, char **environment, pid_t parent)
 {
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, nullptr);
     std::signal(SIGPIPE, SIG_DFL);
+    for (const int signal : start.defaultSignals)
+        std::signal(signal, SIG_DFL);
     if (start.endsWithParent) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (getppid() != parent) // It has ended before prctl().
@@ -85,6 +92,12 @@ int execute(const ProgramStart &start, char *const *arguments, char *const *envi
     }
     if (start.input >= 0)
         dup2(start.input, STDIN_FILENO);
+    static std::array<char, 32> listenVariable{"LISTEN_PID="};
+    std::to_chars(std::strchr(listenVariable.data(), '\0'), &listenVariable.back(), getpid());
+    for (char **variable = environment; *variable != nullptr; ++variable) {
+        if (*variable == ownListenVariable)
+            *variable = listenVariable.data();
+    }
     execvpe(arguments[0], arguments, environment);
     return errno;
 }
@@ -96,7 +109,7 @@ Result<pid_t, StartFailure> startProgram(const ProgramStart &start)
     std::vector<std::string> words = start.command;
     std::vector<std::string> variables = mergedEnvironment(start.variables);
     const std::vector<char *> arguments = pointers(words);
-    const std::vector<char *> environment = pointers(variables);
+    std::vector<char *> environment = pointers(variables);
 
     closeOwnDescriptorsOnExec();
 
@@ -127,17 +140,25 @@ int exitCode(int status)
     return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 
-bool handlesSignal(pid_t program, int signal)
+bool isInheritedDescriptor(int descriptor)
 {
-    constexpr std::string_view name = "SigCgt:";
-    std::ifstream file("/proc/" + std::to_string(program) + "/status");
-    std::string line;
-    while (std::getline(file, line)) {
-        if (line.starts_with(name))
-            return ((std::stoull(line.substr(name.size()), nullptr, 16) >> static_cast<unsigned>(signal - 1)) & 1U)
-                != 0;
+    return inheritedDescriptors.contains(descriptor);
+}
+
+void reserveStandardDescriptors()
+{
+    for (int descriptor = 0; descriptor <= STDERR_FILENO; ++descriptor) {
+        if (fcntl(descriptor, F_GETFD) < 0)
+            open("/", O_PATH | O_CLOEXEC); // It gets the lowest free number, and can be neither read nor written.
     }
-    return true; // Without /proc, it is unknown.
+}
+
+void closeDescriptorsExcept(int kept)
+{
+    for (const int descriptor : openFileDescriptors()) {
+        if (descriptor != kept)
+            close(descriptor);
+    }
 }
 
 } // namespace nesoi

@@ -21,6 +21,8 @@ struct ProgramStart {
     std::vector<std::string> variables; ///< Additional environment variables: "SHOP_CURRENCY=EUR"
     int input = -1; ///< File descriptor of its standard input; -1: that of this process
     bool endsWithParent = false; ///< The system kills the program if this process ends.
+    /// Signals that the program does not inherit as ignored. Shells and Java could not handle them otherwise.
+    std::vector<int> defaultSignals{};
 };
 
 /// Starts a program. An error is the exit code for it, after a message.
@@ -29,7 +31,12 @@ Result<pid_t, StartFailure> startProgram(const ProgramStart &start);
 /// Returns the exit code for the status of waitpid(): that of the program, or 128 + the number of the signal.
 int exitCode(int status);
 
-/// Returns whether the program has installed a handler for this signal. Otherwise, the signal could end it.
-bool handlesSignal(pid_t program, int signal);
+/// Returns whether this process was started with this file descriptor. Programs get only these.
+bool isInheritedDescriptor(int descriptor);
+
+/// Occupies those of the descriptors 0 to 2 that are closed, so that messages cannot go to a connection or a file.
+void reserveStandardDescriptors();
+
+void closeDescriptorsExcept(int kept);
 
 } // namespace nesoi

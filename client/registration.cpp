@@ -53,6 +53,13 @@ std::string addressOfFirstInterface()
     return ipv4.empty() ? ipv6 : ipv4;
 }
 
+/// Returns the host in a response, or an empty object.
+Json entryOf(const HttpResponse &response)
+{
+    const std::optional<Json> entry = response.status / 100 == 2 ? parseJson(response.body) : std::nullopt;
+    return entry && entry->is_object() ? *entry : Json::object();
+}
+
 } // namespace
 
 std::string withAddress(const std::string &endpoint, const std::string &address)
@@ -84,6 +91,7 @@ void Registration::start(Json versions)
 {
     m_versions = std::move(versions);
     m_startedAt = Clock::now();
+    m_etag.clear();
     check();
 }
 
@@ -100,7 +108,9 @@ void Registration::check()
 {
     m_checkedAt = Clock::now();
     if (m_options.check.empty()) {
-        processCheck({.status = 200, .error = {}, .body = {}, .etag = {}, .localAddress = {}});
+        HttpResponse success;
+        success.status = 200;
+        processCheck(success);
         return;
     }
     HttpRequest request;
@@ -146,15 +156,28 @@ void Registration::sendHeartbeat()
         });
         return;
     }
+    if (!m_otherWrittenAt.empty()) {
+        requestEntry();
+        return;
+    }
+    if (!m_etag.empty())
+        request.fields.push_back("If-Match: " + m_etag);
     request.method = "PUT";
     request.url = m_path;
-    request.body = toText(document());
+    request.body = document();
     m_mayBeRegistered = true;
     m_request.send(std::move(request), [this](const HttpResponse &response) { processHeartbeat(response); });
 }
 
 void Registration::processHeartbeat(const HttpResponse &response)
 {
+    if (response.status == 200 || response.status == 201) {
+        m_wasOverwritten &= m_etag.empty();
+        m_etag = response.etag;
+        m_writtenAt = stringMember(entryOf(response), "updated_at");
+    } else if (response.status != 412) {
+        m_writtenAt.clear();
+    }
     if (response.status == 401
         || response.status == 403) // The token lacks the right, so it could not delete the host either.
         m_mayBeRegistered = false;
@@ -162,12 +185,57 @@ void Registration::processHeartbeat(const HttpResponse &response)
         sendDeletion();
     else if (m_removed)
         finishRemoval({});
+    else if (response.status == 412 && !m_etag.empty())
+        requestEntry();
     else if (response.status != 200 && response.status != 201)
         logProblem("The host " + m_path + " cannot be registered: " + problemOf(response));
     else if (response.status == 201 || !m_problem.empty())
         log("The host " + m_path + " is registered.");
     if (response.status == 200 || response.status == 201)
         m_problem.clear();
+}
+
+/// Reads the host, which is not as the last heartbeat has left it.
+void Registration::requestEntry()
+{
+    HttpRequest request;
+    request.url = m_path;
+    request.timeout = std::max(m_interval, 1000ms);
+    m_request.send(std::move(request), [this](const HttpResponse &response) { processEntry(response); });
+}
+
+void Registration::processEntry(const HttpResponse &response)
+{
+    if (m_removed) {
+        deleteIfOwn(response);
+    } else if (response.status == 0) {
+        logProblem("The host " + m_path + " cannot be registered: " + problemOf(response));
+    } else if (belongsToOtherInstance(entryOf(response))) {
+        m_mayBeRegistered = false;
+        logProblem("Another instance has registered " + m_path
+                   + ". This one is not listed until that one ends. "
+                     "Give each its own name with --srv SERVICE/HOST.");
+    } else {
+        m_otherWrittenAt.clear();
+        m_etag.clear();
+        sendHeartbeat();
+    }
+}
+
+/// Returns whether another instance sends heartbeats for this entry, and remembers the entry for the next call.
+bool Registration::belongsToOtherInstance(const Json &entry)
+{
+    const std::string writtenAt = stringMember(entry, "updated_at");
+    const Json ttl = entry.value("ttl", Json());
+    if (writtenAt <= m_writtenAt || !ttl.is_number()) // The host was deleted, or the node is behind.
+        return false;
+    // One write with the same endpoints may be the edit of a user, or a heartbeat whose response was lost.
+    if (m_otherWrittenAt.empty() && entry.value("endpoints", Json()) == endpoints()
+        && (m_writtenAt.empty() || !std::exchange(m_wasOverwritten, true)))
+        return false;
+    if (writtenAt != std::exchange(m_otherWrittenAt, writtenAt))
+        m_otherSeenAt = Clock::now();
+    return Clock::now() - m_otherSeenAt < std::chrono::duration<double>(ttl.get<double>() / 2);
 }
 
 void Registration::remove(std::function<void()> done)
@@ -193,9 +261,35 @@ void Registration::sendDeletion()
     HttpRequest request;
     request.method = "DELETE";
     request.url = m_path;
+    if (!m_etag.empty()) {
+        request.fields.push_back("If-Match: " + m_etag);
+    } else if (m_writtenAt.empty()) { // No heartbeat has succeeded.
+        requestEntry();
+        return;
+    }
     m_request.send(std::move(request), [this](const HttpResponse &response) {
-        finishRemoval(response.status == 204 || response.status == 404 ? std::string() : problemOf(response));
+        if (response.status == 412)
+            requestEntry();
+        else
+            finishRemoval(response.status == 204 || response.status == 404 ? std::string() : problemOf(response));
     });
+}
+
+void Registration::deleteIfOwn(const HttpResponse &response)
+{
+    if (response.status != 200) {
+        finishRemoval(response.status == 404 ? std::string() : problemOf(response));
+        return;
+    }
+    const Json entry = entryOf(response);
+    const bool isNewer = !m_writtenAt.empty() && stringMember(entry, "updated_at") > m_writtenAt;
+    if (isNewer || entry.value("endpoints", Json()) != endpoints()) {
+        log("The host " + m_path + " is not deleted, because another instance or a user has written it.");
+        finishRemoval({});
+        return;
+    }
+    m_etag = response.etag;
+    sendDeletion();
 }
 
 void Registration::finishRemoval(const std::string &problem)
@@ -217,23 +311,33 @@ void Registration::logProblem(const std::string &problem)
         log(problem);
 }
 
-Json Registration::document() const
+Json Registration::endpoints() const
 {
     std::string address = m_nodes.localAddress;
     if (isLoopback(address)) {
         if (std::string other = addressOfFirstInterface(); !other.empty())
             address = std::move(other);
     }
-    Json document = m_options.attributes;
-    document["name"] = m_options.name;
-    document["ttl"] = m_options.ttl;
-    document["reap"] = 3600;
-    Json &endpoints = document["endpoints"] = Json::object();
+    Json endpoints = Json::object();
     for (const auto &[name, endpoint] : m_options.endpoints.items())
         endpoints[name] = withAddress(endpoint.get<std::string>(), address);
+    return endpoints;
+}
+
+std::string Registration::document() const
+{
+    Json own{{"name", m_options.name}, {"ttl", m_options.ttl}, {"reap", 3600}, {"endpoints", endpoints()}};
+    if (!m_options.labels.empty())
+        own["labels"] = m_options.labels;
     if (!m_versions.empty())
-        document["using"] = m_versions;
-    return document;
+        own["using"] = m_versions;
+    // `nesoi put` warns about hosts without this marker. An attribute of the user with its name stays.
+    if (m_options.usesApplications && m_options.attributes.find("nesoi_files") == nullptr)
+        own["nesoi_files"] = 1;
+    ConfigValue document = m_options.attributes;
+    if (const Result<ConfigValue, SyntaxError> members = parseStrictJson(toText(own)))
+        applyMergePatch(document, *members);
+    return printCompact(document);
 }
 
 } // namespace nesoi

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/format.h"
 #include "document.h"
 #include "nodes.h"
 
@@ -15,7 +16,9 @@ namespace nesoi
 struct HostOptions {
     std::string service;
     std::string name;
-    Json attributes = Json::object(); ///< `labels` and those of the user
+    std::vector<std::string> labels;
+    bool usesApplications = false;
+    ConfigValue attributes{ConfigValue::Type::Object}; ///< Those of the user
     Json endpoints = Json::object(); ///< URIs by name. This machine's address is added to those without a host.
     std::string check; ///< URL with http, https or tcp; empty: the program is always considered healthy
     int ttl = 10; ///< In seconds
@@ -25,6 +28,8 @@ struct HostOptions {
 std::string withAddress(const std::string &endpoint, const std::string &address);
 
 /// Registers the program as a host of a service while its check succeeds.
+///
+/// If two instances have the same name, the one that has started later gets the host. The other one waits for its end.
 class Registration
 {
 public:
@@ -45,10 +50,15 @@ private:
     void processCheck(const HttpResponse &response);
     void sendHeartbeat();
     void processHeartbeat(const HttpResponse &response);
+    void requestEntry();
+    void processEntry(const HttpResponse &response);
+    [[nodiscard]] bool belongsToOtherInstance(const Json &entry);
     void sendDeletion();
+    void deleteIfOwn(const HttpResponse &response);
     void finishRemoval(const std::string &problem);
     void logProblem(const std::string &problem);
-    [[nodiscard]] Json document() const;
+    [[nodiscard]] Json endpoints() const;
+    [[nodiscard]] std::string document() const;
 
     Nodes &m_nodes;
     HostOptions m_options;
@@ -62,6 +72,11 @@ private:
     Clock::time_point m_startedAt;
     Clock::time_point m_checkedAt;
     bool m_mayBeRegistered = false; ///< A node may have the host.
+    std::string m_etag; ///< Condition for the next write; empty: it replaces every entry
+    std::string m_writtenAt; ///< `updated_at` of the last heartbeat; empty if its response is missing
+    bool m_wasOverwritten = false; ///< The last heartbeat has replaced the entry of another writer.
+    std::string m_otherWrittenAt; ///< `updated_at` of the entry while another instance has the host
+    Clock::time_point m_otherSeenAt; ///< When m_otherWrittenAt has changed
     std::function<void()> m_removed; ///< Set while the host is being removed
     std::string m_problem; ///< The last one that was logged; empty after a success
 };

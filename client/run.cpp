@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "run.h"
+#include "applicationwatch.h"
 #include "environment.h"
-#include "filewriter.h"
+#include "jobcontrol.h"
 #include "output.h"
-#include "program.h"
+#include "processtree.h"
 
 #include <sys/signalfd.h>
-#include <sys/wait.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
@@ -25,113 +26,20 @@ using namespace std::chrono_literals;
 namespace
 {
 
-constexpr std::chrono::seconds maxRestartTime = 30s; ///< After this time, a program that is restarted is killed.
+/// After this time, a program gets the signal of --on-change although it shows no handler.
+constexpr std::chrono::seconds maxHandlerWait = 10s;
 
 Clock::duration seconds(double count)
 {
     return std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(count));
 }
 
-/// Keeps a file equal to the configuration of an application.
-class ConfigurationFile
+/// Returns whether this process was started with the signal ignored, as by `nohup`.
+bool isSignalIgnored(int signal)
 {
-public:
-    /// changed: called when apply() has something to do.
-    ConfigurationFile(EventLoop &loop, Nodes &nodes, const RunOptions::Application &application,
-                      const Instance &instance, std::function<void()> changed)
-        : m_path("/app/" + application.name)
-        , m_file(application.file)
-        , m_instance(instance)
-        , m_changed(std::move(changed))
-        , m_watch(loop, nodes, m_path, [this](const HttpResponse &response) { receive(response); })
-    {
-    }
-
-    void start() { m_watch.start(); }
-
-    /// Writes the newest configuration to the file. Returns whether it has changed, or what is wrong.
-    Result<bool, Problem> apply();
-
-    [[nodiscard]] bool isAvailable() const { return !m_newest.empty(); }
-    [[nodiscard]] Json configuration() const { return parseJson(m_written).value_or(Json()); }
-    [[nodiscard]] const std::string &path() const { return m_path; }
-    [[nodiscard]] const std::string &version() const { return m_writtenVersion; }
-
-private:
-    void receive(const HttpResponse &response);
-    void receiveDocument(const std::string &text);
-    void useFile(const std::string &problem);
-
-    std::string m_path;
-    std::string m_file;
-    Instance m_instance;
-    std::function<void()> m_changed;
-    ResourceWatch m_watch;
-    std::string m_newest; ///< The newest configuration, as text; empty if there is none yet
-    std::string m_newestVersion; ///< `updated_at` of its document; empty if it is from the file
-    std::string m_written; ///< The configuration in the file
-    std::string m_writtenVersion;
-};
-
-void ConfigurationFile::receive(const HttpResponse &response)
-{
-    if (response.status == 200)
-        receiveDocument(response.body);
-    else if (response.status != 404)
-        useFile(problemOf(response));
-    else if (isAvailable())
-        log("The application " + m_path + " was deleted. The program keeps its configuration.");
-    else
-        log("The application " + m_path + " does not exist yet. The program starts when it is created.");
-}
-
-void ConfigurationFile::receiveDocument(const std::string &text)
-{
-    const std::optional<Json> document = parseJson(text);
-    const Result<Json, Problem> configuration = document
-        ? configurationFor(m_instance, *document)
-        : Result<Json, Problem>(Problem{"The node has not responded with JSON."});
-    if (!configuration) {
-        log(m_path + " is ignored: " + configuration.error().text);
-        return;
-    }
-    // After a change of nodes, an older version may come first. Versions are times, whose texts have their order.
-    const std::string version = stringMember(*document, "updated_at");
-    if (version < m_newestVersion)
-        return;
-    m_newest = toText(*configuration);
-    m_newestVersion = version;
-    m_changed();
-}
-
-/// Uses the configuration of the last time if no node has responded yet.
-void ConfigurationFile::useFile(const std::string &problem)
-{
-    if (isAvailable()) {
-        log("Changes of " + m_path + " are not noticed at the moment: " + problem);
-        return;
-    }
-    const Result<std::string, Problem> text = readFile(m_file, HttpRequest().maxResponse);
-    const std::optional<Json> configuration = text ? parseJson(*text) : std::nullopt;
-    if (!configuration) {
-        log("The program starts when the configuration " + m_path + " can be read: " + problem);
-        return;
-    }
-    log("The program uses " + m_file + " as it is, because " + m_path + " cannot be read: " + problem);
-    m_newest = m_written = toText(*configuration);
-    m_changed();
-}
-
-Result<bool, Problem> ConfigurationFile::apply()
-{
-    const bool hasChanged = m_newest != m_written;
-    if (hasChanged) {
-        if (const std::optional<Problem> problem = replaceFile(m_file, m_newest))
-            return *problem;
-    }
-    m_written = m_newest;
-    m_writtenVersion = m_newestVersion;
-    return hasChanged;
+    using Action = struct sigaction;
+    Action action{};
+    return sigaction(signal, nullptr, &action) == 0 && action.sa_handler == SIG_IGN;
 }
 
 /// Supervises the program.
@@ -147,91 +55,134 @@ private:
     enum class State {
         Waiting, ///< For the configuration
         Running,
-        Stopping, ///< From the deletion of the host until the program has ended
+        Stopping, ///< From the deletion of the host until all processes have ended
     };
 
-    void handleSignal(int signal, bool isFromTerminal);
+    void handleSignal(const signalfd_siginfo &info);
+    void forwardSignal(const signalfd_siginfo &info);
+    void suspend(bool hasProgramSignal);
     void terminate();
-    void processEndedChildren();
+    void processEndOfProgram(int code);
+    void restartOrExit();
     void processChange();
     void applyChange();
-    void passOnChange();
+    void restartProgram();
+    void signalChange();
     void startProgram();
     void stopProgram();
-    void sendToProgram(int signal);
     void exitWith(int code);
     void removeHost(std::function<void()> done);
-    [[nodiscard]] Result<bool, Problem> writeFiles();
+    [[nodiscard]] bool writeFiles(bool isStart);
+    [[nodiscard]] std::vector<std::string> variables() const;
     [[nodiscard]] Json versions() const;
 
     Nodes m_nodes;
     RunOptions m_options;
     EventLoop m_loop;
-    std::list<ConfigurationFile> m_files;
+    std::list<ApplicationWatch> m_applications;
     std::optional<Registration> m_registration;
+    ProcessTree m_tree;
     Timer m_splay;
     Timer m_signalRetry;
     Timer m_drain;
-    Timer m_restartLimit;
     State m_state = State::Waiting;
-    pid_t m_program = 0; ///< 0 while it does not run
     bool m_restarts = false; ///< Whether the program starts again when it has ended
     bool m_isTerminating = false; ///< SIGTERM has come.
-    bool m_hasWarned = false; ///< That the program does not handle the signal
+    bool m_hasPendingChange = false; ///< A configuration was applied, and --on-change has not happened yet.
+    std::optional<Clock::time_point> m_signalDue; ///< Set while the program shows no handler for a change
+    Clock::time_point m_signalRiskEnd; ///< Until then, the signal for a change may end a program without a handler.
+    int m_programExitCode = 0;
     std::optional<int> m_exitCode;
 };
 
 Supervisor::Supervisor(Nodes nodes, RunOptions options)
     : m_nodes(std::move(nodes))
     , m_options(std::move(options))
+    , m_tree(
+          m_loop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); })
     , m_splay(m_loop, [this] { applyChange(); })
-    , m_signalRetry(m_loop, [this] { passOnChange(); })
-    , m_drain(m_loop, [this] { sendToProgram(SIGTERM); })
-    , m_restartLimit(m_loop, [this] { sendToProgram(SIGKILL); })
+    , m_signalRetry(m_loop, [this] { signalChange(); })
+    , m_drain(m_loop, [this] { m_tree.terminate(); })
 {
     for (const RunOptions::Application &application : m_options.applications)
-        m_files.emplace_back(m_loop, m_nodes, application, m_options.instance, [this] { processChange(); });
+        m_applications.emplace_back(m_loop, m_nodes, application, m_options, [this] { processChange(); });
     if (m_options.host)
         m_registration.emplace(m_loop, m_nodes, *m_options.host);
 }
 
 int Supervisor::exec()
 {
-    // Signals that report an error of this process, or stop it in a terminal, keep their usual effect.
+    // Signals that report an error of this process, or stop it in the background, keep their usual effect.
     sigset_t signals;
     sigfillset(&signals);
-    for (const int signal :
-         {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGPIPE, SIGSEGV, SIGSYS, SIGTRAP, SIGTSTP, SIGTTIN, SIGTTOU})
+    for (const int signal : {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGPIPE, SIGSEGV, SIGSYS, SIGTRAP, SIGTTIN, SIGTTOU})
         sigdelset(&signals, signal);
-    m_loop.handleSignals(signals, [this](const signalfd_siginfo &signal) {
-        handleSignal(static_cast<int>(signal.ssi_signo), signal.ssi_code == SI_KERNEL);
-    });
+    m_loop.handleSignals(signals, [this](const signalfd_siginfo &info) { handleSignal(info); });
+    m_tree.collectEndedChildren(); // Those of a script that has become this process
 
-    for (ConfigurationFile &file : m_files)
-        file.start();
+    for (ApplicationWatch &application : m_applications)
+        application.start();
     processChange();
     while (!m_exitCode)
         m_loop.processEvents();
     return *m_exitCode;
 }
 
-void Supervisor::handleSignal(int signal, bool isFromTerminal)
+void Supervisor::handleSignal(const signalfd_siginfo &info)
 {
-    if (signal == SIGCHLD)
-        processEndedChildren();
-    else if (signal == SIGTERM)
+    const auto signal = static_cast<int>(info.ssi_signo);
+    const auto sender = static_cast<pid_t>(info.ssi_pid);
+    if (signal == SIGCHLD) {
+        m_tree.collectEndedChildren();
+        return;
+    }
+    // SIGXFSZ comes from this process. A script with `trap 'kill 0' EXIT` returns the SIGTERM that it has received.
+    if (sender == getpid() || (signal == SIGTERM && m_tree.isBeingTerminated(sender)))
+        return;
+    const bool isHangUp = signal == SIGHUP && (m_state == State::Waiting || info.ssi_code == SI_KERNEL);
+    const bool asksToEnd = signal == SIGINT || signal == SIGQUIT || (isHangUp && !isSignalIgnored(SIGHUP));
+    if (asksToEnd) {
+        m_restarts = false;
+        m_signalRiskEnd = {};
+    }
+    if (signal == SIGTERM)
         terminate();
-    else if (m_program != 0 && !isFromTerminal) // A terminal also sends its signals to the program.
-        sendToProgram(signal);
-    else if (m_program == 0 && (signal == SIGINT || signal == SIGHUP || signal == SIGQUIT))
+    else if (signal == SIGTSTP)
+        suspend(isFromTerminal(info) && m_tree.sharesProcessGroup());
+    else if (!m_tree.isEmpty())
+        forwardSignal(info);
+    else if (asksToEnd)
         exitWith(128 + signal);
+}
+
+void Supervisor::forwardSignal(const signalfd_siginfo &info)
+{
+    if (isFromTerminal(info) && m_tree.sharesProcessGroup())
+        return;
+    const auto signal = static_cast<int>(info.ssi_signo);
+    const bool isReload = (signal == SIGHUP || signal == SIGUSR1 || signal == SIGUSR2) && info.ssi_code != SI_KERNEL;
+    if (signal == SIGINT || signal == SIGQUIT)
+        m_tree.sendThroughShells(signal);
+    else if (!isReload || m_tree.sendToHandlers(signal) == SignalUse::None)
+        m_tree.sendToProgram(signal);
+}
+
+/// hasProgramSignal: the terminal has also sent SIGTSTP to the program.
+void Supervisor::suspend(bool hasProgramSignal)
+{
+    if (isSignalIgnored(SIGTSTP))
+        return;
+    if (!hasProgramSignal) // Outside the job of a shell, SIGTSTP has no effect.
+        m_tree.sendToAll(m_tree.sharesProcessGroup() ? SIGTSTP : SIGSTOP);
+    suspendThisProcess();
+    m_tree.sendToAll(SIGCONT);
 }
 
 void Supervisor::terminate()
 {
     const bool isRepeated = std::exchange(m_isTerminating, true);
     m_restarts = false;
-    if (m_program == 0)
+    if (m_state == State::Waiting)
         exitWith(128 + SIGTERM);
     else if (m_state == State::Running)
         stopProgram();
@@ -239,34 +190,33 @@ void Supervisor::terminate()
         m_drain.start(0s);
 }
 
-/// As process 1 of a container, this process also gets the children of other processes that have ended.
-void Supervisor::processEndedChildren()
+void Supervisor::processEndOfProgram(int code)
 {
-    int status = 0;
-    while (const pid_t child = waitpid(-1, &status, WNOHANG)) {
-        if (child < 0)
-            break;
-        if (child != m_program)
-            continue;
-        m_program = 0;
-        m_state = State::Stopping;
-        m_drain.stop();
-        m_restartLimit.stop();
-        m_signalRetry.stop();
-        const int code = exitCode(status);
-        removeHost([this, code] {
-            if (m_restarts)
-                startProgram();
-            else
-                m_exitCode = code;
-        });
+    if (m_state == State::Running && code == 128 + m_options.signal && Clock::now() < m_signalRiskEnd) {
+        log("The signal for the change has ended the program, so it is restarted. Use --on-change restart for it.");
+        m_restarts = true;
     }
+    m_programExitCode = code;
+    m_state = State::Stopping;
+    m_drain.stop();
+    m_signalRetry.stop();
+    removeHost([] {});
+}
+
+void Supervisor::restartOrExit()
+{
+    removeHost([this] {
+        if (m_restarts)
+            startProgram();
+        else
+            m_exitCode = m_programExitCode;
+    });
 }
 
 /// A file can be written.
 void Supervisor::processChange()
 {
-    const bool isComplete = std::all_of(m_files.begin(), m_files.end(), std::mem_fn(&ConfigurationFile::isAvailable));
+    const bool isComplete = std::ranges::all_of(m_applications, &ApplicationWatch::isAvailable);
     if (m_state == State::Waiting && isComplete) {
         startProgram();
     } else if (m_state == State::Running && !m_splay.isActive()) {
@@ -278,65 +228,67 @@ void Supervisor::processChange()
 
 void Supervisor::applyChange()
 {
-    if (m_state != State::Running)
+    if (m_state != State::Running || !writeFiles(false))
         return;
-    const Result<bool, Problem> hasChanged = writeFiles();
-    if (!hasChanged) {
-        log(hasChanged.error().text);
-        m_splay.start(10s);
-    } else if (*hasChanged) {
-        passOnChange();
-    } else if (m_registration && !m_signalRetry.isActive()) {
+    const bool hasChanged = std::exchange(m_hasPendingChange, false);
+    if (hasChanged && m_options.onChange == RunOptions::OnChange::Restart)
+        restartProgram();
+    else if (hasChanged && m_options.onChange == RunOptions::OnChange::Signal)
+        signalChange();
+    else if (m_registration && !m_signalRetry.isActive())
         m_registration->setVersions(versions());
-    }
 }
 
-void Supervisor::passOnChange()
+void Supervisor::restartProgram()
 {
-    if (m_options.onChange == RunOptions::OnChange::Restart) {
-        log("The configuration has changed. The program is restarted.");
-        m_restarts = true;
-        m_restartLimit.start(seconds(m_options.drain) + maxRestartTime);
-        stopProgram();
-        return;
-    }
-    if (m_options.onChange == RunOptions::OnChange::Signal) {
-        // A program that is still starting would be ended by the signal.
-        if (!handlesSignal(m_program, m_options.signal)) {
-            if (!std::exchange(m_hasWarned, true))
-                log("The configuration has changed, but the program has no handler for the signal yet.");
-            m_signalRetry.start(1s);
+    log("The configuration has changed. The program is restarted.");
+    m_restarts = true;
+    m_tree.killAfter(seconds(m_options.drain) + ProcessTree::maxStopTime);
+    stopProgram();
+}
+
+void Supervisor::signalChange()
+{
+    const SignalUse use = m_tree.sendToHandlers(m_options.signal);
+    if (use == SignalUse::None) { // A program that is still starting would be ended by the signal.
+        if (!m_signalDue) {
+            log("The configuration has changed, but the program has no handler for the signal yet. It gets the signal "
+                "within "
+                + std::to_string(maxHandlerWait.count()) + " s.");
+            m_signalDue = Clock::now() + maxHandlerWait;
+        }
+        if (Clock::now() < *m_signalDue) {
+            m_signalRetry.start(500ms);
             return;
         }
-        sendToProgram(m_options.signal);
+        m_tree.sendToProgram(m_options.signal);
     }
+    m_signalRetry.stop();
+    m_signalDue.reset();
+    if (use != SignalUse::Handler)
+        m_signalRiskEnd = Clock::now() + ProcessTree::maxStopTime;
     if (m_registration)
         m_registration->setVersions(versions());
 }
 
 void Supervisor::startProgram()
 {
-    if (const Result<bool, Problem> hasChanged = writeFiles(); !hasChanged) {
-        log(hasChanged.error().text);
+    if (!writeFiles(true) && m_state == State::Waiting) { // A restart can use the files that exist.
         exitWith(1);
         return;
     }
-    ProgramStart start{.command = m_options.command, .variables = {}, .endsWithParent = true};
-    if (!m_options.environmentPrefix.empty()) {
-        for (const ConfigurationFile &file : m_files) {
-            std::vector<std::string> variables
-                = environmentVariables(m_options.environmentPrefix, file.configuration());
-            std::move(variables.begin(), variables.end(), std::back_inserter(start.variables));
-        }
-    }
-    const Result<pid_t, StartFailure> program = nesoi::startProgram(start);
-    if (!program) {
-        exitWith(program.error());
+    ProgramStart start{.command = m_options.command, .variables = variables(), .defaultSignals = {SIGTERM}};
+    if (m_options.onChange == RunOptions::OnChange::Signal)
+        start.defaultSignals.push_back(m_options.signal);
+    if (const std::optional<StartFailure> failure = m_tree.start(std::move(start))) {
+        exitWith(*failure);
         return;
     }
-    m_program = *program;
     m_state = State::Running;
     m_restarts = false;
+    m_hasPendingChange = false;
+    m_signalDue.reset();
+    m_signalRiskEnd = {};
     if (m_registration)
         m_registration->start(versions());
 }
@@ -345,17 +297,13 @@ void Supervisor::startProgram()
 void Supervisor::stopProgram()
 {
     m_state = State::Stopping;
+    m_signalRetry.stop();
     removeHost([this] { m_drain.start(seconds(m_options.drain)); });
-}
-
-void Supervisor::sendToProgram(int signal)
-{
-    if (m_program != 0)
-        kill(m_program, signal);
 }
 
 void Supervisor::exitWith(int code)
 {
+    m_state = State::Stopping;
     removeHost([this, code] { m_exitCode = code; });
 }
 
@@ -367,24 +315,39 @@ void Supervisor::removeHost(std::function<void()> done)
         done();
 }
 
-Result<bool, Problem> Supervisor::writeFiles()
+/// Returns false if a file cannot be written. It is then tried again later.
+bool Supervisor::writeFiles(bool isStart)
 {
-    bool hasChanged = false;
-    for (ConfigurationFile &file : m_files) {
-        Result<bool, Problem> result = file.apply();
-        if (!result)
-            return result;
-        hasChanged |= *result;
+    bool isWritten = true;
+    for (ApplicationWatch &application : m_applications) {
+        const bool hasChanged = application.hasChanged();
+        if (const std::optional<Problem> problem = application.apply(isStart)) {
+            log(problem->text);
+            m_splay.start(10s);
+            isWritten = false;
+        } else {
+            m_hasPendingChange |= hasChanged;
+        }
     }
-    return hasChanged;
+    return isWritten;
+}
+
+std::vector<std::string> Supervisor::variables() const
+{
+    if (!m_options.environmentPrefix)
+        return {};
+    Environment environment(*m_options.environmentPrefix);
+    for (const ApplicationWatch &application : m_applications)
+        environment.add(application.path(), application.current());
+    return environment.variablesFor(m_options.command);
 }
 
 Json Supervisor::versions() const
 {
     Json versions = Json::object();
-    for (const ConfigurationFile &file : m_files) {
-        if (!file.version().empty())
-            versions[file.path()] = file.version();
+    for (const ApplicationWatch &application : m_applications) {
+        if (!application.current().version.empty())
+            versions[application.path()] = application.current().version;
     }
     return versions;
 }
@@ -393,6 +356,7 @@ Json Supervisor::versions() const
 
 int run(Nodes nodes, RunOptions options)
 {
+    reserveStandardDescriptors();
     return Supervisor(std::move(nodes), std::move(options)).exec();
 }
 

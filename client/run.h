@@ -17,13 +17,13 @@ namespace nesoi
 struct RunOptions {
     struct Application {
         std::string name;
-        std::string file;
+        std::string file; ///< Empty if there is none
     };
     enum class OnChange { Nothing, Signal, Restart };
 
     std::vector<Application> applications;
     Instance instance;
-    std::string environmentPrefix; ///< Empty: no environment variables
+    std::optional<std::string> environmentPrefix; ///< Set if the program gets environment variables
     OnChange onChange = OnChange::Nothing;
     int signal = 0; ///< For OnChange::Signal
     double splay = 0; ///< In seconds

@@ -45,7 +45,7 @@ std::optional<Problem> readOnChange(const std::string &text, RunOptions &run)
     return std::nullopt;
 }
 
-std::optional<Problem> readAttributes(const std::vector<std::string> &texts, Json &attributes)
+std::optional<Problem> readAttributes(const std::vector<std::string> &texts, ConfigValue &attributes)
 {
     static constexpr std::array reserved{"endpoints", "labels", "name", "reap", "ttl", "updated_at", "using"};
     for (const std::string &text : texts) {
@@ -56,7 +56,11 @@ std::optional<Problem> readAttributes(const std::vector<std::string> &texts, Jso
             return Problem{"--attribute cannot set \"" + attribute->first + "\": nesoi sets it itself."};
         const std::optional<Json> value = parseJson(attribute->second);
         const bool isJson = value && !value->is_number_float(); // The version 1.10 must not become 1.1.
-        attributes[attribute->first] = isJson ? *value : Json(attribute->second);
+        Result<ConfigValue, SyntaxError> exact = parseStrictJson(attribute->second); // Keeps numbers as they are
+        if (!isJson || !exact)
+            exact = parseStrictJson(toText(isJson ? *value : Json(attribute->second)));
+        if (exact)
+            attributes.set(attribute->first, *exact);
     }
     return std::nullopt;
 }
@@ -75,14 +79,14 @@ std::optional<Problem> readEndpoints(const std::vector<std::string> &texts, Json
 std::optional<Problem> readApplications(const std::vector<std::string> &texts, RunOptions &run)
 {
     for (const std::string &text : texts) {
-        const auto application = splitPair(text);
+        const auto application = isName(text) ? std::pair(text, std::string()) : splitPair(text);
         if (!application || !isName(application->first))
-            return Problem{"--app must be NAME=FILE, such as shop=/etc/shop.json, not \"" + text + "\"."};
+            return Problem{"--app must be NAME or NAME=FILE, such as shop=/etc/shop.json, not \"" + text + "\"."};
         run.applications.push_back({application->first, application->second});
     }
-    if (run.applications.empty() && (!run.environmentPrefix.empty() || run.onChange != RunOptions::OnChange::Nothing))
+    const std::string prefix = run.environmentPrefix.value_or("");
+    if (run.applications.empty() && (!prefix.empty() || run.onChange != RunOptions::OnChange::Nothing))
         return Problem{"--env and --on-change need an application: add --app NAME=FILE."};
-    const std::string &prefix = run.environmentPrefix;
     if (!prefix.empty() && (!isName(prefix) || prefix.find_first_of(".-") != std::string::npos || prefix[0] <= '9'))
         return Problem{"--env must be the beginning of a variable's name, such as SHOP_, not \"" + prefix + "\"."};
     return std::nullopt;
@@ -135,10 +139,10 @@ std::optional<Problem> checkLabels(const std::vector<std::string> &labels)
 void addRunOptions(CLI::App *run, RunArguments &arguments)
 {
     addList(
-        run, "--app", arguments.applications, "NAME=FILE",
+        run, "--app", arguments.applications, "NAME[=FILE]",
         "Writes the configuration of this application to the\nfile before the program starts and after each change");
-    run->add_option(
-           "--env", arguments.run.environmentPrefix,
+    run->add_option_function<std::string>(
+           "--env", [&arguments](const std::string &prefix) { arguments.run.environmentPrefix = prefix; },
            "Also passes strings, numbers and booleans of the\nconfiguration as variables, such as PREFIX_COLOR")
         ->option_text("PREFIX_");
     run->add_option(
@@ -198,8 +202,8 @@ std::optional<Problem> readRunOptions(RunArguments &arguments, const std::vector
         problem = readAttributes(arguments.attributes, arguments.registration.attributes);
     if (problem)
         return problem;
-    if (!arguments.labels.empty())
-        arguments.registration.attributes["labels"] = arguments.labels;
+    arguments.registration.labels = arguments.labels;
+    arguments.registration.usesApplications = !arguments.applications.empty();
     if (!arguments.service.empty())
         arguments.run.host = arguments.registration;
     arguments.run.command = command;

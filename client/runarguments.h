@@ -20,7 +20,7 @@ namespace nesoi
 
 /// What the command line of `nesoi run` contains, before it is checked.
 struct RunArguments {
-    std::vector<std::string> applications; ///< "NAME=FILE"
+    std::vector<std::string> applications; ///< "NAME" or "NAME=FILE"
     std::vector<std::string> labels;
     std::string onChange;
     std::string service; ///< "SERVICE" or "SERVICE/HOST"

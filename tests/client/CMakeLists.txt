@@ -13,8 +13,12 @@ foreach(case
 
     # nesoi run
     Configuration
+    Delivery
+    FileKinds
+    ProcessTree
     Registration
     Supervision
+    Terminal
 )
     string(TOLOWER client_${case} name)
     add_test(NAME ${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run

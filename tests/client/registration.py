@@ -105,3 +105,52 @@ class Registration(ClientTest):
         node.kill()
         self.assertEqual(client.stop(), 0)
         self.assertIn("could not be deleted", client.output())
+
+    def start_instance(self, node, port, *options):
+        client = self.start_client(node, "run", "--srv", "shop/web1", "--endpoint", f"http=http://127.0.0.1:{port}/",
+                                   *options, "--", "sleep", 3600)
+        self.await_port(node, port)
+        return client
+
+    def await_port(self, node, port):
+        eventually(f"the host has the port {port}", lambda: f":{port}/" in str(node.get("/srv/shop")), LIMIT)
+
+    def test_the_entry_of_another_instance_is_not_deleted(self):
+        node = self.start_node()
+        old, new = (self.start_instance(node, port, "--ttl", 3600) for port in (1, 2))
+        old.stop()
+        self.assertIn("another instance", old.output())
+        self.assertEqual(node.alive_hosts(), ["web1"])
+        new.stop()
+        self.assertEqual(node.get("/srv/shop"), {})
+
+    def test_the_older_instance_waits_for_the_end_of_the_newer_one(self):
+        node = self.start_node()
+        old = self.start_instance(node, 1, "--ttl", 1)
+        new = self.start_instance(node, 2, "--ttl", 3600)
+        old.await_output("Another instance")
+        self.await_port(node, 2)
+        new.stop()
+        self.await_port(node, 1)
+        self.start_instance(node, 3, "--ttl", 2).kill()
+        self.await_port(node, 1)
+
+    def test_instances_with_the_same_endpoints_notice_each_other(self):
+        node = self.start_node()
+        clients = [self.start_instance(node, 1, "--ttl", 1) for _ in range(2)]
+        eventually("one warns", lambda: any("Another instance" in client.output() for client in clients), LIMIT)
+
+    def test_a_host_that_was_deleted_or_edited_is_registered_again(self):
+        node = self.start_node()
+        self.start_instance(node, 1, "--ttl", 1)
+        node.request("DELETE", HOST)
+        self.await_port(node, 1)
+        node.put(HOST, node.get(HOST) | {"note": 1})
+        eventually("the edit is replaced", lambda: "note" not in node.get(HOST), LIMIT)
+
+    def test_the_host_has_the_marker_for_files_and_exact_numbers(self):
+        node = self.start_node()
+        node.put("/app/shop", {"config": 1})
+        self.start_instance(node, 1, "--app", f"shop={self.folder}/shop.json", "--attribute", "versions=[1.10]")
+        self.assertEqual(node.get(HOST)["nesoi_files"], 1)
+        self.assertRegex(node.request("GET", HOST)[1], rb"\[\s*1\.10\s*\]")

@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "program.h"
+
+namespace nesoi
+{
+
+/// The process between `nesoi run` and its program.
+///
+/// It adopts the descendants that lose their parent, so that none can leave the tree. It ends after the last of them.
+/// If `nesoi run` is killed, it kills them all.
+struct Keeper {
+    pid_t process = 0;
+    pid_t program = 0;
+    /// A pipe that does not block. When the program has ended, the keeper writes its exit code as an int, and sends
+    /// SIGCHLD. The caller closes it.
+    int exitCodePipe = -1;
+};
+
+/// Starts a keeper, which starts the program. An error is the exit code for it, after a message.
+Result<Keeper, StartFailure> startKeeper(const ProgramStart &start);
+
+} // namespace nesoi

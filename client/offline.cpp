@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "offline.h"
+#include "regularfile.h"
+
+#include <sys/stat.h>
+#include <sys/xattr.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <cstdlib>
+#include <filesystem>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr std::size_t maxOfflineBytes = std::size_t{1} << 30; ///< The largest --max-body of a node
+
+/// Returns an empty path if no variable names a folder.
+std::filesystem::path cacheFolder()
+{
+    for (const auto &[variable, rest] :
+         {std::pair("XDG_CACHE_HOME", "/nesoi/run"), std::pair("CACHE_DIRECTORY", "/nesoi/run"), // A list, from systemd
+          std::pair("HOME", "/.cache/nesoi/run")}) {
+        const char *value = std::getenv(variable);
+        const std::string folder = value != nullptr ? value : "";
+        if (folder.starts_with('/'))
+            return folder.substr(0, folder.find(":/")) + rest;
+    }
+    return {};
+}
+
+bool isPrivateFolder(const std::filesystem::path &folder)
+{
+    using Status = struct stat;
+    Status status{};
+    return lstat(folder.c_str(), &status) == 0 && S_ISDIR(status.st_mode) && status.st_uid == geteuid()
+        && (status.st_mode & 077U) == 0;
+}
+
+std::optional<std::string> readRegularFile(const std::string &path)
+{
+    std::error_code error;
+    if (!std::filesystem::is_regular_file(path, error))
+        return std::nullopt;
+    Result<std::string, Problem> bytes = readFile(std::filesystem::absolute(path, error), maxOfflineBytes);
+    return bytes ? std::optional(*std::move(bytes)) : std::nullopt;
+}
+
+CacheEntry formatEntry(const std::string &file)
+{
+    std::error_code error;
+    return {"format", {std::filesystem::canonical(file, error).string()}};
+}
+
+std::optional<ConfigFormat> recordedFormat(const std::string &file)
+{
+    std::array<char, 32> name{};
+    if (getxattr(file.c_str(), formatAttribute, name.data(), name.size() - 1) > 0)
+        return parseFormat(name.data());
+    return parseFormat(formatEntry(file).read().value_or(""));
+}
+
+ConfigFormat guessFormat(const std::string &file, std::string_view text)
+{
+    const auto hasKeys = [&](ConfigFormat format) {
+        const Result<ConfigValue, SyntaxError> values = parseConfig(format, text);
+        return values && values->type == ConfigValue::Type::Object;
+    };
+    const ConfigFormat named = formatOfFileName(file);
+    if (hasKeys(ConfigFormat::Json)) // An application without a file is JSON under any name.
+        return ConfigFormat::Json;
+    for (const ConfigFormat format : {named, ConfigFormat::Toml, ConfigFormat::Yaml}) {
+        if (hasKeys(format))
+            return format;
+    }
+    // The remaining formats accept nearly every text, also a damaged one of another format.
+    if (text.find('=') == std::string_view::npos || text.starts_with('{') || parseConfig(ConfigFormat::Json, text))
+        return named;
+    const bool hasSections = text.starts_with('[') || text.find("\n[") != std::string_view::npos;
+    for (const ConfigFormat format : {hasSections ? ConfigFormat::Ini : ConfigFormat::Env, ConfigFormat::Properties}) {
+        if (hasKeys(format))
+            return format;
+    }
+    return named;
+}
+
+} // namespace
+
+CacheEntry::CacheEntry(const std::string &name, std::vector<std::string> keys)
+{
+    std::sort(keys.begin(), keys.end());
+    std::uint64_t hash = 0xcbf29ce484222325; // FNV-1a, which stays the same after an upgrade, unlike std::hash
+    for (const std::string &key : keys) {
+        for (const char c : key + '\n')
+            hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+    }
+    m_path = cacheFolder() / (name + '-' + std::to_string(hash));
+}
+
+std::optional<std::string> CacheEntry::read() const
+{
+    return isPrivateFolder(cacheFolder()) ? readRegularFile(m_path) : std::nullopt;
+}
+
+bool CacheEntry::write(std::string_view bytes) const
+{
+    std::filesystem::path folder;
+    for (const std::filesystem::path &part : cacheFolder()) {
+        folder /= part;
+        mkdir(folder.c_str(), 0700);
+    }
+    return isPrivateFolder(folder) && writeRegularFile(m_path, bytes).ok();
+}
+
+void recordFormat(const std::string &file, ConfigFormat format)
+{
+    if (recordedFormat(file) == format)
+        return;
+    const std::string name(formatName(format));
+    if (setxattr(file.c_str(), formatAttribute, name.data(), name.size(), 0) != 0)
+        std::ignore = formatEntry(file).write(name);
+}
+
+std::optional<Configuration> readLastFile(const std::string &file)
+{
+    const std::optional<std::string> bytes = readRegularFile(file);
+    const std::optional<ConfigFormat> recorded = recordedFormat(file);
+    if (!bytes || (bytes->empty() && !recorded)) // Users create an empty file to set its permissions.
+        return std::nullopt;
+    const std::string text = decodeText(*bytes).text;
+    const ConfigFormat format = recorded ? *recorded : guessFormat(file, text);
+    Result<ConfigValue, SyntaxError> values = parseConfig(format, text);
+    if (!values)
+        return std::nullopt;
+    Configuration configuration{.bytes = *bytes, .format = format, .values = *std::move(values)};
+    if (!recorded && format != ConfigFormat::Json)
+        configuration.warning = "The format of " + file + " is guessed: " + std::string(formatName(format)) + '.';
+    return configuration;
+}
+
+} // namespace nesoi

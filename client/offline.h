@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "configuration.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+// What `nesoi run` uses if no node responds at its start.
+
+/// A file in a cache folder that only this user can open.
+class CacheEntry
+{
+public:
+    /// Entries with the same name and the same keys, in any order, are the same file.
+    CacheEntry(const std::string &name, std::vector<std::string> keys);
+
+    [[nodiscard]] std::optional<std::string> read() const;
+    /// Returns false if there is no usable cache folder.
+    [[nodiscard]] bool write(std::string_view bytes) const;
+
+    [[nodiscard]] const std::string &path() const { return m_path; }
+
+private:
+    std::string m_path;
+};
+
+/// Records the format of a regular file for readLastFile(): in an extended attribute, or else in the cache.
+void recordFormat(const std::string &file, ConfigFormat format);
+
+/// Returns the configuration in a regular file, unless it is missing or damaged. If its format was not recorded, the
+/// format is guessed, and the result has a warning.
+std::optional<Configuration> readLastFile(const std::string &file);
+
+} // namespace nesoi

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <sys/types.h>
+
+#include <map>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The parents of all processes at one moment. It is empty if /proc is missing or belongs to another PID namespace.
+class ProcessTable
+{
+public:
+    ProcessTable();
+
+    [[nodiscard]] bool isEmpty() const { return m_children.empty(); }
+    [[nodiscard]] std::vector<pid_t> childrenOf(pid_t parent) const;
+    /// Returns these processes and their descendants, parents first.
+    [[nodiscard]] std::vector<pid_t> withDescendants(std::vector<pid_t> processes) const;
+
+private:
+    std::multimap<pid_t, pid_t> m_children; ///< By parent
+};
+
+/// Returns whether a process is a shell. Shells do not pass signals on to their commands.
+bool isShell(pid_t process);
+
+enum class SignalUse {
+    None, ///< The process ignores the signal, or would be ended by it.
+    Handler,
+    Waiting, ///< The process seems to use sigwait() or signalfd(). Linux does not show this for certain.
+};
+
+SignalUse signalUse(pid_t process, int signal);
+
+} // namespace nesoi
