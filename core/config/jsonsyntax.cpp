@@ -41,11 +41,11 @@ void appendLineBreak(std::string &out, size_t depth)
     out.append(2 * depth, ' ');
 }
 
-/// Returns the end of the string that begins with a quote at this offset of valid JSON.
+/// Returns the end of the string that begins with a quote at this offset.
 size_t endOfString(std::string_view json, size_t begin)
 {
     size_t i = begin + 1;
-    while (json[i] != '"')
+    while (i < json.size() && json[i] != '"')
         i += json[i] == '\\' ? 2 : 1;
     return i + 1;
 }

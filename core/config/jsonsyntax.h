@@ -16,7 +16,7 @@ void appendJsonString(std::string &out, std::string_view utf8);
 /// Indents valid JSON by two spaces for each level. compact: without white space. depth: of the surrounding container.
 [[nodiscard]] std::string indentJson(std::string_view compact, std::size_t depth);
 
-/// Returns the size of valid JSON without its white space.
+/// Returns the size of JSON without its white space. It need not be valid.
 [[nodiscard]] std::size_t compactJsonSize(std::string_view json);
 
 /// Returns whether a JSON number has neither a fraction nor an exponent.

@@ -50,27 +50,32 @@ size_t endOfTomlString(std::string_view text, size_t begin)
     return std::min(isMultiline ? text.find_first_not_of(quote, i) : i + 1, text.size());
 }
 
-/// Finds brackets and dotted keys that are clearly too deep. toml++ has no limit for keys, and would exhaust the stack.
-std::optional<size_t> findExcessiveDepth(std::string_view text, size_t maxDepth)
+/// Refuses dotted keys for which toml++ has no limit. Deep ones would exhaust the stack, and many take quadratic time.
+std::optional<SyntaxError> checkKeyLimits(std::string_view text, const ParseLimits &limits)
 {
+    constexpr size_t maxKeyDots = 100'000;
     std::vector<size_t> open{0}; // The depth inside each open bracket.
-    size_t depth = 0;
+    size_t dots = 0; // In the current key or value.
+    size_t keyDots = 0;
+    bool isInValue = false;
     for (size_t i = 0; i < text.size(); ++i) {
         const char c = text[i];
+        if (c == '=' || (c == ']' && !isInValue))
+            keyDots += dots;
         if (c == '"' || c == '\'')
             i = endOfTomlString(text, i) - 1;
         else if (c == '#')
             i = text.find_first_of("\r\n", i) - 1;
-        else if (c == '.')
-            ++depth;
         else if (c == '[' || c == '{')
-            open.push_back(++depth);
+            open.push_back(open.back() + dots + 1);
         else if ((c == ']' || c == '}') && open.size() > 1)
             open.pop_back();
-        else if (c == ',' || c == '\n')
-            depth = open.back();
-        if (depth > maxDepth)
-            return i;
+        dots = std::string_view("[]{},\n").find(c) != std::string_view::npos ? 0 : dots + (c == '.' ? 1 : 0);
+        isInValue = c == '=' || (isInValue && (c != '\n' || open.size() > 1));
+        if (open.back() + dots > limits.maxDepth)
+            return SyntaxError::at(text, i, tooDeepCause(limits));
+        if (keyDots > maxKeyDots)
+            return SyntaxError::at(text, i, "all keys together may have " + std::to_string(maxKeyDots) + " dots");
     }
     return std::nullopt;
 }
@@ -148,8 +153,8 @@ private:
 
 ParsedConfig parseTomlFile(std::string_view text, const ParseLimits &limits)
 {
-    if (const auto offset = findExcessiveDepth(text, limits.maxDepth))
-        return SyntaxError::at(text, *offset, tooDeepCause(limits));
+    if (auto error = checkKeyLimits(text, limits))
+        return *std::move(error);
     const toml::parse_result parsed = toml::parse(text);
     if (parsed)
         return TomlConverter(text, limits).convert(parsed.table(), 0);

@@ -133,9 +133,13 @@ Problem suggestFileRoute(Problem problem, const ResourcePath &path)
 Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits)
 {
     const bool isLarge = body.size() > limits.maxJsonBytes;
+    const bool isLargeJson = isLarge && !body.contains("nesoi_file");
+    constexpr qint64 roomForUpdatedAt = 64;
+    if (isLargeJson && qint64(compactJsonSize(asStd(body))) - roomForUpdatedAt > limits.maxJsonBytes)
+        return jsonTooLarge(limits); // Without the time and memory for parsing it.
     auto object = parseCanonicalObject(body, limits.maxDepth, KeyOrder::Application);
     if (!object)
-        return isLarge && !body.contains("nesoi_file") ? jsonTooLarge(limits) : suggestFileRoute(object.error(), path);
+        return isLargeJson ? jsonTooLarge(limits) : suggestFileRoute(object.error(), path);
     const auto file = markedFile(*object);
     if (isLarge && countedSize(*object, file.has_value()) > limits.maxJsonBytes)
         return jsonTooLarge(limits);

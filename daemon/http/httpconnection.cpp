@@ -402,6 +402,8 @@ void HttpConnection::send(Response &&response)
     }
     m_closeAfter = m_closeAfter || m_worker.m_draining || (m_http10 && response.isStream)
         || (m_headOnly && response.hasBody()); // See printHead().
+    if (response.status == 413) // The API applies --max-body to applications.
+        m_worker.m_metrics.count(Refusal::BodyTooLarge);
     m_worker.m_metrics.count(m_route, m_method, response.status,
                              std::chrono::duration<double>(Clock::now() - m_startedAt).count());
     response.isPrivate = m_worker.m_budget.isPrivate;

@@ -48,7 +48,7 @@ std::optional<Response> ApplicationHandler::put(const ResourcePath &path, const 
     DocumentLimits limits = m_records.limits();
     limits.acceptsMismatch = target.value("restore") == "true";
     auto document = m_records.parse(path, request.body, limits);
-    if (document)
+    if (document || !request.body.contains("nesoi_file"))
         return m_records.submit(m_records.prepare(operation, std::move(document), request, client), request.isAlone);
 
     // An undo sends an old version as it is. A node of version 0.1.0 may have stored it without checking its file.

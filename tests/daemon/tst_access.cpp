@@ -169,6 +169,7 @@ std::map<Route, Expectation> expectations()
         {Route::Index, fixed("/", anyToken(200), anyToken(405), anyToken(405))},
         {Route::Applications, resource("/app", 405, 405, 405)},
         {Route::Application, resource("/app/there", 200, 405, 204)},
+        {Route::ConfigFile, resource("/app/there/config", 200, 405, 405)},
         {Route::Services, resource("/srv", 405, 405, 405)},
         {Route::Service, resource("/srv/there", 405, 405, 405)},
         {Route::Host, resource("/srv/there/host", 200, 405, 204)},
@@ -666,6 +667,8 @@ void TestAccess::theHistoryOfOthersIsLeftOut()
     for (int i = 0; i < 10; ++i)
         client.put("/app/unseen", applicationBody("unseen", QByteArray::number(i)), bearer(admin));
     QCOMPARE(client.get("/app/unseen/history/previous", bearer(token)).status, 403);
+    QCOMPARE(client.get("/app/unseen/config", bearer(token)).status, 403);
+    QCOMPARE(client.get("/app/unseen/config/history/previous", bearer(token)).status, 403);
     QCOMPARE(client.get("/history?path=/app/unseen", bearer(token)).status, 403);
     const QJsonArray versions = QJsonDocument::fromJson(client.get("/history?limit=1", bearer(token)).body).array();
     QCOMPARE(versions.size(), 1);

@@ -21,7 +21,7 @@ private Q_SLOTS:
     void valuesAreKept_data();
     void valuesAreKept();
     void layoutIsTheHouses();
-    void keysAreSortedAtEveryDepth();
+    void keysOutsideOfConfigAreSortedAtEveryDepth();
     void whiteSpaceAroundABodyIsForgiven();
 
     void malformedBodiesAreRefused_data();
@@ -58,7 +58,7 @@ constexpr qsizetype mebibyte = 1024 * 1024;
 /// Returns an application's body of exactly this size. Its config is one long string.
 QByteArray bodyOfSize(qsizetype size)
 {
-    const qsizetype frame = applicationBody("big", R"("")").size();
+    const qsizetype frame = applicationBody("big", R"("")").replace(" ", "").size(); // White space does not count.
     return applicationBody("big", '"' + QByteArray(size - frame, 'x') + '"');
 }
 
@@ -141,7 +141,7 @@ void TestJson::valuesAreKept()
 
 void TestJson::layoutIsTheHouses()
 {
-    m_client->put("/app/laid", applicationBody("laid", R"({ "list":[ 1,{"a":[ ],"b":{ }},[[]] ], "empty" :{}})"));
+    m_client->put("/app/laid", applicationBody("laid", R"({ "empty" :{}, "list":[ 1,{"a":[ ],"b":{ }},[[]] ]})"));
     QCOMPARE(withoutTimes(m_client->get("/app/laid")),
              QByteArray("{\n"
                         "  \"config\": {\n"
@@ -162,15 +162,17 @@ void TestJson::layoutIsTheHouses()
                         "}\n"));
 }
 
-void TestJson::keysAreSortedAtEveryDepth()
+void TestJson::keysOutsideOfConfigAreSortedAtEveryDepth()
 {
-    m_client->put("/app/sorted",
-                  R"({"z": 0, "name": "sorted", "config": [{"b": {"y": 1, "x\u0000": 2, "x": 3}, "B": 4, "\u00e4": 5,)"
-                  R"( "\ud83d\ude00": 6, "\uffff": 7, "": 8}], "A": 9})");
+    m_client->put(
+        "/app/sorted",
+        R"({"z": 0, "name": "sorted", "config": 0, "extra": [{"b": {"y": 1, "x\u0000": 2, "x": 3}, "B": 4, "\u00e4": 5,)"
+        R"( "\ud83d\ude00": 6, "\uffff": 7, "": 8}], "A": 9})");
     QCOMPARE(withoutTimes(m_client->get("/app/sorted")),
              QByteArray("{\n"
                         "  \"A\": 9,\n"
-                        "  \"config\": [\n"
+                        "  \"config\": 0,\n"
+                        "  \"extra\": [\n"
                         "    {\n"
                         "      \"\": 8,\n"
                         "      \"B\": 4,\n"
@@ -225,8 +227,8 @@ void TestJson::malformedBodiesAreRefused_data()
     add("hexadecimal", applicationBody("bad", "0x1"), "bad-json");
     add("dot without digits", applicationBody("bad", "1."), "bad-json");
     add("capital TRUE", applicationBody("bad", "TRUE"), "bad-json");
-    add("byte order mark", "\xef\xbb\xbf" + good, "bad-json");
-    add("UTF-16", QByteArray("{\0}\0", 4), "bad-json");
+    add("two byte order marks", "\xef\xbb\xbf\xef\xbb\xbf" + good, "bad-json");
+    add("incomplete UTF-16", QByteArray("{\0}", 3), "bad-json");
     add("NUL byte in a string", applicationBody("bad", QByteArray("\"a\0b\"", 5)), "bad-json");
     add("NUL byte after the end", good + '\0', "bad-json");
     add("raw line break in a string", applicationBody("bad", "\"a\nb\""), "bad-json");

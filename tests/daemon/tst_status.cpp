@@ -298,6 +298,7 @@ void TestStatus::requestsAreCountedByRouteMethodAndStatus_data()
     add("HEAD", "/app", "/app", 200);
     add("DELETE", "/app", "/app", 405);
     add("GET", "/app/counted", "/app/{name}", 404);
+    add("GET", "/app/counted/config", "/app/{name}/config", 404);
     add("PUT", "/app/counted2", "/app/{name}", 201);
     add("DELETE", "/app/counted", "/app/{name}", 404);
     add("PATCH", "/app/counted", "/app/{name}", 405);

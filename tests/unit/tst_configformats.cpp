@@ -164,6 +164,7 @@ void TestConfigFormats::anErrorHasItsPlaceAndCause_data()
     add("toml", "value", "a = 1\nb = ?", "line 2, column 5: ");
     add("toml", "letter", "é = 1", "line 1, column 1: ");
     add("toml", "deep key", "a."_ba.repeated(250'000) + "a = 1", "line 1, column 18: values may be nested");
+    add("toml", "many dots", "[a.b.c]\nd.e.f = [1.5]\n"_ba.repeated(25'001), "line 50001, column 7: all keys together");
     add("toml", "deep", "a = " + deep, "line 1, column 13: values may be nested");
     add("properties", "escape", "a=1\rdir=C:\\users", "line 2, column 7: \\u needs");
     add("properties", "wrong mark", "\xEF\xBB\xBFz=\xE9", "line 1, column 1: the file does not have the encoding");
