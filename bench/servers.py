@@ -150,9 +150,9 @@ class Server:
                              f"{body[:500].decode(errors='replace')}")
         return body
 
-    def resident_bytes(self) -> int:
+    def resident_bytes(self, kind: str = "VmRSS") -> int:
         for line in Path(f"/proc/{self._process.pid}/status").read_text().splitlines():
-            if line.startswith("VmRSS:"):
+            if line.startswith(f"{kind}:"):
                 return int(line.split()[1]) * 1024
         raise BenchError(f"{self.title} has no resident memory: it has ended.")
 
