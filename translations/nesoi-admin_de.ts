@@ -100,6 +100,11 @@
         <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
         <translation>Eine Regel braucht den Pfad einer Anwendung oder eines Dienstes wie /app/shop, eine ganze Sammlung wie /srv oder einen Anfang wie /app/shop*.</translation>
     </message>
+    <message>
+        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>Diese Anwendung hat eine Datei, und „config“ muss deren Werte enthalten. Ändern Sie die Datei mit dem Befehl „nesoi edit“.</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -666,6 +671,10 @@
         <source>Undo…</source>
         <translation>Rückgängig machen…</translation>
     </message>
+    <message>
+        <source>Its file does not contain the text.</source>
+        <translation>Ihre Datei enthält den Text nicht.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeDialog</name>
@@ -880,6 +889,10 @@
     <message>
         <source>E&amp;xport…</source>
         <translation>E&amp;xportieren…</translation>
+    </message>
+    <message>
+        <source>The earlier version could not be read.</source>
+        <translation>Die frühere Version konnte nicht gelesen werden.</translation>
     </message>
 </context>
 <context>

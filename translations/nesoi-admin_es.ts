@@ -100,6 +100,11 @@
         <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
         <translation>Una regla necesita la ruta de una aplicación o un servicio, como /app/shop, una colección entera, como /srv, o un comienzo, como /app/shop*.</translation>
     </message>
+    <message>
+        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>Esta aplicación tiene un archivo y «config» debe contener sus valores. Cambie el archivo con el comando «nesoi edit».</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -666,6 +671,10 @@
         <source>Undo…</source>
         <translation>Deshacer…</translation>
     </message>
+    <message>
+        <source>Its file does not contain the text.</source>
+        <translation>Su archivo no contiene el texto.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeDialog</name>
@@ -880,6 +889,10 @@
     <message>
         <source>E&amp;xport…</source>
         <translation>E&amp;xportar…</translation>
+    </message>
+    <message>
+        <source>The earlier version could not be read.</source>
+        <translation>No se pudo leer la versión anterior.</translation>
     </message>
 </context>
 <context>

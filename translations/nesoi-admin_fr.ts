@@ -100,6 +100,11 @@
         <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
         <translation>Une règle a besoin du chemin d’une application ou d’un service, comme /app/shop, d’une collection entière, comme /srv, ou d’un début, comme /app/shop*.</translation>
     </message>
+    <message>
+        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>Cette application a un fichier, et «&#xa0;config&#xa0;» doit en contenir les valeurs. Modifiez le fichier avec la commande «&#xa0;nesoi edit&#xa0;».</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -666,6 +671,10 @@
         <source>Undo…</source>
         <translation>Annuler…</translation>
     </message>
+    <message>
+        <source>Its file does not contain the text.</source>
+        <translation>Son fichier ne contient pas le texte.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeDialog</name>
@@ -880,6 +889,10 @@
     <message>
         <source>E&amp;xport…</source>
         <translation>E&amp;xporter…</translation>
+    </message>
+    <message>
+        <source>The earlier version could not be read.</source>
+        <translation>La version antérieure n’a pas pu être lue.</translation>
     </message>
 </context>
 <context>

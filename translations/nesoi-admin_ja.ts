@@ -100,6 +100,11 @@
         <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
         <translation>ルールには、/app/shop のようなアプリケーションやサービスのパス、/srv のようなコレクション全体、または /app/shop* のような先頭部分が必要です。</translation>
     </message>
+    <message>
+        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>このアプリケーションにはファイルがあり、「config」はその値と一致する必要があります。ファイルはコマンド「nesoi edit」で変更してください。</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -654,6 +659,10 @@
         <source>Undo…</source>
         <translation>元に戻す…</translation>
     </message>
+    <message>
+        <source>Its file does not contain the text.</source>
+        <translation>この文字列はファイルに含まれていません。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeDialog</name>
@@ -867,6 +876,10 @@
     <message>
         <source>E&amp;xport…</source>
         <translation>エクスポート(&amp;X)…</translation>
+    </message>
+    <message>
+        <source>The earlier version could not be read.</source>
+        <translation>以前のバージョンを読み込めませんでした。</translation>
     </message>
 </context>
 <context>

@@ -100,6 +100,11 @@
         <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
         <translation>En regel behöver sökvägen till en applikation eller en tjänst, som /app/shop, en hel samling, som /srv, eller en början, som /app/shop*.</translation>
     </message>
+    <message>
+        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>Den här applikationen har en fil, och ”config” måste innehålla filens värden. Ändra filen med kommandot ”nesoi edit”.</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -666,6 +671,10 @@
         <source>Undo…</source>
         <translation>Ångra…</translation>
     </message>
+    <message>
+        <source>Its file does not contain the text.</source>
+        <translation>Dess fil innehåller inte texten.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeDialog</name>
@@ -880,6 +889,10 @@
     <message>
         <source>E&amp;xport…</source>
         <translation>E&amp;xportera…</translation>
+    </message>
+    <message>
+        <source>The earlier version could not be read.</source>
+        <translation>Den tidigare versionen kunde inte läsas.</translation>
     </message>
 </context>
 <context>

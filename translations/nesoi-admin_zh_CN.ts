@@ -100,6 +100,11 @@
         <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
         <translation>规则需要应用或服务的路径（如 /app/shop）、整个集合（如 /srv），或路径开头（如 /app/shop*）。</translation>
     </message>
+    <message>
+        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>此应用有一个文件，“config”必须与该文件的值一致。请使用命令“nesoi edit”修改文件。</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -654,6 +659,10 @@
         <source>Undo…</source>
         <translation>撤销…</translation>
     </message>
+    <message>
+        <source>Its file does not contain the text.</source>
+        <translation>它的文件不包含该文本。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeDialog</name>
@@ -867,6 +876,10 @@
     <message>
         <source>E&amp;xport…</source>
         <translation>导出(&amp;X)…</translation>
+    </message>
+    <message>
+        <source>The earlier version could not be read.</source>
+        <translation>无法读取以前的版本。</translation>
     </message>
 </context>
 <context>

@@ -17,6 +17,7 @@ add_library(nesoi-console-client STATIC
     eventparser.cpp
     hookcatalog.cpp
     httpclient.cpp
+    jobs/applicationfile.cpp
     jobs/comparisonjob.cpp
     jobs/copyjob.cpp
     jobs/deletionjob.cpp

@@ -38,6 +38,21 @@ QByteArray shellQuoted(QByteArray text)
     return '\'' + text.replace("'", "'\\''") + '\'';
 }
 
+/// Escapes the invisible characters of a JSON text that terminals and editors change or drop if it is pasted.
+QByteArray escapeInvisible(const QByteArray &json)
+{
+    const QString text = QString::fromUtf8(json);
+    QString escaped;
+    for (const QChar c : text) {
+        const uint code = c.unicode();
+        if ((code >= 0x7F && code <= 0xA0) || code == 0x2028 || code == 0x2029 || code == 0xFEFF)
+            escaped += u"\\u%1"_s.arg(code, 4, 16, QChar(u'0'));
+        else
+            escaped += c;
+    }
+    return escaped.toUtf8();
+}
+
 } // namespace
 
 ApiRequest ApiRequest::get(const ResourcePath &path, Query query)
@@ -156,8 +171,15 @@ QString toCurl(const ApiRequest &request, const NodeAddress &node, bool needsTok
         command += " -H " + shellQuoted("If-Match: " + request.ifMatch);
     if (!request.ifNoneMatch.isEmpty())
         command += " -H " + shellQuoted("If-None-Match: " + request.ifNoneMatch);
-    if (!request.body.isEmpty()) // --data-raw: curl would treat a body that begins with "@" as a file name.
-        command += " -H 'Content-Type: application/json' --data-raw " + shellQuoted(request.body);
+    if (!request.body.isEmpty()) {
+        constexpr qsizetype maxArgumentBytes = 128 << 10; // Of Linux. It does not apply to the shell's own printf.
+        const QByteArray body = escapeInvisible(request.body);
+        command += " -H 'Content-Type: application/json'";
+        if (body.size() < maxArgumentBytes) // --data-raw: curl would treat a body that begins with "@" as a file name.
+            command += " --data-raw " + shellQuoted(body);
+        else
+            command = "printf %s " + shellQuoted(body) + " | " + command + " --data-binary @-";
+    }
     command += ' ' + shellQuoted(request.url(node).toEncoded());
     return QString::fromUtf8(command);
 }

@@ -172,8 +172,19 @@ void PendingRequest::setReply(QNetworkReply *reply, const RequestLimits &limits)
     reply->setParent(this);
     connect(reply, &QNetworkReply::readyRead, this, &PendingRequest::readInput);
     connect(reply, &QNetworkReply::finished, this, &PendingRequest::finished);
-    const std::chrono::milliseconds timeout = limits.timeout + limits.wait;
-    QTimer::singleShot(timeout, this, [this] {
+    auto *timer = new QTimer(this);
+    timer->setSingleShot(true);
+    timer->start(limits.timeout + limits.wait);
+    // The timeout starts again after each MiB. Otherwise, a large document would never pass a slow network.
+    for (const auto progressed : {&QNetworkReply::uploadProgress, &QNetworkReply::downloadProgress}) {
+        connect(reply, progressed, timer, [timer, counted = qint64(0)](qint64 bytes) mutable {
+            if (bytes - counted < (1 << 20))
+                return;
+            counted = bytes;
+            timer->start();
+        });
+    }
+    connect(timer, &QTimer::timeout, this, [this] {
         const QString text = sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "%1 did not answer in time."), m_node);
         finish({.error = NetworkError{NetworkError::Kind::Timeout, text}});
     });

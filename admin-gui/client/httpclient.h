@@ -40,7 +40,7 @@ private:
 
 /// Limits for the duration of a request and the size of its response.
 struct RequestLimits {
-    std::chrono::milliseconds timeout{15'000}; ///< Timeout for the complete response.
+    std::chrono::milliseconds timeout{15'000}; ///< For the complete response. It starts again after each MiB.
     qsizetype maxResponseBytes = 64 << 20;
     /// Value of `Prefer: wait`, for long polling. It is added to time. 0: no long polling.
     std::chrono::seconds wait{0};

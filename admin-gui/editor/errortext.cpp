@@ -64,7 +64,12 @@ QString problemText(const Problem &problem)
         return ErrorText::tr("This is nested too deeply.");
     if (problem.type == "duplicate-key")
         return ErrorText::tr("This name is used twice here. Choose another one.");
-    if (problem.type == "bad-number" && (problem.pointer == "/ttl" || problem.pointer == "/reap"))
+    if (problem.type == "file-mismatch")
+        //: Do not translate the words in quotes.
+        return ErrorText::tr("This application has a file, and “config” must have its values. Change the file with the "
+                             "command “nesoi edit”.");
+    // The pointer is not enough: outside of hosts, members with these names are the user's own.
+    if (problem.type == "bad-number" && (problem.detail.startsWith("`ttl`") || problem.detail.startsWith("`reap`")))
         return ErrorText::tr("This time must be longer than 0 seconds, and at most 10 years.");
     if (problem.type == "bad-endpoint")
         return ErrorText::tr(

@@ -224,9 +224,10 @@ void MergeView::retranslate()
 
 // ---- The texts
 
-void MergeView::setTexts(const QByteArray &mine, const QByteArray &base, const QByteArray &theirs)
+void MergeView::setTexts(const QByteArray &mine, const QByteArray &base, const QByteArray &theirs,
+                         const QByteArray &path)
 {
-    m_texts = {canonicalJson(mine), canonicalJson(base), canonicalJson(theirs)};
+    m_texts = {canonicalJson(mine, path), canonicalJson(base, path), canonicalJson(theirs, path)};
     for (const Side side : {Mine, Base, Theirs})
         m_lines[side] = splitLines(m_texts[side]);
     m_chunks = mergeLines(m_lines[Base], m_lines[Mine], m_lines[Theirs]);

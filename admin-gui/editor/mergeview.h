@@ -45,7 +45,8 @@ public:
     ~MergeView() override;
 
     /// Sets the three texts (UTF-8). They are converted to canonical JSON, so that only differences in content count.
-    void setTexts(const QByteArray &mine, const QByteArray &base, const QByteArray &theirs);
+    /// path: of the resource.
+    void setTexts(const QByteArray &mine, const QByteArray &base, const QByteArray &theirs, const QByteArray &path);
 
     [[nodiscard]] int conflictCount() const { return static_cast<int>(m_conflicts.size()); }
     [[nodiscard]] int conflictsLeft() const;

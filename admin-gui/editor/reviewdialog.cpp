@@ -62,7 +62,8 @@ ReviewDialog::ReviewDialog(const ReviewedChange &change, QWidget *parent)
     resize(960, 600);
     setSizeGripEnabled(true);
 
-    m_diff->setTexts(canonicalJson(change.before), canonicalJson(change.after));
+    const QByteArray path = change.path.toLatin1();
+    m_diff->setTexts(canonicalJson(change.before, path), canonicalJson(change.after, path));
     m_send->setEnabled(m_diff->changeCount() > 0);
     connect(m_send, &QPushButton::clicked, this, &QDialog::accept);
     connect(m_back, &QPushButton::clicked, this, &QDialog::reject);

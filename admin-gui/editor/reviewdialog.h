@@ -27,8 +27,7 @@ struct ReviewedChange {
 };
 
 /// Shows a change before it is sent: a sentence that says what will happen, and the differences. The dialog is accepted
-/// if the user sends the change. Both texts are shown as canonical JSON, so that white space and the order of members
-/// make no difference.
+/// if the user sends the change. Both texts are shown as canonical JSON, so that only differences in content count.
 ///
 /// Ctrl+Enter sends the change. Escape returns to the editor.
 class ReviewDialog : public QDialog

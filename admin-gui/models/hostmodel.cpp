@@ -27,8 +27,9 @@ QStringList usedVersionTexts(const QByteArray &usedVersions, Print print)
     const QJsonObject object = QJsonDocument::fromJson(usedVersions).object();
     QStringList texts;
     for (auto version = object.begin(); version != object.end(); ++version) {
-        const qint64 time = parseTime(version.value().toString().toLatin1()).value_or(0);
-        texts.append(version.key().section(u'/', -1) + ": "_L1 + print(time));
+        const auto time = parseTime(version.value().toString().toLatin1());
+        if (time && version.key().startsWith("/app/"_L1)) // Otherwise, this member is the user's own.
+            texts.append(version.key().section(u'/', -1) + ": "_L1 + print(*time));
     }
     return texts;
 }

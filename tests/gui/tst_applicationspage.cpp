@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "applicationfiles.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
 #include "manyresources.h"
@@ -119,6 +120,7 @@ private Q_SLOTS:
     void rejectsFilesThatAreNoExport();
     void groupsManyNames();
     void filters100000ApplicationsQuickly();
+    void duplicatesFileAndValuesAsTheyAreStored();
 };
 
 void ApplicationsPageTest::showsTheSelectedApplication()
@@ -616,6 +618,29 @@ void ApplicationsPageTest::filters100000ApplicationsQuickly()
     f.view().scrollToBottom();
     f.window.grab();
     qInfo("Scrolling to the end: %lld ms", static_cast<long long>(timer.elapsed()));
+}
+
+void ApplicationsPageTest::duplicatesFileAndValuesAsTheyAreStored()
+{
+    Fixture f;
+    QVERIFY(f.begin({"dm"}));
+    QByteArray original = withoutTimes(f.rest().put("/app/dm?restore=true", mismatchBody("dm")));
+    f.clickRow(0);
+    QVERIFY(f.waitForShown("dm"));
+    JsonEditor &json = f.page->browser().editor().json();
+    QVERIFY(waitFor([&] { return json.text().contains("2.50"); }));
+    json.replaceText(json.text().replace("2.50", "3"));
+    QTest::keyClick(&f.view(), Qt::Key_D, Qt::ControlModifier);
+    QVERIFY(!f.window.findChild<CreateDialog *>());
+    QVERIFY(json.message().contains("nesoi edit"_L1));
+
+    f.page->browser().editor().discard();
+    f.view().setFocus();
+    QTest::keyClick(&f.view(), Qt::Key_D, Qt::ControlModifier);
+    const CreateDialog *dialog = openDialog<CreateDialog>(f.window);
+    QVERIFY(dialog && click(*dialog, u"create"_s));
+    QVERIFY(f.waitForShown("dm-2"));
+    QCOMPARE(withoutTimes(f.rest().get("/app/dm-2")), original.replace("\"dm\"", "\"dm-2\""));
 }
 
 QTEST_MAIN(ApplicationsPageTest)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "applicationfiles.h"
 #include "editor/diffview.h"
 #include "editor/reviewdialog.h"
 #include "pages/bulk/bulkdialog.h"
@@ -72,6 +73,7 @@ private Q_SLOTS:
     void manyChangesAtOnceAreAllListed();
     void shownChangesAreExported();
     void anEarlierTimeIsComparedWithNow();
+    void aFileThatDisagreesWithItsValuesIsRestored();
 };
 
 void ChangesPageTest::withoutChangesNothingCanBeRestored()
@@ -265,6 +267,22 @@ void ChangesPageTest::anEarlierTimeIsComparedWithNow()
     QVERIFY(review);
     QVERIFY(waitFor([&] { return click(*review, u"import"_s); }));
     QVERIFY(waitFor([&] { return fixture.config() == "2"_ba; }));
+}
+
+void ChangesPageTest::aFileThatDisagreesWithItsValuesIsRestored()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    const QByteArray before = withoutTimes(fixture.rest().put("/app/shop?restore=true", mismatchBody("shop")));
+    fixture.rest().put("/app/shop/config?format=yaml", yamlFile());
+    QVERIFY(fixture.waitForRows(4));
+    fixture.select(1);
+    QVERIFY(click(*fixture.page, u"restore"_s));
+    auto *review = openDialog<ReviewDialog>(*fixture.page);
+    QVERIFY(review);
+    review->accept();
+    QVERIFY(fixture.waitForBanner(u"/app/shop was restored"_s));
+    QCOMPARE(withoutTimes(fixture.rest().get("/app/shop")), before);
 }
 
 QTEST_MAIN(ChangesPageTest)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "applicationfiles.h"
 #include "client/jobs/comparisonjob.h"
 #include "client/jobs/copyjob.h"
 #include "client/jobs/deletionjob.h"
@@ -10,6 +11,7 @@
 #include "client/jobs/resourcetexts.h"
 #include "client/metricsreader.h"
 #include "client/rowparser.h"
+#include "config/encoding.h"
 #include "hookreceiver.h"
 #include "keyfile.h"
 #include "manyresources.h"
@@ -116,6 +118,9 @@ private Q_SLOTS:
     void findsDifferences();
     void measuresTheLoadOfNodes();
     void saysWhyANodeIsNotMeasured();
+    void exportImportAndRenameKeepFilesAndOrder();
+    void comparesOrderOnlyInApplications();
+    void parsesFilesFromWindows();
 };
 
 void JobsTest::restoresExactTexts()
@@ -123,8 +128,8 @@ void JobsTest::restoresExactTexts()
     const QByteArray shown("{\"updated_at\": \"2026-11-24 21:13:33.123456\", \"name\": \"a\", "
                            "\"config\": {\"pi\": 3.10, \"updated_at\": 1, \"big\": 12345678901234567890}}");
     QCOMPARE(storedText(ResourcePath::Kind::Application, shown),
-             QByteArray("{\n  \"config\": {\n    \"big\": 12345678901234567890,\n    \"pi\": 3.10,\n"
-                        "    \"updated_at\": 1\n  },\n  \"name\": \"a\"\n}\n"));
+             QByteArray("{\n  \"config\": {\n    \"pi\": 3.10,\n    \"updated_at\": 1,\n"
+                        "    \"big\": 12345678901234567890\n  },\n  \"name\": \"a\"\n}\n"));
     const QByteArray hook("{\"endpoint\": \"http://h/\", \"failing\": true, \"failures\": 3, \"last_delivery\": null, "
                           "\"last_status\": 500, \"name\": \"h\", \"next_try\": null, \"secret\": true}");
     QCOMPARE(storedText(ResourcePath::Kind::Hook, hook),
@@ -574,6 +579,56 @@ void JobsTest::saysWhyANodeIsNotMeasured()
     const NodeLoad load = reader.loadOf(cluster.client.status().self);
     QVERIFY(!load.metrics);
     QVERIFY2(load.failure.contains(u"`read` on /metrics"_s), qPrintable(load.failure));
+}
+
+void JobsTest::exportImportAndRenameKeepFilesAndOrder()
+{
+    Cluster from;
+    Cluster to;
+    QVERIFY(from.start() && to.start());
+    from.rest().put("/app/a/config?format=yaml", yamlFile());
+    from.rest().put("/app/b/config?format=text", fragileFile());
+    from.rest().put("/app/c?restore=true", mismatchBody("c"));
+    from.rest().put("/app/d", applicationBody("d", R"({"z": 1.10, "a": 1e6})"));
+    to.rest().put("/app/d", applicationBody("d", R"({"a": 1e6, "z": 1.10})"));
+    const QList paths{pathOf("/app/a"), pathOf("/app/b"), pathOf("/app/c"), pathOf("/app/d")};
+    ImportJob job(to.client, exported(from.client, paths));
+    QVERIFY(plan(job) && apply(job));
+    QCOMPARE(job.count(ImportJob::Result::Done), 4);
+    for (const ResourcePath &path : paths) {
+        const QByteArray name = path.name().toByteArray() + '2';
+        CopyJob rename(to.client, CopyJob::Kind::Rename, path, name);
+        QVERIFY(finish(rename));
+        QCOMPARE(to.rest().get("/app/" + name + "/config").body, from.rest().get(path.text() + "/config").body);
+    }
+}
+
+void JobsTest::comparesOrderOnlyInApplications()
+{
+    Cluster cluster;
+    QVERIFY(cluster.start());
+    const QByteArray host = hostBody("a", R"(, "config": {"z": 1, "a": 2})");
+    cluster.rest().put("/srv/web/a", host);
+    for (const QByteArray name : {"a", "b"})
+        cluster.rest().put("/app/" + name, applicationBody(name, R"({"z": 1, "a": 2})"));
+    const ComparisonJob::Side left{.client = &cluster.client};
+    const ComparisonJob::Side right{.file = R"({"nesoi_export": 1, "resources": {"/srv/web/a": )" + host + R"(,
+        "/app/a": {"name": "a", "config": {"z": 1, "a": 2}}, "/app/b": {"name": "b", "config": {"a": 2, "z": 1}}}})"};
+    ComparisonJob job({left, right});
+    job.start();
+    QVERIFY(waitFor([&] { return !job.differences().isEmpty(); }));
+    QCOMPARE(job.equalCount(), 2);
+    QCOMPARE(job.differences().first().path, "/app/b"_ba);
+}
+
+void JobsTest::parsesFilesFromWindows()
+{
+    const ExportDocument document{"nesoi", "now", {{"/app/a", "{\n  \"config\": \"# é\",\n  \"name\": \"a\"\n}\n"}}};
+    const QByteArray text = "# Staging\r\n" + document.print().replace("\n", "\r\n");
+    for (const Encoding encoding : {Encoding::Utf8Bom, Encoding::Utf16LeBom, Encoding::Utf16BeBom, Encoding::Utf16Le}) {
+        const auto parsed = ExportDocument::parse(QByteArray::fromStdString(*encodeText(text.toStdString(), encoding)));
+        QVERIFY(parsed && *parsed == document);
+    }
 }
 
 QTEST_GUILESS_MAIN(JobsTest)

@@ -182,7 +182,7 @@ void JsonTextTest::formattingChangesOnlyWhiteSpace()
 void JsonTextTest::formattingTwiceChangesNothing()
 {
     const QByteArray canonical
-        = canonicalJson(R"({"z": [[], {}, [1, [2]]], "a": {"b": {"c": null}, "d": "e"}, "name": "shop"})");
+        = canonicalJson(R"({"z": [[], {}, [1, [2]]], "a": {"b": {"c": null}, "d": "e"}, "name": "shop"})", "/app/shop");
     QVERIFY(canonical.startsWith("{\n  \"a\""));
     QCOMPARE(formatJson(canonical), canonical);
 }
@@ -190,7 +190,7 @@ void JsonTextTest::formattingTwiceChangesNothing()
 void JsonTextTest::doesNotFormatInvalidJson()
 {
     QVERIFY(formatJson("{\"a\": 1,}").isNull());
-    QCOMPARE(canonicalJson("{\"a\": 1,}"), QByteArray("{\"a\": 1,}"));
+    QCOMPARE(canonicalJson("{\"a\": 1,}", "/app/shop"), QByteArray("{\"a\": 1,}"));
 }
 
 void JsonTextTest::locatesJsonPointers_data()

@@ -103,7 +103,7 @@ void MergeViewTest::cleanup()
 
 void MergeViewTest::show(const QByteArray &mineText, const QByteArray &baseText, const QByteArray &theirText)
 {
-    m_view->setTexts(mineText, baseText, theirText);
+    m_view->setTexts(mineText, baseText, theirText, "/app/shop");
     m_view->show();
     m_view->setFocus();
     QVERIFY(QTest::qWaitForWindowActive(m_view.get()));
@@ -338,12 +338,12 @@ void MergeViewTest::newTextsResetTheView()
 {
     show(mine, base, theirs);
     m_view->resolve(MergeView::Choice::Mine);
-    m_view->setTexts(base, base, base);
+    m_view->setTexts(base, base, base, "/app/shop");
     QCOMPARE(m_view->conflictCount(), 0);
     QVERIFY(m_view->canSave());
-    m_view->setTexts("", "", "");
+    m_view->setTexts("", "", "", "/app/shop");
     QVERIFY(!m_view->canSave());
-    m_view->setTexts(mine, base, theirs);
+    m_view->setTexts(mine, base, theirs, "/app/shop");
     QCOMPARE(m_view->conflictsLeft(), 2);
 }
 

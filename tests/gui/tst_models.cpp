@@ -182,7 +182,7 @@ void ModelsTest::hostModelContainsOneService()
     table.put({.service = "web",
                .name = "b",
                .endpoints = R"({"http":"http://b/"})",
-               .usedVersions = R"({"/app/shop":"2026-10-31 13:15:00.000000"})",
+               .usedVersions = R"({"/app/shop":"2026-10-31 13:15:00.000000","java":"17"})",
                .isRead = true});
     table.put({.service = "aaa", .name = "x"});
     table.put({.service = "web", .name = "a"});
@@ -190,6 +190,7 @@ void ModelsTest::hostModelContainsOneService()
     QCOMPARE(column(model, HostModel::Name), (QStringList{u"a"_s, u"b"_s}));
     QCOMPARE(model.index(1, HostModel::Endpoints).data().toString(), u"http: http://b/"_s);
     QVERIFY(model.index(1, HostModel::Configuration).data().toString().startsWith(u"shop: "_s));
+    QVERIFY(!model.index(1, HostModel::Configuration).data().toString().contains(u"java"_s));
     QCOMPARE(model.index(0, HostModel::Configuration).data().toString(), QString());
     QCOMPARE(model.index(1, HostModel::Status).data(TableModel::StateRole).toInt(),
              static_cast<int>(HostModel::State::Alive));

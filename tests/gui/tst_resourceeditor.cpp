@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "applicationfiles.h"
 #include "editor/diffview.h"
 #include "editor/jsoneditor.h"
 #include "editor/mergeview.h"
 #include "editor/pane/codepane.h"
 #include "editor/reviewdialog.h"
+#include "editor/text/jsontext.h"
 #include "pages/resource/changedialog.h"
 #include "pages/resource/mergedialog.h"
 #include "pages/resource/resourceeditor.h"
@@ -15,6 +17,7 @@
 #include <QClipboard>
 #include <QLabel>
 #include <QMessageBox>
+#include <QProcess>
 #include <QSignalSpy>
 #include <QtTest>
 
@@ -41,6 +44,19 @@ struct Fixture : PageWindow {
         show(editor);
         editor->open(shop);
         return waitFor([this] { return editor->base().has_value(); });
+    }
+    /// Writes a resource or its file as another user, and opens the resource.
+    [[nodiscard]] bool putAndOpen(const QByteArray &path, const QByteArray &suffix, const QByteArray &body)
+    {
+        editor->close();
+        if (rest().put(path + suffix, body).status >= 300)
+            return false;
+        editor->open(*ResourcePath::fromRecordText(path));
+        return waitFor([this] { return editor->base().has_value(); });
+    }
+    void setMember(QByteArrayView name, const QByteArray &value) const
+    {
+        editor->json().apply(editMember(text(), name, value));
     }
     [[nodiscard]] QByteArray text() const { return editor->json().text(); }
     [[nodiscard]] QByteArray stored(const QByteArray &path = "/app/shop") { return rest().get(path).body; }
@@ -71,6 +87,12 @@ bool sendReviewed(const QWidget &within)
     return waitFor([&within] { return within.findChildren<ReviewDialog *>().isEmpty(); });
 }
 
+bool saveAndWait(const Fixture &f)
+{
+    f.editor->save();
+    return sendReviewed(f.window) && f.waitUntilClean();
+}
+
 } // namespace
 
 class ResourceEditorTest : public QObject
@@ -98,6 +120,13 @@ private Q_SLOTS:
     void copiesPathAndCurlCommands();
     void closingTheWindowAsksForConfirmation();
     void showsThatAResourceDoesNotExist();
+    void aNewOrderIsAChangeOnlyInApplications();
+    void mergingKeepsOrderAndSpelling();
+    void valuesChangeOnlyWithTheirFile();
+    void editingKeepsEachCharacterOfAFile();
+    void curlCommandWritesALargeFile();
+    void keepsAStoredMismatch();
+    void membersOfTheUserHaveNoRules();
 };
 
 void ResourceEditorTest::hidesMembersThatNodesAdd()
@@ -453,6 +482,121 @@ void ResourceEditorTest::showsThatAResourceDoesNotExist()
     QVERIFY(waitFor([&] { return title->text() == u"/app/nothing is not there"_s; }));
     f.rest().put("/app/nothing", applicationBody("nothing"));
     QVERIFY(waitFor([&] { return f.editor->base().has_value(); })); // The resource exists now.
+}
+
+void ResourceEditorTest::aNewOrderIsAChangeOnlyInApplications()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.setMember("config", R"({"size": 1, "colour": "blue"})");
+    f.editor->json().format();
+    QVERIFY(saveAndWait(f));
+    QVERIFY(f.stored().simplified().contains(R"("size": 1, "colour": "blue")"));
+
+    QVERIFY(f.putAndOpen("/srv/web/a", "", hostBody("a", R"(, "config": {"a": 1, "b": 2})")));
+    f.setMember("config", R"({"b": 2, "a": 1})");
+    f.editor->save();
+    QVERIFY(!f.editor->isEdited());
+}
+
+void ResourceEditorTest::mergingKeepsOrderAndSpelling()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.setMember("for", R"({"web": {"z": 1e6}, "canary": {}})");
+    f.rest().put("/app/shop", applicationBody("shop", R"({"size": 1.10, "colour": "blue"})"));
+    QVERIFY(f.waitForBanner(u"It was changed elsewhere while you edited it"_s));
+    f.editor->save();
+    MergeDialog *dialog = openDialog<MergeDialog>(f.window);
+    QVERIFY(dialog);
+    dialog->view().save();
+    QVERIFY(f.waitUntilClean());
+    QVERIFY(f.stored().simplified().contains(R"(1.10, "colour": "blue" }, "for": { "web": { "z": 1e6 }, "canary")"));
+}
+
+void ResourceEditorTest::valuesChangeOnlyWithTheirFile()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    QVERIFY(f.putAndOpen("/app/shop", "/config?format=yaml", yamlFile()));
+    for (const char *config : {R"({"zone": "new", "rate": 1.10})", R"({"rate": 1.10, "zone": "Old.example"})"}) {
+        f.setMember("config", config);
+        QVERIFY(!f.editor->json().isValid());
+        QVERIFY(f.editor->json().message().contains("nesoi edit"_L1));
+        f.editor->action(ResourceEditor::Action::CopyPut)->trigger();
+        QVERIFY(!QGuiApplication::clipboard()->text().contains("restore"_L1));
+    }
+    f.setMember("config", {});
+    f.replaceWord("Old", u"new"_s);
+    QVERIFY(saveAndWait(f));
+    QCOMPARE(f.stored("/app/shop/config"), yamlFile().replace("Old", "new"));
+    QVERIFY(f.text().contains(R"("zone": "new.example")"));
+}
+
+void ResourceEditorTest::editingKeepsEachCharacterOfAFile()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const QByteArray file = fragileFile().repeated(200);
+    QVERIFY(f.putAndOpen("/app/shop", "/config?format=text", file));
+    f.setMember("owner", "[1]");
+    f.editor->json().format();
+    f.editor->open(other); // The text becomes a draft.
+    f.editor->open(shop);
+    QVERIFY(waitFor([&] { return f.editor->isEdited(); }));
+    QVERIFY(saveAndWait(f));
+    QVERIFY(f.stored().contains("owner"));
+    QCOMPARE(f.stored("/app/shop/config"), file);
+}
+
+void ResourceEditorTest::curlCommandWritesALargeFile()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const QByteArray file = fragileFile().repeated(2'000);
+    QVERIFY(f.putAndOpen("/app/shop", "/config?format=text", file));
+    f.setMember("owner", "1");
+    f.editor->action(ResourceEditor::Action::CopyPut)->trigger();
+    const QString command = QGuiApplication::clipboard()->text();
+    QCOMPARE(command.toUtf8().size(), command.size()); // All invisible characters are escaped.
+    QProcess shell;
+    shell.start(u"sh"_s, QStringList());
+    shell.write(command.toUtf8() + " --noproxy '*'\n");
+    shell.closeWriteChannel();
+    QVERIFY(shell.waitForFinished());
+    QVERIFY2(f.stored().contains("owner"), shell.readAllStandardError().constData());
+    QCOMPARE(f.stored("/app/shop/config"), file);
+}
+
+void ResourceEditorTest::keepsAStoredMismatch()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    QVERIFY(f.putAndOpen("/app/shop", "?restore=true", mismatchBody("shop")));
+    QByteArray before = withoutTimes(f.rest().get("/app/shop"));
+    f.replaceWord("ann", u"bob"_s);
+    QVERIFY(saveAndWait(f));
+    QCOMPARE(withoutTimes(f.rest().get("/app/shop")), before.replace("ann", "bob"));
+}
+
+void ResourceEditorTest::membersOfTheUserHaveNoRules()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const QByteArray own = R"(, "config": {"updated_at": "blue"}, "failing": 1, "secret": true, "token": "t")";
+    const QList<std::pair<QByteArray, QByteArray>> resources{
+        {"/srv/web/a", hostBody("a", own + R"(, "config_file": {"nesoi_file": 1})")},
+        {"/app/a", R"({"name": "a", "config_file": {"text": "nesoi_file"}, "ttl": 0, "for": "us")" + own + '}'}};
+    for (const auto &[path, body] : resources) {
+        QVERIFY(f.putAndOpen(path, "", body));
+        QCOMPARE(f.text(), canonicalJson(body, path));
+        f.replaceWord("blue", u"green"_s);
+        QVERIFY(saveAndWait(f));
+        QCOMPARE(f.editor->base()->text, canonicalJson(body, path).replace("blue", "green"));
+    }
+    f.setMember("ttl", "1e999");
+    QVERIFY(!f.editor->json().isValid());
+    QVERIFY(!f.editor->json().message().contains("seconds"_L1));
 }
 
 QTEST_MAIN(ResourceEditorTest)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "applicationfiles.h"
 #include "editor/diffview.h"
 #include "manyresources.h"
 #include "pages/bulk/bulkdialog.h"
@@ -96,6 +97,8 @@ private Q_SLOTS:
     void doesNotOverwriteNewerChanges();
     void undoLeavesNewerChanges();
     void refusesInvalidResults();
+    void replacesATextInFilesAndUndoesIt();
+    void refusesToDamageFiles();
 };
 
 void SearchPageTest::showsTheLinesWithTheText()
@@ -281,6 +284,51 @@ void SearchPageTest::refusesInvalidResults()
     QVERIFY(dialog);
     QVERIFY(waitFor([&] { return summary(*dialog).startsWith("0 "_L1); }));
     QVERIFY(!dialog->findChild<QPushButton *>(u"send"_s)->isEnabled());
+}
+
+void SearchPageTest::replacesATextInFilesAndUndoesIt()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/a", R"({"name": "a", "config": 1, "note": "old"})");
+    fixture.rest().put("/app/a/config?format=yaml", yamlFile());
+    fixture.rest().put("/app/b/config?format=text", fragileFile());
+    fixture.rest().put("/app/c", applicationBody("c", R"({"z": "old", "a": 1.10})"));
+    BulkDialog *dialog = fixture.reviewReplacement(u"old"_s, u"x\\y"_s, 3);
+    QVERIFY(dialog && waitUntilRead(*dialog) && click(*dialog, u"send"_s));
+    QVERIFY(fixture.waitForMatches(0));
+    QCOMPARE(fixture.rest().get("/app/a/config").body, yamlFile().replace("Old", "x\\y").replace("old", "x\\y"));
+    QVERIFY(fixture.text("/app/a").contains(R"("zone": "x\\y.example")"));
+    QVERIFY(fixture.text("/app/a").contains(R"("note": "x\\y")"));
+    QCOMPARE(fixture.rest().get("/app/b/config").body, fragileFile().replace("old", "x\\y"));
+    QVERIFY(fixture.text("/app/c").simplified().contains(R"("z": "x\\y", "a": 1.10)"));
+
+    QVERIFY(waitFor([&] { return button(fixture.window, u"Undo…"_s) != nullptr; }));
+    QVERIFY(click(fixture.window, u"Undo…"_s));
+    dialog = openDialog<BulkDialog>(*fixture.page);
+    QVERIFY(dialog && waitUntilRead(*dialog) && click(*dialog, u"send"_s));
+    QVERIFY(fixture.waitForMatches(3));
+    QCOMPARE(fixture.rest().get("/app/a/config").body, yamlFile());
+    QCOMPARE(fixture.rest().get("/app/b/config").body, fragileFile());
+}
+
+void SearchPageTest::refusesToDamageFiles()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    const auto refusal = [&fixture](const QString &text, const QString &replacement) {
+        const BulkDialog *dialog = fixture.reviewReplacement(text, replacement, 1);
+        if (!dialog || !waitFor([&] { return summary(*dialog).startsWith("0 "_L1); }))
+            return QString();
+        const QString row = rows(*dialog).first();
+        return click(*dialog, u"cancel"_s) ? row : QString();
+    };
+    fixture.rest().put("/app/a/config?format=yaml", yamlFile());
+    QVERIFY(refusal(u"nesoi_file"_s, u"x"_s).contains("does not contain"_L1));
+    QVERIFY(refusal(u"\"rate\": 1"_s, u"\"rate\": 2"_s).contains("nesoi edit"_L1));
+    QVERIFY(refusal(u"Old.example"_s, u"["_s).contains("line"_L1));
+    fixture.rest().put("/app/a?restore=true", mismatchBody("a"));
+    QVERIFY(refusal(u"zone"_s, u"area"_s).contains("nesoi edit"_L1));
 }
 
 QTEST_MAIN(SearchPageTest)

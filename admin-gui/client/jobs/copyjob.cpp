@@ -3,6 +3,7 @@
 
 #include "client/jobs/copyjob.h"
 
+#include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 
 #include <QTimer>
@@ -60,7 +61,8 @@ void CopyJob::read(const ApiResponse &response)
         return;
     }
     m_etag = response.etag;
-    m_request = m_client.send(ApiRequest::create(*m_to, *text), this, [this](const ApiResponse &put) { created(put); });
+    m_request
+        = m_client.send(makeWriteRequest(*m_to, *text, {}), this, [this](const ApiResponse &put) { created(put); });
 }
 
 void CopyJob::created(const ApiResponse &response)

@@ -3,6 +3,7 @@
 
 #include "client/jobs/exportdocument.h"
 
+#include "client/keyorder.h"
 #include "resource/canonicaljson.h"
 
 #include <QCoreApplication>
@@ -52,7 +53,7 @@ QByteArray ExportDocument::print() const
 
 Result<ExportDocument, QString> ExportDocument::parse(QByteArrayView text)
 {
-    const auto object = parseCanonicalObject(text, maxDepth);
+    const auto object = parseCanonicalObject(normalizeJsonFile(text), maxDepth, KeyOrder::Kept);
     if (!object)
         return QString::fromUtf8(object.error().detail);
     const JsonMember *format = object->find("nesoi_export");
@@ -70,11 +71,13 @@ Result<ExportDocument, QString> ExportDocument::parse(QByteArrayView text)
         document.cluster = cluster->string;
     if (const JsonMember *exportedAt = object->find("exported_at"))
         document.exportedAt = exportedAt->string;
-    const auto list = parseCanonicalObject(resources->text, maxDepth);
+    const auto list = parseCanonicalObject(resources->text, maxDepth, KeyOrder::Kept);
     if (!list)
         return QString::fromUtf8(list.error().detail);
     for (const JsonMember &member : list->members) {
-        const auto resource = parseCanonicalObject(member.text, maxDepth);
+        const auto path = ResourcePath::fromRecordText(member.key);
+        const auto resource
+            = parseCanonicalObject(member.text, maxDepth, path ? keyOrderOf(path->kind()) : KeyOrder::Sorted);
         // The import reports values that are no objects, like other invalid resources.
         document.resources.append({member.key, resource ? resource->print() : member.text + '\n'});
     }

@@ -29,8 +29,8 @@ namespace nesoi
 ///       }
 ///     }
 ///
-/// The file is UTF-8 JSON with sorted keys, indented by two spaces, with a line break at the end. Equal content gives
-/// equal text, which helps version control.
+/// The file is UTF-8 JSON, indented by two spaces, with a line break at the end. Keys are sorted, except inside
+/// `config` and `for` of applications. Equal content gives equal text, which helps version control.
 ///
 /// `resources` contains applications, hosts and web-hooks by path, as GET returns them, but without the members that
 /// nodes add (`updated_at` and the delivery state of a web-hook). Numbers keep their exact text. A web-hook with a

@@ -3,6 +3,7 @@
 
 #include "client/jobs/importjob.h"
 
+#include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "resource/document.h"
 
@@ -17,7 +18,7 @@ namespace
 /// Returns why nodes would refuse the resource, as a sentence for the user. Empty: they would accept it.
 QString refusalReason(const ResourcePath &path, const QByteArray &text)
 {
-    const auto checked = parseDocument(path, text, {}, {.currentSecret = "?"});
+    const auto checked = parseDocument(path, text, {.acceptsMismatch = true}, {.currentSecret = "?"});
     return checked ? QString() : QString::fromUtf8(checked.error().detail);
 }
 
@@ -166,7 +167,7 @@ void ImportJob::next()
 void ImportJob::create()
 {
     const Detail &detail = m_details.at(m_current);
-    m_request = m_client.send(ApiRequest::create(*detail.path, detail.text), this,
+    m_request = m_client.send(makeWriteRequest(*detail.path, detail.text, {}), this,
                               [this](const ApiResponse &response) { written(response); });
 }
 
@@ -181,7 +182,7 @@ void ImportJob::replace(const ApiResponse &read)
     else if (*stored != detail.replaced)
         endItem(Result::Failed, tr("It has been changed since the dry run."));
     else
-        m_request = m_client.send(ApiRequest::replace(*detail.path, detail.text, read.etag), this,
+        m_request = m_client.send(makeWriteRequest(*detail.path, detail.text, read.etag), this,
                                   [this](const ApiResponse &response) { written(response); });
 }
 

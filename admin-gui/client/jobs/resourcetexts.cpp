@@ -3,6 +3,7 @@
 
 #include "client/jobs/resourcetexts.h"
 
+#include "client/keyorder.h"
 #include "resource/canonicaljson.h"
 
 #include <cstring>
@@ -17,7 +18,7 @@ constexpr int maxDepth = 64; // Default limit of the nodes. They refuse deeper d
 
 std::optional<CanonicalObject> storedObject(ResourcePath::Kind kind, QByteArrayView text)
 {
-    auto object = parseCanonicalObject(text, maxDepth);
+    auto object = parseCanonicalObject(text, maxDepth, keyOrderOf(kind));
     if (!object)
         return std::nullopt;
     object->remove("updated_at");

@@ -3,6 +3,7 @@
 
 #include "editor/text/jsontext.h"
 
+#include "client/keyorder.h"
 #include "resource/canonicaljson.h"
 
 #include <QJsonArray>
@@ -333,9 +334,27 @@ QByteArray replaceInJson(QByteArrayView json, QByteArrayView text, QByteArrayVie
     return result;
 }
 
-QByteArray canonicalJson(const QByteArray &json)
+QByteArray replaceInPlainText(const QByteArray &content, const QByteArray &text, QByteArrayView replacement,
+                              bool matchCase)
 {
-    const Result<CanonicalObject, Problem> object = parseCanonicalObject(json, maxDepth);
+    if (text.isEmpty())
+        return content;
+    const QByteArray searched = matchCase ? content : content.toLower();
+    const QByteArray wanted = matchCase ? text : text.toLower();
+    QByteArray result;
+    qsizetype done = 0;
+    for (qsizetype at = searched.indexOf(wanted); at >= 0; at = searched.indexOf(wanted, done)) {
+        result.append(content.sliced(done, at - done)).append(replacement);
+        done = at + wanted.size();
+    }
+    return result + content.sliced(done);
+}
+
+QByteArray canonicalJson(const QByteArray &json, const QByteArray &path)
+{
+    const auto resource = ResourcePath::fromRecordText(path);
+    const KeyOrder order = resource ? keyOrderOf(resource->kind()) : KeyOrder::Sorted;
+    const Result<CanonicalObject, Problem> object = parseCanonicalObject(json, maxDepth, order);
     return object ? object->print() : json;
 }
 

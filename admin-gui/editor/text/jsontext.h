@@ -68,8 +68,13 @@ struct TextEdit {
 [[nodiscard]] QByteArray replaceInJson(QByteArrayView json, QByteArrayView text, QByteArrayView replacement,
                                        bool matchCase);
 
+/// Like replaceInJson(), but for a text that is not JSON. Nothing is escaped.
+[[nodiscard]] QByteArray replaceInPlainText(const QByteArray &content, const QByteArray &text,
+                                            QByteArrayView replacement, bool matchCase);
+
 /// Converts a text to canonical JSON, the form in which resources are stored. So equal content gives equal text.
-/// Returns the text unchanged if this is not possible.
-[[nodiscard]] QByteArray canonicalJson(const QByteArray &json);
+/// Returns the text unchanged if this is not possible. path: of the resource. It decides which members keep their
+/// order.
+[[nodiscard]] QByteArray canonicalJson(const QByteArray &json, const QByteArray &path);
 
 } // namespace nesoi

@@ -3,6 +3,7 @@
 
 #include "pages/bulk/bulkoperations.h"
 
+#include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "editor/errortext.h"
 #include "editor/text/jsontext.h"
@@ -47,10 +48,15 @@ protected:
             refuse(index, BulkOperations::tr("Change the rights of a token on the page Tokens."));
             return;
         }
-        const QByteArray replaced
-            = replaceInJson(item.now.text, m_query.text.toUtf8(), m_replacement.toUtf8(), m_query.matchCase);
-        const QByteArray text = renamedText(item.path, replaced).value_or(replaced);
-        if (text == item.now.text)
+        const Result<QByteArray, Problem> replaced = replaceIn(item);
+        if (!replaced) {
+            refuse(index, problemText(replaced.error()));
+            return;
+        }
+        const QByteArray text = renamedText(item.path, *replaced).value_or(*replaced);
+        if (text == item.now.text && hasConfigFile(item.path, text))
+            refuse(index, BulkOperations::tr("Its file does not contain the text."));
+        else if (text == item.now.text)
             refuse(index, BulkOperations::tr("Only its name or its time contains the text."));
         else if (const auto problem = findProblem(item.path, text, &item.now))
             refuse(index, problemText(*problem));
@@ -59,6 +65,18 @@ protected:
     }
 
 private:
+    [[nodiscard]] Result<QByteArray, Problem> replaceIn(const Item &item) const
+    {
+        const QByteArray from = m_query.text.toUtf8();
+        const QByteArray to = m_replacement.toUtf8();
+        const TextRewriter rewrite{
+            .json = [&](const QByteArray &json) { return replaceInJson(json, from, to, m_query.matchCase); },
+            .plain = [&](const QByteArray &file) { return replaceInPlainText(file, from, to, m_query.matchCase); }};
+        if (hasConfigFile(item.path, item.now.text))
+            return rewriteWithFile(item.path, item.now.text, rewrite);
+        return rewrite.json(item.now.text);
+    }
+
     const TextQuery m_query;
     const QString m_replacement;
 };

@@ -286,6 +286,11 @@ void ChangesPage::restore()
 {
     const ShownVersion version = m_versions->selectedVersions().first();
     readText(version.path, version.restorable(), [this, path = version.path](const QByteArray &text) {
+        if (text.isEmpty()) { // To write it would delete the resource.
+            m_context.banners.post(Banner::failed(tr("%1 was not restored").arg(QString::fromLatin1(path.text())),
+                                                  tr("The earlier version could not be read.")));
+            return;
+        }
         readCurrent(path, [this, path, text](const ResourceSnapshot &now) {
             const auto kind = now.etag.isEmpty() ? ReviewedChange::Kind::Create : ReviewedChange::Kind::Replace;
             auto *dialog = new ReviewDialog({.kind = kind,

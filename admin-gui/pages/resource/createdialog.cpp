@@ -46,10 +46,12 @@ CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection
     m_cancel->setAutoDefault(false);
     createLayout();
     m_content->setText(withoutName(content));
-    m_content->setCheck([this](const QByteArray &json) {
+    m_content->setCheck([this, original = ResourceSnapshot{content}](const QByteArray &json) {
         // If there is no name yet, any other name will do, because only the content is checked here.
         const ResourcePath path = m_name->path().value_or(*m_collection.member("name"));
-        return findProblem(path, renamedText(path, json).value_or(json), nullptr);
+        // A copy gets the file of an application as it is, but not the secret of a web-hook.
+        const bool isApplication = path.kind() == ResourcePath::Kind::Application;
+        return findProblem(path, renamedText(path, json).value_or(json), isApplication ? &original : nullptr);
     });
     connect(m_name, &NameField::edited, this, &CreateDialog::showState);
     connect(m_content, &JsonEditor::textChanged, this, [this] { showProblem({}); });

@@ -27,7 +27,7 @@ MergeDialog::MergeDialog(const Texts &texts, QString path, JsonEditor::Check che
     setSizeGripEnabled(true);
 
     m_view->result().setCheck(std::move(check));
-    m_view->setTexts(texts.mine, texts.base, texts.theirs);
+    m_view->setTexts(texts.mine, texts.base, texts.theirs, m_path.toLatin1());
     connect(m_view, &MergeView::saveRequested, this, [this](const QByteArray &json) {
         m_merged = json;
         accept();

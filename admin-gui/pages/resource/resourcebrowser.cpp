@@ -4,6 +4,7 @@
 #include "pages/resource/resourcebrowser.h"
 
 #include "client/clusterclient.h"
+#include "client/jobs/applicationfile.h"
 #include "editor/jsoneditor.h"
 #include "pages/places.h"
 #include "pages/resource/fileexchange.h"
@@ -339,7 +340,12 @@ void ResourceBrowser::enableActions()
 
 void ResourceBrowser::duplicate()
 {
-    m_operations->duplicate(*m_editor->path(), m_editor->json().text());
+    JsonEditor &json = m_editor->json();
+    // The dialog accepts file and values as it gets them, so an edit must not have made them disagree.
+    if (hasConfigFile(*m_editor->path(), json.text()) && !json.isValid())
+        json.goToError();
+    else
+        m_operations->duplicate(*m_editor->path(), json.text());
 }
 
 void ResourceBrowser::rename()

@@ -4,6 +4,7 @@
 #include "pages/resource/resourceeditor.h"
 
 #include "client/clusterclient.h"
+#include "client/jobs/applicationfile.h"
 #include "editor/errortext.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
@@ -119,9 +120,9 @@ void ResourceEditor::makeActions()
              tr("The command that reads it was copied."));
     });
     connect(action(Action::CopyPut), &QAction::triggered, this, [this] {
-        copy(toCurl(ApiRequest::replace(*m_path, m_json->text(), m_base->etag), m_context.client.state().node,
-                    hasToken()),
-             tr("The command that writes it was copied."));
+        const ApiRequest request = m_json->isValid() ? makeWriteRequest(*m_path, m_json->text(), m_base->etag)
+                                                     : ApiRequest::replace(*m_path, m_json->text(), m_base->etag);
+        copy(toCurl(request, m_context.client.state().node, hasToken()), tr("The command that writes it was copied."));
     });
     action(Action::Save)->setShortcut(QKeySequence::Save);
     action(Action::Reload)->setShortcut(QKeySequence::Refresh);
@@ -257,7 +258,7 @@ void ResourceEditor::processVersion(const ResourceSnapshot &theirs)
         setBase(theirs);
     } else if (!isEdited()) {
         showVersion(theirs);
-    } else if (theirs.text == canonicalJson(m_json->text())) {
+    } else if (theirs.text == canonicalJson(m_json->text(), m_path->text())) {
         setBase(theirs);
         m_json->setModified(false);
     } else {
@@ -396,7 +397,7 @@ void ResourceEditor::save()
         review({});
     } else if (m_theirs) {
         merge();
-    } else if (canonicalJson(m_json->text()) == m_base->text) {
+    } else if (canonicalJson(m_json->text(), m_path->text()) == m_base->text) {
         // Only the format differs, so there is nothing to send.
         m_json->replaceText(m_base->text);
         m_json->setModified(false);
@@ -529,7 +530,7 @@ void ResourceEditor::applyMerged(const QByteArray &merged, const ResourceSnapsho
 {
     m_json->replaceText(merged);
     setBase(theirs);
-    if (canonicalJson(merged) == theirs.text) {
+    if (canonicalJson(merged, m_path->text()) == theirs.text) {
         m_json->setModified(false);
         showHints();
         showState();

@@ -3,6 +3,7 @@
 
 #include "pages/resource/resourcewriter.h"
 
+#include "client/jobs/applicationfile.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 
@@ -24,11 +25,8 @@ ResourceWriter::ResourceWriter(ClusterClient &client, ResourcePath path, QByteAr
 void ResourceWriter::start()
 {
     ++m_attempts;
-    ApiRequest request = ApiRequest::replace(m_path, m_text, m_base.etag);
-    if (m_text.isNull())
-        request = ApiRequest::remove(m_path, m_base.etag);
-    else if (m_base.etag.isEmpty())
-        request = ApiRequest::create(m_path, m_text);
+    const ApiRequest request
+        = m_text.isNull() ? ApiRequest::remove(m_path, m_base.etag) : makeWriteRequest(m_path, m_text, m_base.etag);
     m_request = m_client.send(request, this, [this](const ApiResponse &response) { written(response); });
 }
 
@@ -69,7 +67,7 @@ void ResourceWriter::theirsRead(const ApiResponse &response)
     const bool isNewToken = m_path.kind() == ResourcePath::Kind::Token && m_base.etag.isEmpty();
     if (!theirs) {
         fail(response);
-    } else if (theirs->text == canonicalJson(m_text) && !isNewToken) {
+    } else if (theirs->text == canonicalJson(m_text, m_path.text()) && !isNewToken) {
         Q_EMIT finished({.kind = Kind::Written, .now = *theirs});
     } else if (theirs->text == m_base.text && m_attempts < maxAttempts) {
         m_base = *theirs;

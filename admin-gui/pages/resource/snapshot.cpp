@@ -4,6 +4,7 @@
 #include "pages/resource/snapshot.h"
 
 #include "access/token.h"
+#include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "client/timeparser.h"
 #include "resource/canonicaljson.h"
@@ -45,6 +46,8 @@ bool isSameEtag(const QByteArray &one, const QByteArray &other)
 
 std::optional<Problem> findProblem(const ResourcePath &path, const QByteArray &text, const ResourceSnapshot *base)
 {
+    if (hasConfigFile(path, text))
+        return checkFileChange(path, text, base ? base->text : QByteArray());
     HookContext hook;
     // Nodes do not show the secret. For these rules, it only matters whether there is one.
     if (base && topLevelMember(base->text, "secret") == "true")
@@ -57,7 +60,7 @@ std::optional<Problem> findProblem(const ResourcePath &path, const QByteArray &t
 
 QByteArray withoutName(const QByteArray &text)
 {
-    Result<CanonicalObject, Problem> object = parseCanonicalObject(text, DocumentLimits().maxDepth);
+    Result<CanonicalObject, Problem> object = parseCanonicalObject(text, DocumentLimits().maxDepth, KeyOrder::Kept);
     if (!object)
         return text;
     object->remove("updated_at");

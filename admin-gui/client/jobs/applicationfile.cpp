@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "client/jobs/applicationfile.h"
+
+#include "config/configfile.h"
+#include "resource/application.h"
+#include "resource/canonicaljson.h"
+#include "resource/document.h"
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns an empty object if the text is invalid.
+CanonicalObject parseMembers(QByteArrayView text)
+{
+    auto object = parseCanonicalObject(text, DocumentLimits().maxDepth, KeyOrder::Application);
+    return object ? *std::move(object) : CanonicalObject();
+}
+
+QByteArray memberText(const CanonicalObject &object, QByteArrayView key)
+{
+    const JsonMember *member = object.find(key);
+    return member ? member->text : QByteArray();
+}
+
+ConfigValue parseValue(QByteArrayView json)
+{
+    auto value = parseStrictJson(asStd(json));
+    return value ? *std::move(value) : ConfigValue();
+}
+
+/// Is much cheaper than parsing, and false for nearly all resources without a file.
+bool mayHaveFile(const ResourcePath &path, QByteArrayView text)
+{
+    return path.kind() == ResourcePath::Kind::Application && text.contains("nesoi_file");
+}
+
+bool isMismatch(QByteArrayView text)
+{
+    const auto file = storedFile(text);
+    return file && file->source == EffectiveFile::Source::Mismatch;
+}
+
+Problem mismatchProblem()
+{
+    return {400, "file-mismatch", "`config` must have the values of the file: use `nesoi edit`.", "/config"};
+}
+
+/// Returns the document with the values and the checksum that a node computes from its file.
+Result<CanonicalObject, Problem> withFileValues(const ResourcePath &path, CanonicalObject object)
+{
+    object.remove("config");
+    const auto document = parseDocument(path, object.print(), {});
+    if (!document)
+        return document.error();
+    return parseMembers(document->text);
+}
+
+} // namespace
+
+bool hasConfigFile(const ResourcePath &path, QByteArrayView text)
+{
+    return mayHaveFile(path, text) && hasFileMarker(parseValue(memberText(parseMembers(text), "config_file")));
+}
+
+std::optional<Problem> checkFileChange(const ResourcePath &path, QByteArrayView text, QByteArrayView stored)
+{
+    const CanonicalObject after = parseMembers(text);
+    const CanonicalObject before = parseMembers(stored);
+    const auto isKept = [&](QByteArrayView key) { return memberText(after, key) == memberText(before, key); };
+    const auto document
+        = parseDocument(path, text, {.acceptsMismatch = isKept("config_file") && isKept("config") && isKept("for")});
+    if (!document)
+        return document.error();
+    // Nodes accept another order or spelling in `config`, but programs would still get the old file.
+    if (isKept("config_file") && !isKept("config") && after.find("config")) {
+        const auto parsed = withFileValues(path, after);
+        if (!parsed || memberText(*parsed, "config") != memberText(after, "config"))
+            return mismatchProblem();
+    }
+    return std::nullopt;
+}
+
+ApiRequest makeWriteRequest(const ResourcePath &path, const QByteArray &text, const QByteArray &etag)
+{
+    ApiRequest request = etag.isEmpty() ? ApiRequest::create(path, text) : ApiRequest::replace(path, text, etag);
+    if (mayHaveFile(path, text) && !parseDocument(path, text, {}))
+        request.query.append({"restore", QByteArray("true")});
+    return request;
+}
+
+Result<QByteArray, Problem> rewriteWithFile(const ResourcePath &path, const QByteArray &text,
+                                            const TextRewriter &rewrite)
+{
+    Result<CanonicalObject, Problem> pair = parseMembers(text);
+    CanonicalObject others = *pair;
+    CanonicalObject file = parseMembers(memberText(*pair, "config_file"));
+    const QByteArray values = memberText(*pair, "config");
+    const JsonMember *oldFile = file.find("text");
+    const QByteArray newFile = oldFile ? rewrite.plain(oldFile->string) : QByteArray();
+    if (oldFile && newFile != oldFile->string) {
+        if (isMismatch(text))
+            return mismatchProblem(); // The outdated file would replace the values that count.
+        file.set({"text", JsonMember::Type::String, jsonString(newFile), newFile});
+        pair->set({"config_file", JsonMember::Type::Object, file.print()});
+        pair = withFileValues(path, *pair);
+        if (!pair)
+            return pair.error();
+    } else if (rewrite.json(values) != values) {
+        return mismatchProblem();
+    }
+
+    others.remove("config");
+    others.remove("config_file");
+    auto result = parseCanonicalObject(rewrite.json(others.print()), DocumentLimits().maxDepth, KeyOrder::Application);
+    if (!result)
+        return result.error();
+    for (const JsonMember &member : pair->members) {
+        if (member.key == "config" || member.key == "config_file")
+            result->set(member);
+    }
+    return result->print();
+}
+
+} // namespace nesoi

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "client/apirequest.h"
+#include "resource/problem.h"
+#include "resource/resourcepath.h"
+#include "result.h"
+
+#include <QByteArray>
+
+#include <functional>
+#include <optional>
+
+namespace nesoi
+{
+
+// Rules for applications that have a file in `config_file`, and its values in `config`. The console never makes the two
+// disagree. But old nodes can store a pair that disagrees, and the console writes such a pair back as it is.
+
+/// Returns whether the text is that of an application with a file. A user's own member `config_file` is no file.
+[[nodiscard]] bool hasConfigFile(const ResourcePath &path, QByteArrayView text);
+
+/// Returns why an application with a file cannot be changed to this text, or nothing. stored: the version that was
+/// edited or copied. It is empty if there is none.
+[[nodiscard]] std::optional<Problem> checkFileChange(const ResourcePath &path, QByteArrayView text,
+                                                     QByteArrayView stored);
+
+/// Returns the PUT for a text that a node has stored, or that checkFileChange() accepts. The node accepts it even if
+/// file and values disagree. etag: of the version to replace. If it is empty, the resource is created.
+[[nodiscard]] ApiRequest makeWriteRequest(const ResourcePath &path, const QByteArray &text, const QByteArray &etag);
+
+/// The same change, for two kinds of text.
+struct TextRewriter {
+    std::function<QByteArray(const QByteArray &)> json;
+    std::function<QByteArray(const QByteArray &)> plain;
+};
+
+/// Rewrites the file of an application and the user's other members. `config` gets the values of the new file. Fails if
+/// the change affects the values, but not the file. text: hasConfigFile() is true for it.
+[[nodiscard]] Result<QByteArray, Problem> rewriteWithFile(const ResourcePath &path, const QByteArray &text,
+                                                          const TextRewriter &rewrite);
+
+} // namespace nesoi
