@@ -8,11 +8,18 @@ find_package(CLI11 2.1 REQUIRED)
 
 add_executable(nesoi
     main.cpp
+    apipath.cpp
     commands.cpp
+    credentials.cpp
     document.cpp
+    draft.cpp
+    edit.cpp
     eventloop.cpp
+    hosts.cpp
     nodes.cpp
     output.cpp
+    proxy.cpp
+    watch.cpp
 
     # nesoi run
     applicationwatch.cpp

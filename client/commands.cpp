@@ -2,32 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "commands.h"
+#include "apipath.h"
+#include "config/configfile.h"
+#include "hosts.h"
 #include "output.h"
-#include "program.h"
-
-#include <sys/mman.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cstdio>
+#include <set>
 #include <utility>
 
 namespace nesoi
 {
 
-using namespace std::chrono_literals;
-
 namespace
 {
-
-constexpr std::size_t maxText = 256U << 20U; ///< Upper limit for files and responses in bytes
-
-void print(std::string_view text)
-{
-    std::fwrite(text.data(), 1, text.size(), stdout);
-    std::fflush(stdout);
-}
 
 /// Returns what is left of a path without its query.
 std::string withoutQuery(const std::string &path)
@@ -36,32 +25,22 @@ std::string withoutQuery(const std::string &path)
 }
 
 /// Returns the names and values of an object: "http=http://10.0.0.7:8080/ metrics=…".
-std::string joined(const Json &object)
+std::string joined(const ConfigValue &object)
 {
     std::string text;
-    for (const auto &[name, value] : object.items())
-        text += (text.empty() ? "" : " ") + name + '=' + (value.is_string() ? value.get<std::string>() : value.dump());
+    for (const ConfigValue &value : object.children)
+        text += (text.empty() ? "" : " ") + value.key + '=' + value.text;
     return text;
 }
 
-std::string joinedArray(const Json &array)
+std::string joinedArray(const ConfigValue &array)
 {
     std::string text;
-    for (const Json &value : array) {
-        if (!value.is_string())
-            continue;
-        if (!text.empty())
-            text += ',';
-        text += value.get<std::string>();
+    for (const ConfigValue &value : array.children) {
+        if (array.type == ConfigValue::Type::Array && value.type == ConfigValue::Type::String)
+            text += (text.empty() ? "" : ",") + value.text;
     }
     return text;
-}
-
-/// Returns a member, or null if there is none.
-Json member(const Json &object, std::string_view name)
-{
-    const auto found = object.find(name);
-    return found != object.end() ? *found : Json();
 }
 
 /// Returns the time without fractions of a second.
@@ -70,34 +49,18 @@ std::string shortTime(const std::string &time)
     return time.substr(0, time.find('.'));
 }
 
-/// Removes the times that heartbeats change, from a resource or the members of a collection.
-void removeTimes(Json &json)
+/// Returns whether the path of a file says nothing about its content: the standard input, or <(command) of a shell.
+bool isNamelessFile(const std::string &file)
 {
-    if (!json.is_object())
-        return;
-    if (!stringMember(json, "updated_at").empty())
-        json.erase("updated_at");
-    for (Json &value : json) {
-        if (value.is_object() && !stringMember(value, "updated_at").empty())
-            value.erase("updated_at");
-    }
+    return file == "-" || file == "/dev/stdin" || file.starts_with("/dev/fd/") || file.starts_with("/proc/self/fd/");
 }
 
-/// Runs a command with a text as its standard input, and waits for its end.
-void runWithInput(const std::vector<std::string> &command, std::string_view text)
+/// Returns whether a body is JSON with the members of an application.
+bool isApplicationDocument(std::string_view body, const std::string &name)
 {
-    const int file = memfd_create("nesoi", MFD_CLOEXEC);
-    const bool isWritten = write(file, text.data(), text.size()) == static_cast<ssize_t>(text.size());
-    if (!isWritten || lseek(file, 0, SEEK_SET) != 0) {
-        log("There is not enough memory for the input of " + command.front() + '.');
-    } else if (const Result<pid_t, StartFailure> program
-               = startProgram({.command = command, .variables = {}, .input = file})) {
-        int status = 0;
-        waitpid(*program, &status, 0);
-        if (status != 0)
-            log(command.front() + " has failed with exit code " + std::to_string(exitCode(status)) + '.');
-    }
-    close(file);
+    const ConfigValue json = parseResponse(normalizeUnicode(body));
+    return memberOf(json, "name").text == name
+        && (json.find("config") != nullptr || hasFileMarker(memberOf(json, "config_file")));
 }
 
 } // namespace
@@ -115,14 +78,16 @@ std::optional<std::string> Commands::request(const std::string &method, const st
     request.method = method;
     request.url = path;
     request.body = std::move(body);
-    request.timeout = 60s;
-    request.maxResponse = maxText;
+    request.timeout = commandTimeout;
+    request.maxResponse = maxBodyBytes;
     HttpResponse response = sendAndWait(m_loop, m_nodes, std::move(request));
     m_status = response.status;
+    if (!response.warning.empty())
+        log("Warning: " + response.warning);
     if (response.status / 100 == 2)
         return std::move(response.body);
     if (m_printsJson)
-        print(response.body);
+        printBody(response.body);
     log(problemOf(response));
     return std::nullopt;
 }
@@ -132,47 +97,45 @@ int Commands::get(const std::string &path)
     const std::optional<std::string> text = request("GET", path);
     if (!text)
         return failure();
-    const std::optional<Json> json = parseJson(*text);
+    const ConfigValue json = m_printsJson || isConfigPath(path) ? ConfigValue() : parseResponse(*text);
     const std::string resource = withoutQuery(path);
-    if (m_printsJson || !json || !json->is_object()) {
-        print(*text);
+    if (json.type != ConfigValue::Type::Object) {
+        printBody(*text);
         return Success;
     }
-    if (resource.starts_with("/srv/") && std::count(resource.begin(), resource.end(), '/') == 2)
-        return printHosts(path, *json);
+    if (matchesPath(path, {"/srv/*"}) && !resource.ends_with('/'))
+        return printHosts(path, json);
     if (resource != "/app" && resource != "/srv") {
-        print(toText(*json));
+        printBody(printIndented(json));
         return Success;
     }
     std::vector<std::vector<std::string>> rows{resource == "/app"
                                                    ? std::vector<std::string>{"APPLICATION", "UPDATED (UTC)"}
                                                    : std::vector<std::string>{"SERVICE", "HOSTS"}};
-    for (const auto &[name, value] : json->items())
-        rows.push_back(
-            {name,
-             resource == "/app" ? shortTime(stringMember(value, "updated_at")) : joinedArray(member(value, "hosts"))});
+    for (const ConfigValue &value : json.children)
+        rows.push_back({value.key,
+                        resource == "/app" ? shortTime(memberOf(value, "updated_at").text)
+                                           : joinedArray(memberOf(value, "hosts"))});
     printTable(rows);
     return Success;
 }
 
-int Commands::printHosts(const std::string &path, const Json &hosts)
+int Commands::printHosts(const std::string &path, const ConfigValue &hosts)
 {
-    const std::optional<std::string> text
-        = request("GET", path + (path.find('?') == std::string::npos ? '?' : '&') + "alive=true");
-    const std::optional<Json> alive = text ? parseJson(*text) : std::nullopt;
-    if (!alive)
+    const std::optional<std::string> text = request("GET", withParameter(path, "alive=true"));
+    const ConfigValue aliveHosts = parseResponse(text.value_or(""));
+    if (aliveHosts.type != ConfigValue::Type::Object)
         return failure();
+    std::set<std::string> alive;
+    for (const ConfigValue &host : aliveHosts.children)
+        alive.insert(host.key);
     std::vector<std::vector<std::string>> rows{{"HOST", "STATE", "ENDPOINTS", "LABELS", "USING"}};
-    for (const auto &[name, host] : hosts.items()) {
+    for (const ConfigValue &host : hosts.children) {
         std::string versions;
-        const Json used = member(host, "using");
-        for (const auto &[application, version] : used.items()) {
-            if (version.is_string())
-                versions
-                    += (versions.empty() ? "" : ", ") + application + " of " + shortTime(version.get<std::string>());
-        }
-        rows.push_back({name, alive->contains(name) ? "alive" : "expired", joined(member(host, "endpoints")),
-                        joinedArray(member(host, "labels")), versions});
+        for (const auto &[application, version] : usedApplications(host))
+            versions += (versions.empty() ? "" : ", ") + application + " of " + shortTime(version);
+        rows.push_back({host.key, alive.contains(host.key) ? "alive" : "expired", joined(memberOf(host, "endpoints")),
+                        joinedArray(memberOf(host, "labels")), versions});
     }
     for (const std::size_t column : {4U, 3U}) { // Most services do not have them.
         if (std::all_of(rows.begin() + 1, rows.end(), [&](const auto &row) { return row[column].empty(); })) {
@@ -186,7 +149,14 @@ int Commands::printHosts(const std::string &path, const Json &hosts)
 
 int Commands::getConfiguration(const std::string &path, const Instance &instance)
 {
-    const std::optional<std::string> text = request("GET", path);
+    std::string document = path; // Only the document has the patches.
+    if (isConfigPath(path))
+        document.erase(("/app/" + nameInPath(path)).size(), std::string_view("/config").size());
+    if (!matchesPath(document, {"/app/*", "/app/*/history/*"})) {
+        log("--label and --host need an application, such as /app/shop.");
+        return Failure;
+    }
+    const std::optional<std::string> text = request("GET", document);
     if (!text)
         return failure();
     const Result<Configuration, Problem> configuration = configurationFor(instance, *text);
@@ -194,27 +164,38 @@ int Commands::getConfiguration(const std::string &path, const Instance &instance
         log(configuration.error().text);
         return Failure;
     }
-    print(configuration->bytes);
+    if (!configuration->warning.empty())
+        log("Warning: " + configuration->warning);
+    printBody(configuration->bytes);
     return Success;
 }
 
-int Commands::put(const std::string &path, const std::string &file)
+int Commands::put(const std::string &path, const std::string &file, std::optional<ConfigFormat> format)
 {
-    Result<std::string, Problem> body = readFile(file, maxText);
+    Result<std::string, Problem> body = readFile(file, maxBodyBytes);
     if (!body) {
         log(body.error().text);
         return WrongUsage;
     }
-    const std::optional<std::string> text = request("PUT", path, *std::move(body));
-    if (!text)
+    if (isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format"))
+        format = formatOfFileName(file);
+    const std::string target = format ? withParameter(path, "format=" + std::string(formatName(*format))) : path;
+    const std::optional<std::string> text = request("PUT", target, *body);
+    if (!text) {
+        if (m_status == 400 && matchesPath(path, {"/app/*"}) && !isApplicationDocument(*body, nameInPath(path)))
+            log("If this is the configuration file of your program, use: nesoi put /app/" + nameInPath(path)
+                + "/config " + (isNamelessFile(file) ? "--format FORMAT" : file));
         return failure();
+    }
+    if (isConfigPath(path))
+        warnOfOldHosts(m_loop, m_nodes, nameInPath(path));
     if (m_printsJson) {
-        print(*text);
+        printBody(*text);
         return Success;
     }
     std::printf("%s %s\n", m_status == 201 ? "created" : "replaced", path.c_str());
-    const std::optional<Json> resource = parseJson(*text);
-    if (const std::string token = resource ? stringMember(*resource, "token") : std::string(); !token.empty())
+    const std::string token = matchesPath(path, {"/tokens/*"}) ? memberOf(parseResponse(*text), "token").text : "";
+    if (!token.empty())
         std::printf("Its token, which is shown only now: %s\n", printable(token).c_str());
     return Success;
 }
@@ -233,18 +214,17 @@ int Commands::showMembers()
     const std::optional<std::string> text = request("GET", "/cluster");
     if (!text)
         return failure();
-    const std::optional<Json> cluster = parseJson(*text);
-    if (m_printsJson || !cluster) {
-        print(*text);
+    const ConfigValue cluster = parseResponse(*text);
+    if (m_printsJson || cluster.type != ConfigValue::Type::Object) {
+        printBody(*text);
         return Success;
     }
-    const std::string leader = stringMember(*cluster, "leader");
-    const std::string self = stringMember(member(*cluster, "self"), "id");
+    const std::string leader = memberOf(cluster, "leader").text;
+    const std::string self = memberOf(memberOf(cluster, "self"), "id").text;
     std::vector<std::vector<std::string>> rows{{"ADDRESS", "STATE", "VERSION", "ROLE"}};
-    const Json members = member(*cluster, "members");
-    for (const Json &node : members) {
-        const std::string id = stringMember(node, "id");
-        rows.push_back({stringMember(node, "address"), stringMember(node, "state"), stringMember(node, "version"),
+    for (const ConfigValue &node : memberOf(cluster, "members").children) {
+        const std::string id = memberOf(node, "id").text;
+        rows.push_back({memberOf(node, "address").text, memberOf(node, "state").text, memberOf(node, "version").text,
                         std::string(id == leader ? "leader" : "") + (id == leader && id == self ? ", " : "")
                             + (id == self ? "sends this list" : "")});
     }
@@ -260,13 +240,13 @@ int Commands::exportResources(const std::vector<std::string> &paths)
     const std::optional<std::string> text = request("GET", target);
     if (!text)
         return failure();
-    print(*text);
+    printBody(*text);
     return Success;
 }
 
 int Commands::importResources(const std::string &file, bool isDryRun)
 {
-    Result<std::string, Problem> body = readFile(file, maxText);
+    Result<std::string, Problem> body = readFile(file, maxBodyBytes);
     if (!body) {
         log(body.error().text);
         return WrongUsage;
@@ -275,51 +255,16 @@ int Commands::importResources(const std::string &file, bool isDryRun)
         = request("POST", isDryRun ? "/import?dry_run=true" : "/import", *std::move(body));
     if (!text)
         return failure();
-    const std::optional<Json> changes = parseJson(*text);
-    if (m_printsJson || !changes || !changes->is_object()) {
-        print(*text);
+    const ConfigValue changes = parseResponse(*text);
+    if (m_printsJson || changes.type != ConfigValue::Type::Object) {
+        printBody(*text);
         return Success;
     }
-    for (const auto &[path, change] : changes->items())
-        std::printf("%s %s\n", printable(change.is_string() ? change.get<std::string>() : "?").c_str(),
-                    printable(path).c_str());
-    if (changes->empty())
+    for (const ConfigValue &change : changes.children)
+        std::printf("%s %s\n", printable(change.text).c_str(), printable(change.key).c_str());
+    if (changes.children.empty())
         std::puts("Nothing differs.");
     return Success;
-}
-
-int Commands::watch(const std::string &path, const std::vector<std::string> &command)
-{
-    std::optional<int> exitCode;
-    bool isFirst = true;
-    Json last;
-    const auto receive = [&](const HttpResponse &response) {
-        const bool isFailure = std::exchange(isFirst, false) && response.status >= 400 && response.status != 404;
-        if (response.status == 404) {
-            log(path + " does not exist.");
-            last = Json();
-            return;
-        }
-        if (response.status != 200) {
-            log(problemOf(response));
-            if (isFailure)
-                exitCode = Failure;
-            return;
-        }
-        Json json = parseJson(response.body).value_or(Json());
-        removeTimes(json);
-        if (json == std::exchange(last, json))
-            return; // Only heartbeats
-        if (!command.empty())
-            runWithInput(command, response.body);
-        else if (print(response.body); std::ferror(stdout) != 0)
-            exitCode = Failure;
-    };
-    ResourceWatch watch(m_loop, m_nodes, path, receive);
-    watch.start();
-    while (!exitCode)
-        m_loop.processEvents();
-    return *exitCode;
 }
 
 } // namespace nesoi

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/format.h"
 #include "configuration.h"
 #include "document.h"
 #include "nodes.h"
@@ -21,6 +22,9 @@ enum ExitCode {
     NoNode = 3, ///< No node has responded.
 };
 
+inline constexpr std::size_t maxBodyBytes = 256U << 20U; ///< Upper limit for files and responses
+inline constexpr std::chrono::seconds commandTimeout{60}; ///< For one request to one node
+
 /// The commands that send a request and print the response. Each function returns the exit code.
 class Commands
 {
@@ -31,18 +35,16 @@ public:
     int get(const std::string &path);
     /// Prints the configuration of an application for one instance.
     int getConfiguration(const std::string &path, const Instance &instance);
-    int put(const std::string &path, const std::string &file);
+    /// format: that of a configuration file. If there is none, the name of the file or else the node decides.
+    int put(const std::string &path, const std::string &file, std::optional<ConfigFormat> format);
     int remove(const std::string &path);
     int showMembers();
     int exportResources(const std::vector<std::string> &paths);
     int importResources(const std::string &file, bool isDryRun);
-    /// Runs a command with the text of a resource as its input, now and after each change. Without a command, prints
-    /// it.
-    int watch(const std::string &path, const std::vector<std::string> &command);
 
 private:
     std::optional<std::string> request(const std::string &method, const std::string &path, std::string body = {});
-    int printHosts(const std::string &path, const Json &hosts);
+    int printHosts(const std::string &path, const ConfigValue &hosts);
     /// Returns the exit code after a request that has failed.
     [[nodiscard]] int failure() const { return m_status == 0 ? NoNode : Failure; }
 

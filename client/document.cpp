@@ -3,6 +3,8 @@
 
 #include "document.h"
 
+#include "config/encoding.h"
+
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -52,6 +54,23 @@ std::string stringMember(const Json &object, std::string_view name)
 {
     const auto member = object.find(name);
     return member != object.end() && member->is_string() ? member->get<std::string>() : std::string();
+}
+
+ConfigValue parseResponse(std::string_view body)
+{
+    if (!isUtf8(body))
+        return {};
+    ParseLimits limits;
+    limits.maxDepth += 2; // Collections and exports enclose the deepest documents.
+    Result<ConfigValue, SyntaxError> value = parseStrictJson(body, limits);
+    return value ? *std::move(value) : ConfigValue();
+}
+
+const ConfigValue &memberOf(const ConfigValue &object, std::string_view name)
+{
+    static const ConfigValue null;
+    const ConfigValue *member = object.find(name);
+    return member != nullptr ? *member : null;
 }
 
 bool isName(std::string_view text)

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "config/format.h" // Before `Json` below. Otherwise GCC warns that ConfigFormat::Json shadows it.
+#include "config/value.h"
 #include "result.h"
 
 #include <nlohmann/json.hpp>
@@ -31,6 +33,12 @@ std::string toText(const Json &json);
 
 /// Returns the string member of an object, or an empty string if there is none.
 std::string stringMember(const Json &object, std::string_view name);
+
+/// Parses the body of a response, and keeps order and spelling. Returns null if it is not JSON.
+ConfigValue parseResponse(std::string_view body);
+
+/// Returns the member of an object, or null if there is none.
+const ConfigValue &memberOf(const ConfigValue &object, std::string_view name);
 
 /// Returns whether a text can be the name of an application, a service, a host or a label.
 bool isName(std::string_view text);

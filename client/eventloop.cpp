@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "eventloop.h"
+#include "proxy.h"
 
 #include <sys/signalfd.h>
 #include <unistd.h>
@@ -137,13 +138,19 @@ void HttpTransfer::setOptions()
                      static_cast<long>(std::min(m_request.timeout, 3000ms).count()));
     curl_easy_setopt(m_handle, CURLOPT_WRITEFUNCTION, &HttpTransfer::receive);
     curl_easy_setopt(m_handle, CURLOPT_WRITEDATA, this);
-    if (!m_request.certificates.empty())
-        curl_easy_setopt(m_handle, CURLOPT_CAINFO, m_request.certificates.c_str());
+    if (m_request.certificates) {
+        curl_blob text{m_request.certificates->data(), m_request.certificates->size(), CURL_BLOB_COPY};
+        curl_easy_setopt(m_handle, CURLOPT_CAINFO_BLOB, &text);
+        curl_easy_setopt(m_handle, CURLOPT_CAINFO, nullptr);
+        curl_easy_setopt(m_handle, CURLOPT_CAPATH, nullptr);
+    }
+    if (isLocalUrl(m_request.url))
+        curl_easy_setopt(m_handle, CURLOPT_NOPROXY, "*");
 
-    if (!m_request.body.empty()) {
+    if (!m_request.body.empty() || m_request.method == "PUT") {
         curl_easy_setopt(m_handle, CURLOPT_POSTFIELDS, m_request.body.data());
         curl_easy_setopt(m_handle, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(m_request.body.size()));
-        m_fields = curl_slist_append(m_fields, "Content-Type: application/json");
+        m_fields = curl_slist_append(m_fields, ("Content-Type: " + m_request.contentType).c_str());
     }
     for (const std::string &field : m_request.fields)
         m_fields = curl_slist_append(m_fields, field.c_str());
@@ -185,6 +192,11 @@ void HttpTransfer::finish(CURLcode result)
         curl_header *etag = nullptr;
         if (curl_easy_header(m_handle, "ETag", 0, CURLH_HEADER, -1, &etag) == CURLHE_OK)
             response.etag = etag->value;
+        curl_header *warning = nullptr;
+        if (curl_easy_header(m_handle, "Nesoi-Warning", 0, CURLH_HEADER, -1, &warning) == CURLHE_OK)
+            response.warning = warning->value;
+    } else if (result == CURLE_SSL_CACERT_BADFILE && m_request.certificates) {
+        response.error = "The file of --ca must have certificates in PEM format";
     } else if (result == CURLE_WRITE_ERROR) {
         response.error = "The response is too large";
     } else if (result == CURLE_PEER_FAILED_VERIFICATION && m_errorDetails.front() != '\0') {

@@ -87,17 +87,21 @@ struct HttpRequest {
     std::string method = "GET";
     std::vector<std::string> fields; ///< Such as "Prefer: wait=30"
     std::string body;
+    std::string contentType = "application/json";
     std::chrono::milliseconds timeout = std::chrono::seconds(10);
-    std::size_t maxResponse = 16U << 20U; ///< Upper limit for the body of the response in bytes
-    std::string certificates; ///< File with the certificates of trusted authorities; if empty, those of the system
+    /// Upper limit for the body of the response in bytes: a document of 16 MiB, and what the node adds to it
+    std::size_t maxResponse = (16U << 20U) + 4096;
+    std::optional<std::string> certificates; ///< PEM text of the trusted authorities; nothing: those of the system
     Purpose purpose = Purpose::Data;
 };
 
 struct HttpResponse {
     long status = 0; ///< 0 if there was no response
-    std::string error; ///< Why there was no response; otherwise empty
+    std::string error; ///< Why there was no usable response; otherwise empty
     std::string body;
     std::string etag;
+    std::string warning; ///< The field Nesoi-Warning
+    std::string hint; ///< A sentence that the client adds to a refusal
     std::string localAddress; ///< The address of this machine on the connection
 };
 

@@ -3,9 +3,13 @@
 
 // The options of `nesoi`.
 
+#include "apipath.h"
 #include "commands.h"
+#include "edit.h"
 #include "output.h"
+#include "proxy.h"
 #include "runarguments.h"
+#include "watch.h"
 
 #include <CLI/CLI.hpp>
 
@@ -16,6 +20,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -27,12 +32,16 @@ namespace
 /// What the command line contains, before it is checked.
 struct Arguments {
     Nodes nodes;
+    std::string tokenFile;
+    std::string certificates;
     bool printsJson = false;
     std::vector<std::string> command; ///< Everything after "--"
 
     std::string path;
     std::vector<std::string> paths;
     std::string file = "-";
+    std::string format;
+    std::string keptFile;
     bool isDryRun = false;
 
     std::vector<std::string> labels;
@@ -77,7 +86,8 @@ private:
         static const std::map<std::string, std::string> arguments{
             {"run", "[OPTION]... -- PROGRAM [ARGUMENT]..."},
             {"get", "[OPTION]... PATH"},
-            {"put", "PATH [FILE]"},
+            {"put", "[OPTION]... PATH [FILE]"},
+            {"edit", "[OPTION]... PATH"},
             {"delete", "PATH"},
             {"members", "[OPTION]..."},
             {"watch", "PATH [-- COMMAND [ARGUMENT]...]"},
@@ -98,11 +108,11 @@ void addGeneralOptions(CLI::App &app, Arguments &arguments)
             "A node of the cluster. If there are several, they\nare tried in turn. Default: http://127.0.0.1:6553")
         ->delimiter(',')
         ->envname("NESOI_NODE");
-    app.add_option("--token-file", arguments.nodes.tokenFile, "A file with the token for the nodes")
+    app.add_option("--token-file", arguments.tokenFile, "A file with the token for the nodes")
         ->option_text("FILE")
         ->envname("NESOI_TOKEN_FILE");
-    app.add_option("--ca", arguments.nodes.certificates,
-                   "A file with the certificate of the nodes or of\ntheir authority, if the system does not trust it")
+    app.add_option("--ca", arguments.certificates,
+                   "A file with the certificate of the nodes or of\ntheir authority. Then no other one is trusted")
         ->option_text("FILE")
         ->envname("NESOI_CA");
     app.add_flag("--json", arguments.printsJson, "Prints responses as the REST API sends them");
@@ -121,14 +131,24 @@ void addCommands(CLI::App &app, Arguments &arguments)
                   arguments.run);
 
     CLI::App *get = app.add_subcommand("get", "Shows a resource or a collection");
-    addPath(get, "Such as /app/shop or /srv/shop");
+    addPath(get, "Such as /app/shop, /app/shop/config or /srv/shop");
     addList(get, "--label", arguments.labels, "LABEL", "Shows the configuration for instances with this label");
     get->add_option("--host", arguments.host, "Shows the configuration for the instance on this host")
         ->option_text("HOST");
 
     CLI::App *put = app.add_subcommand("put", "Creates or replaces a resource");
-    addPath(put, "Such as /app/shop");
-    put->add_option("FILE", arguments.file, "The new JSON text. Default: the standard input")->option_text(" ");
+    addPath(put, "Such as /app/shop for a JSON document, or\n/app/shop/config for a configuration file");
+    put->add_option("FILE", arguments.file, "The new text. Default: the standard input")->option_text(" ");
+    put->add_option("--format", arguments.format,
+                    formatNames() + ".\nDefault: by the name of FILE; for the standard\ninput, the present format")
+        ->option_text("FORMAT");
+
+    CLI::App *edit = app.add_subcommand("edit", "Opens the configuration of an application in $VISUAL or $EDITOR");
+    addPath(edit, "Such as /app/shop");
+    edit->add_option("--format", arguments.format, formatNames() + ".\nDefault: the present one, or else json")
+        ->option_text("FORMAT");
+    edit->add_option("--resume", arguments.keptFile, "Goes on with a text that could not be stored")
+        ->option_text("FILE");
 
     addPath(app.add_subcommand("delete", "Deletes a resource"), "Such as /app/shop");
     app.add_subcommand("members", "Shows the nodes of the cluster");
@@ -147,28 +167,27 @@ void addCommands(CLI::App &app, Arguments &arguments)
     app.footer("Instead of --node, --token-file and --ca, you can set the variables NESOI_NODE (with\n"
                "commas between several URLs), NESOI_TOKEN_FILE and NESOI_CA.\n\n"
                "Examples:\n"
+               "  $ nesoi put /app/shop/config application.yml\n"
                "  $ nesoi get /app/shop\n"
-               "  $ nesoi run --app shop=/etc/shop.json --on-change HUP -- ./shop-server");
+               "  $ nesoi run --app shop=/etc/shop.yml --on-change HUP -- ./shop-server");
 }
 
-std::optional<Problem> readNodes(Nodes &nodes)
+std::optional<Problem> readNodes(Arguments &arguments)
 {
+    Nodes &nodes = arguments.nodes;
     if (nodes.urls.empty())
         nodes.urls = {"http://127.0.0.1:6553"};
     for (std::string &url : nodes.urls) {
         const std::size_t scheme = url.starts_with("https://") ? 8 : 7;
         if ((!url.starts_with("http://") && scheme == 7) || url.size() == scheme
             || url.find_first_of("?# ") != std::string::npos)
-            return Problem{"--node must be a URL such as http://127.0.0.1:6553, not \"" + url + "\"."};
+            return Problem{"--node must be a URL such as http://127.0.0.1:6553, not \"" + withoutPassword(url) + "\"."};
         url.erase(url.find_last_not_of('/') + 1);
     }
-    for (const auto &[option, file] :
-         {std::pair("--token-file", nodes.tokenFile), std::pair("--ca", nodes.certificates)}) {
-        if (file.empty())
-            continue;
-        const Result<std::string, Problem> text = readFile(file, 16U << 20U);
-        if (!text || text->empty())
-            return Problem{std::string(option) + ": " + (text ? file + " is empty." : text.error().text)};
+    for (const auto &[option, path, file] : {std::tuple("--token-file", arguments.tokenFile, &nodes.tokenFile),
+                                             std::tuple("--ca", arguments.certificates, &nodes.certificates)}) {
+        if (const std::optional<Problem> problem = path.empty() ? std::nullopt : file->open(path))
+            return Problem{std::string(option) + ": " + problem->text};
     }
     return std::nullopt;
 }
@@ -186,15 +205,35 @@ std::optional<Problem> readPaths(const Arguments &arguments)
     return std::nullopt;
 }
 
+/// Checks the arguments of put and edit.
+std::optional<Problem> checkFileArguments(const std::string &command, const Arguments &arguments)
+{
+    const std::string &path = arguments.path;
+    const bool isApplication = matchesPath(path, {"/app/*", "/app/*/config"}) && isName(nameInPath(path));
+    if (command == "edit" && (!isApplication || path.find('?') != std::string::npos))
+        return Problem{"edit needs an application, such as /app/shop, not \"" + path + "\"."};
+    if (command == "put" && arguments.file == "-" && (arguments.tokenFile == "-" || arguments.certificates == "-"))
+        return Problem{"The standard input can be read only once: name a FILE."};
+    if (arguments.format.empty())
+        return std::nullopt;
+    if (!parseFormat(arguments.format))
+        return Problem{"--format must be " + formatNames() + ", not \"" + arguments.format + "\"."};
+    if (command == "put" && (!isConfigPath(path) || hasParameter(path, "format")))
+        return Problem{"--format needs a path such as /app/shop/config, not \"" + path + "\"."};
+    return std::nullopt;
+}
+
 std::optional<Problem> readArguments(const std::string &command, Arguments &arguments)
 {
     if (std::optional<Problem> problem = checkLabels(arguments.labels))
         return problem;
     if (!arguments.command.empty() && command != "run" && command != "watch")
         return Problem{"Only run and watch have a \"--\" and a command after it."};
-    std::optional<Problem> problem = readNodes(arguments.nodes);
+    std::optional<Problem> problem = readNodes(arguments);
     if (!problem)
         problem = readPaths(arguments);
+    if (!problem)
+        problem = checkFileArguments(command, arguments);
     if (!problem && command == "run")
         problem = readRunOptions(arguments.run, arguments.command);
     return problem;
@@ -204,19 +243,23 @@ int execute(const std::string &command, const Arguments &arguments)
 {
     if (command == "run")
         return run(arguments.nodes, arguments.run.run);
+    if (command == "watch")
+        return watchResource(arguments.nodes, arguments.path, arguments.command);
+    if (command == "edit")
+        return editApplication(
+            arguments.nodes,
+            {nameInPath(arguments.path), parseFormat(arguments.format), arguments.keptFile, arguments.printsJson});
     Commands commands(arguments.nodes, arguments.printsJson);
     if (command == "get" && arguments.labels.empty() && arguments.host.empty())
         return commands.get(arguments.path);
     if (command == "get")
         return commands.getConfiguration(arguments.path, {arguments.labels, arguments.host});
     if (command == "put")
-        return commands.put(arguments.path, arguments.file);
+        return commands.put(arguments.path, arguments.file, parseFormat(arguments.format));
     if (command == "delete")
         return commands.remove(arguments.path);
     if (command == "members")
         return commands.showMembers();
-    if (command == "watch")
-        return commands.watch(arguments.path, arguments.command);
     if (command == "export")
         return commands.exportResources(arguments.paths);
     return commands.importResources(arguments.file, arguments.isDryRun);

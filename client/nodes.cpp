@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "nodes.h"
+#include "apipath.h"
 #include "document.h"
+#include "proxy.h"
 
 #include <algorithm>
 #include <optional>
@@ -18,30 +20,26 @@ namespace
 
 constexpr std::chrono::seconds longPoll = 15s; ///< Short, because only its end shows that a machine was switched off
 
-/// Returns the token in a file, or an empty string if there is none.
-std::string readToken(const std::string &path)
+/// Returns whether a node of version 0.1.0 says that it does not know the path of a configuration file.
+bool isFromOldNode(const std::string &path, const HttpResponse &response)
 {
-    const Result<std::string, Problem> text = readFile(path, 4096);
-    if (!text)
-        return {};
-    const std::size_t begin = text->find_first_not_of(" \t\r\n");
-    return begin == std::string::npos ? std::string()
-                                      : text->substr(begin, text->find_first_of(" \t\r\n", begin) - begin);
+    return response.status == 404 && isConfigPath(path)
+        && memberOf(parseResponse(response.body), "detail").text.starts_with("Nothing is here");
 }
 
 } // namespace
 
 std::string problemOf(const HttpResponse &response)
 {
-    if (response.status == 0)
+    if (response.status == 0 || !response.error.empty())
         return response.error;
+    const std::string hint = response.hint.empty() ? "" : ' ' + response.hint;
     const std::optional<Json> problem = parseJson(response.body);
     const std::string detail = problem && problem->is_object() ? stringMember(*problem, "detail") : std::string();
     if (detail.empty())
-        return "The node responded with HTTP status " + std::to_string(response.status) + '.';
+        return "The node responded with HTTP status " + std::to_string(response.status) + '.' + hint;
     const std::string place = stringMember(*problem, "pointer");
-    return detail.substr(0, 1000) + (place.empty() ? "" : " (at " + place.substr(0, 200) + ')')
-        + (response.status == 401 ? " With nesoi, use --token-file." : "");
+    return detail.substr(0, 1000) + (place.empty() ? "" : " (at " + place.substr(0, 200) + ')') + hint;
 }
 
 NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
@@ -53,12 +51,18 @@ NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
 void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
 {
     m_request = std::move(request);
-    m_request.certificates = m_nodes.certificates;
-    if (!m_nodes.tokenFile.empty())
-        m_request.fields.push_back("Authorization: Bearer " + readToken(m_nodes.tokenFile));
+    if (isConfigPath(m_request.url))
+        m_request.contentType = "application/octet-stream"; // It names no format.
+    m_nodes.certificates.refresh();
+    if (m_nodes.certificates.isOpen())
+        m_request.certificates = m_nodes.certificates.text();
+    m_nodes.tokenFile.refresh();
+    if (m_nodes.tokenFile.isOpen())
+        m_request.fields.push_back("Authorization: Bearer " + m_nodes.tokenFile.token());
     m_done = std::move(done);
     m_node = m_nodes.current;
     m_failedNodes = 0;
+    m_hasMetOldNode = false;
     m_errors.clear();
     sendToNode();
 }
@@ -73,8 +77,12 @@ void NodeRequest::sendToNode()
 void NodeRequest::receive(HttpResponse response)
 {
     const bool hasFailed = response.status == 0 || (response.status >= 502 && response.status <= 504);
-    if (hasFailed) {
-        m_errors += (m_errors.empty() ? "" : "; ") + m_nodes.urls[m_node] + ": " + problemOf(response);
+    const bool isOld = isFromOldNode(m_request.url, response);
+    const std::string proxy = describeProxy(m_nodes.urls[m_node]);
+    if (hasFailed || isOld) {
+        m_hasMetOldNode |= isOld;
+        m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(m_nodes.urls[m_node]) + proxy + ": "
+            + (isOld ? "too old" : problemOf(response));
         m_node = (m_node + 1) % m_nodes.urls.size();
         if (++m_failedNodes < m_nodes.urls.size()) {
             sendToNode();
@@ -82,7 +90,19 @@ void NodeRequest::receive(HttpResponse response)
         }
         response = {};
         response.error = "No node responds (" + m_errors + ").";
+        if (m_hasMetOldNode) {
+            response.status = 501; // Not 404, which would mean that the application does not exist.
+            response.error = "No node knows configuration files (" + m_errors
+                + "). Upgrade nesoid, or use the JSON document /app/" + nameInPath(m_request.url) + '.';
+        }
     } else {
+        if (response.status == 401)
+            response.hint = m_nodes.tokenFile.tokenHint();
+        else if (response.status == 400 && response.body.find("urn:nesoi:problem:bad-syntax") != std::string::npos
+                 && isConfigPath(m_request.url))
+            response.hint = "With nesoi, use --format.";
+        else if (response.status >= 300 && !proxy.empty() && response.body.find("urn:nesoi:") == std::string::npos)
+            response.hint = "The request went" + proxy + '.';
         m_nodes.localAddress = response.localAddress;
     }
     m_nodes.current = m_node;
@@ -113,6 +133,7 @@ void ResourceWatch::sendRequest()
 {
     HttpRequest request;
     request.url = m_path;
+    request.maxResponse = m_maxResponse;
     if (m_hasResponse) { // The first response comes at once, also if the resource does not exist.
         request.fields.push_back("Prefer: wait=" + std::to_string(longPoll.count()));
         request.timeout = longPoll + 5s;

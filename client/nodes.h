@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "credentials.h"
 #include "eventloop.h"
 
 #include <cstddef>
@@ -16,8 +17,8 @@ namespace nesoi
 /// The nodes of a cluster, and how to reach them.
 struct Nodes {
     std::vector<std::string> urls; ///< Such as "http://127.0.0.1:6553"; at least one
-    std::string tokenFile; ///< Read for each request, so that a new token needs no restart
-    std::string certificates; ///< As in HttpRequest
+    CredentialFile tokenFile; ///< Read for each request, so that a new token needs no restart
+    CredentialFile certificates; ///< The trusted authorities. If it is not open, those of the system are trusted.
     std::size_t current = 0; ///< Index of the node that responded last
     std::string localAddress; ///< The address of this machine when a node responded last
 };
@@ -46,6 +47,7 @@ private:
     HttpTransfer::Done m_done;
     std::size_t m_node = 0;
     std::size_t m_failedNodes = 0;
+    bool m_hasMetOldNode = false; ///< A node has responded that it does not know configuration files.
     std::string m_errors; ///< Of the nodes that did not respond
 };
 
@@ -60,6 +62,7 @@ public:
     /// problem.
     ResourceWatch(EventLoop &loop, Nodes &nodes, std::string path, std::function<void(const HttpResponse &)> function);
 
+    void setMaxResponse(std::size_t bytes) { m_maxResponse = bytes; }
     void start() { sendRequest(); }
 
 private:
@@ -70,6 +73,7 @@ private:
     std::function<void(const HttpResponse &)> m_function;
     NodeRequest m_request;
     Timer m_timer;
+    std::size_t m_maxResponse = HttpRequest().maxResponse;
     Clock::time_point m_sentAt;
     std::string m_etag; ///< Of the newest version; empty if there is none
     std::string m_problem; ///< The last one, if the last response was one

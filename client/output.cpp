@@ -3,6 +3,10 @@
 
 #include "output.h"
 
+#include "config/encoding.h"
+
+#include <unistd.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdio>
@@ -19,6 +23,25 @@ std::size_t width(std::string_view text)
     return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xc0) != 0x80; }));
 }
 
+/// Escapes all control characters but tabs and line ends. text: valid UTF-8.
+std::string escapeControls(std::string_view text)
+{
+    constexpr std::string_view digits = "0123456789abcdef";
+    std::string result;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const bool isC1 = text[i] == '\xc2' && static_cast<unsigned char>(text[i + 1]) < 0xa0;
+        if (isC1)
+            ++i;
+        const auto byte = static_cast<unsigned char>(text[i]);
+        const bool isLayout = byte == '\t' || byte == '\n' || text.substr(i, 2) == "\r\n";
+        if (isC1 || byte == 0x7f || (byte < 0x20 && !isLayout))
+            result.append("\\u00").append({digits[byte / 16U], digits[byte % 16U]});
+        else
+            result += text[i];
+    }
+    return result;
+}
+
 } // namespace
 
 std::string printable(std::string_view text)
@@ -32,6 +55,17 @@ std::string printable(std::string_view text)
             ++i;
     }
     return result;
+}
+
+void printBody(std::string_view bytes)
+{
+    std::string escaped;
+    if (isatty(STDOUT_FILENO) != 0) {
+        escaped = escapeControls(decodeText(bytes).text);
+        bytes = escaped;
+    }
+    std::fwrite(bytes.data(), 1, bytes.size(), stdout);
+    std::fflush(stdout);
 }
 
 void log(std::string_view message)

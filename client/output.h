@@ -13,6 +13,9 @@ namespace nesoi
 /// Returns a text without control characters, which could change the terminal. It may come from the network.
 std::string printable(std::string_view text);
 
+/// Prints JSON or a file byte for byte. A terminal gets UTF-8, with control characters escaped as in JSON.
+void printBody(std::string_view bytes);
+
 /// Prints a message on the standard error output.
 void log(std::string_view message);
 

@@ -9,7 +9,11 @@ if(NOT Python3_FOUND)
 endif()
 
 foreach(case
+    BareFiles
     Commands
+    Connections
+    Editing
+    Watching
 
     # nesoi run
     Configuration

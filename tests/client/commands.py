@@ -119,7 +119,7 @@ class Commands(ClientTest):
             (["get", SHOP, "--node", "127.0.0.1"], "http://127.0.0.1:6553"),
             (["get", SHOP, "--token-file", self.folder / "missing"], "--token-file"),
             (["run"], "--"),
-            (["run", "--app", "shop", "--", "true"], "NAME=FILE"),
+            (["run", "--app", "=shop", "--", "true"], "NAME=FILE"),
             (["run", "--app", "a/b=c", "--", "true"], "NAME=FILE"),
             (["run", "--env", "SHOP_", "--", "true"], "--app"),
             (["run", "--app", "a=b", "--env", "1", "--", "true"], "--env"),

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "apipath.h"
+
+#include <fnmatch.h>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+bool matchesPath(std::string_view path, std::initializer_list<std::string_view> patterns)
+{
+    std::string bare(path.substr(0, path.find('?')));
+    if (bare.ends_with('/'))
+        bare.pop_back();
+    return std::ranges::any_of(patterns, [&](std::string_view pattern) {
+        return fnmatch(std::string(pattern).c_str(), bare.c_str(), FNM_PATHNAME) == 0;
+    });
+}
+
+bool isConfigPath(std::string_view path)
+{
+    return matchesPath(path, {"/app/*/config", "/app/*/config/history/*"});
+}
+
+std::string nameInPath(std::string_view path)
+{
+    path.remove_prefix(path.find('/', 1) + 1);
+    return std::string(path.substr(0, path.find_first_of("/?")));
+}
+
+std::string withParameter(const std::string &path, const std::string &parameter)
+{
+    return path + (path.find('?') == std::string::npos ? '?' : '&') + parameter;
+}
+
+bool hasParameter(std::string_view path, const std::string &name)
+{
+    return path.find('?' + name + '=') != std::string_view::npos
+        || path.find('&' + name + '=') != std::string_view::npos;
+}
+
+} // namespace nesoi

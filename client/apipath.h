@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+namespace nesoi
+{
+
+/// Returns whether a path of the REST API matches one of the patterns, in which an asterisk stands for one segment.
+/// Ignores the query and a slash at the end.
+bool matchesPath(std::string_view path, std::initializer_list<std::string_view> patterns);
+
+/// Returns whether the path names a bare configuration file: the current one, or one of the history.
+bool isConfigPath(std::string_view path);
+
+/// Returns NAME of a path that begins with /app/NAME or /srv/NAME.
+std::string nameInPath(std::string_view path);
+
+/// Appends a parameter such as "alive=true" to the query.
+std::string withParameter(const std::string &path, const std::string &parameter);
+
+/// Returns whether the query has a parameter with this name.
+bool hasParameter(std::string_view path, const std::string &name);
+
+} // namespace nesoi

@@ -1,0 +1,73 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""nesoi watch."""
+
+import os
+import re
+import signal
+import subprocess
+from pathlib import Path
+
+from patience import eventually
+from processes import LIMIT, Client, ClientTest, clean_environment
+
+SHOP = "/app/shop"
+CONFIG = "/app/shop/config"
+
+
+class Watching(ClientTest):
+    def setUp(self):
+        super().setUp()
+        self.node = self.start_node()
+        self.node.put(SHOP, {"config": 1})
+
+    def test_each_change_of_a_document_is_printed(self):
+        clients = [self.start_client(self.node, "watch", path) for path in (SHOP, "/app")]
+        for config in ('{"updated_at":"a","v":1.1}', '{"updated_at":"b","v":1.1}', '{"updated_at":"b","v":1.10}',
+                       '{"v":1.10,"updated_at":"b"}'):
+            self.call(self.node, "put", SHOP, text=f'{{"name":"shop","config":{config}}}')
+            eventually(config, lambda: all(config in "".join(client.output().split()) for client in clients), LIMIT)
+
+    def test_a_command_gets_files_and_deletions(self):
+        client = self.start_client(self.node, "watch", CONFIG, "--", "sh", "-c", 'echo "$WATCH_EVENT<$(od -An -tx1)>"')
+        client.await_output("changed< 31 0a>")
+        for text, shown in [("\x1b\r\n", "changed< 1b 0d 0a>"), ("", "changed<>")]:
+            self.call(self.node, "put", CONFIG, "--format", "text", text=text)
+            client.await_output(shown)
+        self.node.request("DELETE", SHOP)
+        client.await_output("deleted<>")
+
+    def test_a_failed_command_is_repeated(self):
+        script = f"mkdir {self.folder}/tried && exit 7; echo got $(cat)"
+        client = self.start_client(self.node, "watch", CONFIG, "--", "sh", "-c", script)
+        client.await_output("got 1")
+        self.assertIn("exit code 7", client.output())
+
+    def test_process_1_ends_on_sigterm(self):
+        unshare = ["unshare", "--map-root-user", "--pid", "--kill-child", "--mount-proc"]
+        if subprocess.run([*unshare, "true"], capture_output=True).returncode != 0:
+            self.skipTest("This user cannot make a PID namespace.")
+        command = [self.nesoi, "--node", self.node.url, "watch", SHOP, "--", "sh", "-c", "echo runs; exec sleep 3600"]
+        client = Client(unshare + command, self.folder / "log", clean_environment())
+        self.addCleanup(client.kill)
+        client.await_output("runs")
+        pid = client.process.pid
+        os.kill(int(Path(f"/proc/{pid}/task/{pid}/children").read_text()), signal.SIGTERM)
+        self.assertEqual(client.exit_code(), 128 + signal.SIGTERM)
+
+    def test_nginx_accepts_what_the_documented_script_writes(self):
+        manual = (Path(__file__).resolve().parents[2] / "docs/client.md").read_text()
+        script = re.search(r"#!/bin/sh.*?(?=```)", manual, re.DOTALL)[0].replace("/etc/nginx", str(self.folder))
+        script = script.replace("nginx -s reload", f"/usr/sbin/nginx -qt -e stderr -p {self.folder} -c nginx.conf")
+        folders = "".join(f"{name}_temp_path temp;" for name in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+        (self.folder / "nginx.conf").write_text(
+            "pid pid; events {} http { access_log off; %s upstream shop { include shop-servers.conf; } }"
+            % folders)
+        client = self.start_client(self.node, "watch", "/srv/shop", "--", "sh", "-c", script + 'echo "<$(cat $file)>"')
+        client.await_output("<server 127.0.0.1:1 down;>")
+        self.node.put("/srv/shop/0", {"endpoints": {}})
+        for name, host in zip("abcde", ["127.0.0.1:1; server 127.0.0.9:9", "127.0.0.1:99999", "a\nb", "127.0.0.2/x",
+                                        "[::1]:81"]):
+            self.node.put(f"/srv/shop/{name}", {"endpoints": {"http": f"http://{host}"}})
+        client.await_output("<server 127.0.0.2:80;\nserver [::1]:81;>")
