@@ -137,7 +137,7 @@ bool Reader::beginValue(Type type)
         return true;
     }
     m_indentation += 2 * m_frames.size();
-    if (m_indentation > maxIndentation)
+    if (m_indentation > std::max(maxIndentation, asStd(m_json).size())) // A large export is already indented.
         return fail("too-deep", "Nest less: indented, this would be several times as long as it is.");
     const Frame &frame = m_frames.back();
     if (m_frames.size() == 1)

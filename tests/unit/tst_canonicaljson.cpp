@@ -38,6 +38,7 @@ class TestCanonicalJson : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void indentedTextIsNeverTooDeepForItsSize();
     void printsInTheHouseLayout();
     void printsTheEmptyObjectOnOneLine();
     void sortsKeysByTheirBytesAtEveryLevel();
@@ -527,6 +528,13 @@ void TestCanonicalJson::indentationCannotMakeABodyManyTimesLonger()
     QVERIFY(!refused.ok());
     QCOMPARE(refused.error().type, QByteArray("too-deep"));
     QVERIFY(parseCanonicalObject("{\"a\":" + zeros + "}", depth).ok());
+}
+
+void TestCanonicalJson::indentedTextIsNeverTooDeepForItsSize()
+{
+    const QByteArray values = (QByteArray(2 * 61, ' ') + "0,\n").repeated(70'000);
+    const QByteArray json = "{\"a\": " + QByteArray(60, '[') + values + '0' + QByteArray(60, ']') + '}';
+    QVERIFY(parseCanonicalObject(json, 64).ok());
 }
 
 QTEST_APPLESS_MAIN(TestCanonicalJson)
