@@ -165,10 +165,10 @@ void ProcessTree::terminate()
 {
     if (isEmpty())
         return;
+    sendToAll(SIGCONT); // A stopped process handles no signal.
     const ProcessTable table;
     for (const pid_t process : m_isProgramRunning ? std::vector{m_keeper.program} : roots(table))
         terminateProcess(table, process);
-    sendToAll(SIGCONT); // A stopped process handles no signal.
     m_terminationTimer.start(scanInterval);
 }
 

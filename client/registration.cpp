@@ -3,6 +3,7 @@
 
 #include "registration.h"
 #include "output.h"
+#include "proxy.h"
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
@@ -132,7 +133,7 @@ void Registration::processCheck(const HttpResponse &response)
         sendHeartbeat();
     const bool isStarting = !m_mayBeRegistered && Clock::now() - m_startedAt < 3 * m_interval;
     if (!isHealthy && !isStarting)
-        logProblem("The check " + m_options.check + " fails: "
+        logProblem("The check " + withoutPassword(m_options.check) + " fails: "
                    + (response.error.empty() ? "HTTP status " + std::to_string(response.status) : response.error)
                    + '.');
     // While the program starts, checks come more often, so that it is available soon.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "runarguments.h"
+#include "proxy.h"
 
 #include <CLI/CLI.hpp>
 
@@ -115,8 +116,8 @@ std::optional<Problem> readService(RunArguments &arguments)
     const std::string &check = host.check;
     const bool isKnown = check.starts_with("http://") || check.starts_with("https://") || check.starts_with("tcp://");
     if (!check.empty() && !isKnown)
-        return Problem{"--check must be a URL with http, https or tcp, such as tcp://127.0.0.1:5432, not \"" + check
-                       + "\"."};
+        return Problem{"--check must be a URL with http, https or tcp, such as tcp://127.0.0.1:5432, not \""
+                       + withoutPassword(check) + "\"."};
     return std::nullopt;
 }
 

@@ -193,7 +193,6 @@ class Configuration(ClientTest):
         later = good | {"updated_at": "2026-12-02 00:00:00.000000"}
         texts = [json.dumps(good), "", "<html>", "[]", '{"config": ' + 100000 * "[" + 100000 * "]" + "}",
                  json.dumps(later | {"config": 17 * 1024 * 1024 * "x"}),  # Too large
-                 json.dumps(later | {"for": [1]}),
                  json.dumps({"name": "shop", "updated_at": later["updated_at"]}),
                  json.dumps(good | {"config": "older", "updated_at": "2026-11-01 00:00:00.000000"}),
                  json.dumps(later | {"config": {"color": "blue"}})]

@@ -53,7 +53,8 @@ class Delivery(RunTest):
         nginx = f"nginx -e stderr -p {self.folder} -c live.conf"
         for name, action, command in (("direct", "HUP", nginx), ("script", "HUP", f"sh -c '{nginx}; true'"),
                                       ("restart", "restart", f"sh -c '{nginx}; true'")):
-            client = self.start(f"nesoi run --node {third.url} --app {name}=live.conf --on-change {action} -- {command}")
+            client = self.start(f"nesoi run --node {third.url} --app {name}=live.conf "
+                                f"--on-change {action} -- {command}")
             masters = set()
             for node, text in ((self.node, "old"), (second, "new")):
                 (self.folder / "nginx.conf").write_text(NGINX % (port, text))

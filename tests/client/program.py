@@ -9,6 +9,7 @@ import json
 import os
 import signal
 import threading
+import time
 import urllib.request
 from pathlib import Path
 
@@ -55,4 +56,4 @@ if arguments.port:
 variables = {name: value for name, value in os.environ.items() if name.startswith("SHOP_")}
 write("started", variables=variables)
 while True:
-    signal.pause()
+    time.sleep(0.1)  # signal.pause() misses a signal that comes just before it.

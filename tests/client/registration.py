@@ -154,3 +154,9 @@ class Registration(ClientTest):
         self.start_instance(node, 1, "--app", f"shop={self.folder}/shop.json", "--attribute", "versions=[1.10]")
         self.assertEqual(node.get(HOST)["nesoi_files"], 1)
         self.assertRegex(node.request("GET", HOST)[1], rb"\[\s*1\.10\s*\]")
+
+    def test_the_password_of_a_check_is_not_logged(self):
+        client = self.start_client(self.start_node(), "run", "--srv", "shop/web1", "--ttl", 1, "--check",
+                                   f"http://user:secret@127.0.0.1:{free_port()}/", "--", "sleep", 3600)
+        client.await_output("fails")
+        self.assertNotIn("secret", client.output())
