@@ -89,11 +89,12 @@ std::optional<EffectiveFile> effectiveFile(const ConfigValue &document)
     if (!member || !hasFileMarker(*member))
         return EffectiveFile{{.text = printIndented(*config)}, Source::Config};
     auto file = ConfigFile::fromMember(*member);
+    const ConfigFormat format = file ? file->format : ConfigFormat::Json;
     if (file && agreesWith(*file, member->find("checksum"), *config))
-        return EffectiveFile{*std::move(file), Source::File};
-    if (file && file->format == ConfigFormat::Text && config->type == Type::String)
-        return EffectiveFile{{.format = ConfigFormat::Text, .text = config->text}, Source::Mismatch};
-    return EffectiveFile{{.text = printIndented(*config)}, Source::Mismatch};
+        return EffectiveFile{*std::move(file), Source::File, format};
+    if (format == ConfigFormat::Text && config->type == Type::String)
+        return EffectiveFile{{.format = format, .text = config->text}, Source::Mismatch, format};
+    return EffectiveFile{{.text = printIndented(*config)}, Source::Mismatch, format};
 }
 
 } // namespace nesoi

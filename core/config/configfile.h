@@ -44,6 +44,7 @@ struct EffectiveFile {
 
     ConfigFile file;
     Source source = Source::Config;
+    ConfigFormat storedFormat = ConfigFormat::Json; ///< Of `config_file`. Differs from file.format only in a Mismatch.
 };
 
 /// Returns the file of an application's document, without the patches of `for`. Returns nothing if there is no

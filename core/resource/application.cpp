@@ -43,8 +43,8 @@ Result<ConfigValue, Problem> parseValues(const ConfigFile &file, const DocumentL
         return *std::move(values);
     return Problem{400, "bad-syntax",
                    "Correct the " + toByteArray(formatName(file.format)) + " file at "
-                       + toByteArray(values.error().message())
-                       + ". Or name another format: format=text stores any file without parsing it."};
+                       + toByteArray(values.error().message()) + ". Or name another format: "
+                       + toByteArray(formatNames()) + ". format=text stores any file without parsing it."};
 }
 
 Result<FileMembers, Problem> makeFileMembers(const ConfigFile &file, const ConfigValue &values,
@@ -185,6 +185,12 @@ std::optional<EffectiveFile> storedFile(QByteArrayView text)
 {
     const auto document = parseStrictJson(asStd(text));
     return document ? effectiveFile(*document) : std::nullopt;
+}
+
+bool hasFileMismatch(QByteArrayView text)
+{
+    const auto stored = text.contains("nesoi_file") ? storedFile(text) : std::nullopt;
+    return stored && stored->source == EffectiveFile::Source::Mismatch;
 }
 
 } // namespace nesoi

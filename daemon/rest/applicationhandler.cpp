@@ -27,7 +27,11 @@ Result<ConfigFormat, Problem> chooseFormat(const Request &request, const Target 
     if (const auto format = formatOfMediaType(asStd(request.head.contentType)))
         return *format;
     const auto stored = current ? storedFile(current->body()) : std::nullopt;
-    return stored ? stored->file.format : ConfigFormat::Json;
+    if (!stored)
+        return ConfigFormat::Json;
+    // After a mismatch, a client sends either the original file or the JSON that GET has returned.
+    const bool isJson = stored->file.format != stored->storedFormat && parseStrictJson(asStd(request.body)).ok();
+    return isJson ? ConfigFormat::Json : stored->storedFormat;
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "rest/importhandler.h"
 
 #include "http/httpworker.h"
+#include "resource/application.h"
 #include "rest/accesscontrol.h"
 #include "rest/exportfile.h"
 #include "rest/jsontext.h"
@@ -30,6 +31,15 @@ Problem inFile(Problem problem, const QByteArray &path)
     return problem;
 }
 
+QByteArray mismatchWarning(const QByteArrayList &paths)
+{
+    constexpr qsizetype maxNamed = 5;
+    const qsizetype more = paths.size() - maxNamed;
+    return "`config` and `config_file` disagree in " + paths.mid(0, maxNamed).join(", ")
+        + (more > 0 ? " and " + QByteArray::number(more) + " more" : QByteArray())
+        + ", so programs get `config` instead of the file. To import a changed file, edit `text` and remove `config`.";
+}
+
 } // namespace
 
 ImportHandler::ImportHandler(const NodeContext &node, HttpWorker &worker, std::shared_ptr<WorkerInbox> inbox)
@@ -53,6 +63,13 @@ std::optional<Response> ImportHandler::handle(const Request &request, const Targ
     for (const Difference &difference : *differences)
         summary[QString::fromLatin1(difference.document.path.text())] = difference.isNew ? u"created"_s : u"replaced"_s;
     Response response{.body = toText(summary)};
+    QByteArrayList mismatches;
+    for (const auto &[document, isNew] : *differences) {
+        if (document.path.kind() == ResourcePath::Kind::Application && hasFileMismatch(document.text))
+            mismatches.append(document.path.text());
+    }
+    if (!mismatches.isEmpty())
+        response.addField("Nesoi-Warning", mismatchWarning(mismatches));
     if (*isDryRun || differences->empty())
         return response;
 

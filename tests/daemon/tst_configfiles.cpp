@@ -180,13 +180,15 @@ void TestConfigFiles::aStoredMismatchCanBeUndoneAndImported()
     const QByteArray exported = m_client->get("/export").body;
     QCOMPARE(m_client->put("/app/shop", mismatch.body).status, 200);
 
-    putYaml("- new");
+    QVERIFY(m_client->put("/app/shop/config", "- new").body.contains(R"("format": "yaml")"));
+    QVERIFY(m_client->post("/import?dry_run=true", exported).field("Nesoi-Warning").contains("/app/shop"));
     const QByteArray previous = m_client->get("/app/shop/history/previous").body;
     QCOMPARE(m_client->put("/app/shop", previous, "If-None-Match: *\r\n").status, 412);
     QCOMPARE(withoutTimes(m_client->put("/app/shop", previous)), withoutTimes(mismatch));
     m_client->remove("/app/shop");
     QCOMPARE(m_client->post("/import", exported).status, 200);
     QCOMPARE(withoutTimes(m_client->get("/app/shop")), withoutTimes(mismatch));
+    QVERIFY(m_client->put("/app/shop/config", getFile().body).body.contains(R"("format": "json")"));
 }
 
 void TestConfigFiles::maxBodyLimitsTheFileOrTheCompactJson()

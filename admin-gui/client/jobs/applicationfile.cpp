@@ -39,12 +39,6 @@ bool mayHaveFile(const ResourcePath &path, QByteArrayView text)
     return path.kind() == ResourcePath::Kind::Application && text.contains("nesoi_file");
 }
 
-bool isMismatch(QByteArrayView text)
-{
-    const auto file = storedFile(text);
-    return file && file->source == EffectiveFile::Source::Mismatch;
-}
-
 Problem mismatchProblem()
 {
     return {400, "file-mismatch", "`config` must have the values of the file: use `nesoi edit`.", "/config"};
@@ -103,7 +97,7 @@ Result<QByteArray, Problem> rewriteWithFile(const ResourcePath &path, const QByt
     const JsonMember *oldFile = file.find("text");
     const QByteArray newFile = oldFile ? rewrite.plain(oldFile->string) : QByteArray();
     if (oldFile && newFile != oldFile->string) {
-        if (isMismatch(text))
+        if (hasFileMismatch(text))
             return mismatchProblem(); // The outdated file would replace the values that count.
         file.set({"text", JsonMember::Type::String, jsonString(newFile), newFile});
         pair->set({"config_file", JsonMember::Type::Object, file.print()});
