@@ -69,7 +69,7 @@ void ApplicationWatch::receiveDocument(const std::string &text, const std::strin
     if (needsCache() && !m_cache.write(text) && !std::exchange(m_hasWarned, true))
         log("No copy of " + m_path
             + " is kept for a start without nodes. For that, set XDG_CACHE_HOME to a folder of "
-              "this user, or use --app NAME=FILE.");
+              "this user with free space, or use --app NAME=FILE.");
     m_newest = *std::move(configuration);
     m_isAvailable = true;
     m_isFromFile = false;
@@ -116,7 +116,8 @@ bool ApplicationWatch::hasChanged() const
         return true;
     const bool usesValues = m_file.empty() || m_options.environmentPrefix;
     return usesValues
-        && (m_newest.format != m_current.format || printCompact(m_newest.values) != printCompact(m_current.values));
+        && (m_newest.storedFormat != m_current.storedFormat
+            || printCompact(m_newest.values) != printCompact(m_current.values));
 }
 
 std::optional<Problem> ApplicationWatch::apply(bool isStart)

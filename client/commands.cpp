@@ -63,6 +63,14 @@ bool isApplicationDocument(std::string_view body, const std::string &name)
         && (json.find("config") != nullptr || hasFileMarker(memberOf(json, "config_file")));
 }
 
+/// Returns whether an application exists and its `config` has members or elements.
+bool hasValues(EventLoop &loop, Nodes &nodes, const std::string &name)
+{
+    HttpRequest request;
+    request.url = "/app/" + name;
+    return !memberOf(parseResponse(sendAndWait(loop, nodes, std::move(request)).body), "config").children.empty();
+}
+
 } // namespace
 
 Commands::Commands(Nodes nodes, bool printsJson)
@@ -177,8 +185,11 @@ int Commands::put(const std::string &path, const std::string &file, std::optiona
         log(body.error().text);
         return WrongUsage;
     }
-    if (isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format"))
+    bool losesValues = false;
+    if (isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format")) {
         format = formatOfFileName(file);
+        losesValues = format == ConfigFormat::Text && hasValues(m_loop, m_nodes, nameInPath(path));
+    }
     const std::string target = format ? withParameter(path, "format=" + std::string(formatName(*format))) : path;
     const std::optional<std::string> text = request("PUT", target, *body);
     if (!text) {
@@ -187,6 +198,12 @@ int Commands::put(const std::string &path, const std::string &file, std::optiona
                 + "/config " + (isNamelessFile(file) ? "--format FORMAT" : file));
         return failure();
     }
+    if (losesValues)
+        log("Warning: the name " + file
+            + " makes it a text, so `config` has lost its keys. To keep them, use --format.");
+    if (body->empty() && isNamelessFile(file))
+        log("Warning: the input was empty. The earlier file is in /app/" + nameInPath(path)
+            + "/config/history/previous.");
     if (isConfigPath(path))
         warnOfOldHosts(m_loop, m_nodes, nameInPath(path));
     if (m_printsJson) {

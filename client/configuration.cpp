@@ -56,7 +56,14 @@ Result<Configuration, Problem> configurationFor(const Instance &instance, std::s
     if (!effective || values == nullptr)
         return Problem{"The document has no member `config`."};
 
-    Configuration configuration{.bytes = effective->file.bytes(), .format = effective->file.format, .values = *values};
+    Configuration configuration{.bytes = effective->file.bytes(),
+                                .format = effective->file.format,
+                                .values = *values,
+                                .storedFormat = effective->storedFormat};
+    // An old node or client may have sorted `config`, and changed the spelling of its numbers.
+    if (auto parsed = parseConfig(configuration.format, effective->file.text);
+        parsed && haveSameValues(*parsed, *values))
+        configuration.values = *std::move(parsed);
     if (const ConfigValue *version = document->find("updated_at"))
         configuration.version = version->text;
     if (effective->source == EffectiveFile::Source::Mismatch)

@@ -24,6 +24,7 @@ struct Configuration {
     std::string bytes{}; ///< The file
     ConfigFormat format = ConfigFormat::Json;
     ConfigValue values{};
+    ConfigFormat storedFormat = format; ///< EffectiveFile::storedFormat, which decides the names of variables
     std::string version{}; ///< `updated_at` of the document; empty if it is unknown
     std::string warning{}; ///< Sentences for the user; usually empty
 };

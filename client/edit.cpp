@@ -250,6 +250,8 @@ int EditCommand::store(const std::string &text)
         log("The text is no strict JSON, so the application has a file now. Change it through " + m_path + "/config.");
     if (isFile)
         warnOfOldHosts(m_loop, m_nodes, m_options.application);
+    else if (printCompact(memberOf(parseResponse(response.body), "config")) != printCompact(*json))
+        log("Warning: the node has sorted the keys, as version 0.1.0 does. To keep their order, use a newer node.");
     return Success;
 }
 

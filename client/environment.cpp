@@ -53,9 +53,11 @@ Environment::Environment(std::string prefix)
 void Environment::add(const std::string &application, const Configuration &configuration)
 {
     if (configuration.values.type == ConfigValue::Type::Object)
-        addMembers(application, configuration.format, configuration.values, {});
+        addMembers(application, configuration.storedFormat, configuration.values, {});
     else
-        log("--env passes nothing of " + application + ", because its configuration has no keys at the top.");
+        log("--env passes nothing of " + application
+            + ", because its configuration has no keys at the top: it is a text, a list, or YAML with several "
+              "documents.");
 }
 
 void Environment::addMembers(const std::string &application, ConfigFormat format, const ConfigValue &object,

@@ -95,20 +95,19 @@ bool isShell(pid_t process)
     return std::find(shells.begin(), shells.end(), name) != shells.end();
 }
 
-SignalUse signalUse(pid_t process, int signal)
+bool handlesSignal(pid_t process, int signal)
 {
     const bool isScript = isShell(process);
     const std::string status = readProcFile(procFolder(process) / "status");
     if (isInSignalSet(status, "SigCgt", signal)) {
         // For `trap … EXIT`, bash catches all deadly signals, also ones that no script uses, and then ends.
-        return isScript && isInSignalSet(status, "SigCgt", SIGVTALRM) ? SignalUse::None : SignalUse::Handler;
+        return !isScript || !isInSignalSet(status, "SigCgt", SIGVTALRM);
     }
     if (isScript) // It blocks signals only while it starts a command.
-        return SignalUse::None;
+        return false;
     // While a thread is in sigwait(), its signals are not shown as blocked.
-    const bool waits = isInSignalSet(status, "SigBlk", signal)
+    return isInSignalSet(status, "SigBlk", signal)
         || readProcFile(procFolder(process) / "wchan").find("sigtimedwait") != std::string::npos;
-    return waits ? SignalUse::Waiting : SignalUse::None;
 }
 
 } // namespace nesoi

@@ -29,12 +29,8 @@ private:
 /// Returns whether a process is a shell. Shells do not pass signals on to their commands.
 bool isShell(pid_t process);
 
-enum class SignalUse {
-    None, ///< The process ignores the signal, or would be ended by it.
-    Handler,
-    Waiting, ///< The process seems to use sigwait() or signalfd(). Linux does not show this for certain.
-};
-
-SignalUse signalUse(pid_t process, int signal);
+/// Returns whether a process has a handler for a signal, or seems to wait for it with sigwait() or signalfd(). Linux
+/// does not show the latter for certain.
+bool handlesSignal(pid_t process, int signal);
 
 } // namespace nesoi

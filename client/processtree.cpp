@@ -131,23 +131,22 @@ void ProcessTree::sendToAll(int signal) const
         kill(process, signal);
 }
 
-SignalUse ProcessTree::sendToHandlers(int signal) const
+bool ProcessTree::sendToHandlers(int signal) const
 {
     const ProcessTable table;
-    SignalUse result = table.isEmpty() ? SignalUse::Waiting : signalUse(m_keeper.program, signal);
-    if (result != SignalUse::None) {
+    if (table.isEmpty() || handlesSignal(m_keeper.program, signal)) {
         sendToProgram(signal);
-        return result;
+        return true;
     }
+    bool isSent = false;
     std::vector<pid_t> processes = roots(table);
     for (std::size_t i = 0; i < processes.size(); ++i) {
-        const SignalUse use = signalUse(processes[i], signal);
-        if (use == SignalUse::None)
+        if (!handlesSignal(processes[i], signal))
             std::ranges::copy(table.childrenOf(processes[i]), std::back_inserter(processes));
         else if (kill(processes[i], signal) == 0)
-            result = std::max(result, use);
+            isSent = true;
     }
-    return result;
+    return isSent;
 }
 
 void ProcessTree::sendThroughShells(int signal) const

@@ -41,8 +41,8 @@ public:
 
     void sendToProgram(int signal) const;
     void sendToAll(int signal) const;
-    /// Sends a signal to the topmost processes that use it. Returns SignalUse::None if there is none.
-    [[nodiscard]] SignalUse sendToHandlers(int signal) const;
+    /// Sends a signal to the topmost processes that use it. Returns false if there is none.
+    [[nodiscard]] bool sendToHandlers(int signal) const;
     /// Sends a signal to the program, and if that is a shell, to its commands.
     void sendThroughShells(int signal) const;
 

@@ -90,7 +90,7 @@ private:
     bool m_isTerminating = false; ///< SIGTERM has come.
     bool m_hasPendingChange = false; ///< A configuration was applied, and --on-change has not happened yet.
     std::optional<Clock::time_point> m_signalDue; ///< Set while the program shows no handler for a change
-    Clock::time_point m_signalRiskEnd; ///< Until then, the signal for a change may end a program without a handler.
+    Clock::time_point m_signalRiskEnd; ///< Until then, the signal for a change may end the program.
     int m_programExitCode = 0;
     std::optional<int> m_exitCode;
 };
@@ -163,7 +163,7 @@ void Supervisor::forwardSignal(const signalfd_siginfo &info)
     const bool isReload = (signal == SIGHUP || signal == SIGUSR1 || signal == SIGUSR2) && info.ssi_code != SI_KERNEL;
     if (signal == SIGINT || signal == SIGQUIT)
         m_tree.sendThroughShells(signal);
-    else if (!isReload || m_tree.sendToHandlers(signal) == SignalUse::None)
+    else if (!isReload || !m_tree.sendToHandlers(signal))
         m_tree.sendToProgram(signal);
 }
 
@@ -249,8 +249,7 @@ void Supervisor::restartProgram()
 
 void Supervisor::signalChange()
 {
-    const SignalUse use = m_tree.sendToHandlers(m_options.signal);
-    if (use == SignalUse::None) { // A program that is still starting would be ended by the signal.
+    if (!m_tree.sendToHandlers(m_options.signal)) { // A program that is still starting would be ended by the signal.
         if (!m_signalDue) {
             log("The configuration has changed, but the program has no handler for the signal yet. It gets the signal "
                 "within "
@@ -265,8 +264,7 @@ void Supervisor::signalChange()
     }
     m_signalRetry.stop();
     m_signalDue.reset();
-    if (use != SignalUse::Handler)
-        m_signalRiskEnd = Clock::now() + ProcessTree::maxStopTime;
+    m_signalRiskEnd = Clock::now() + ProcessTree::maxStopTime; // Also with a handler: that of Java exits.
     if (m_registration)
         m_registration->setVersions(versions());
 }

@@ -32,10 +32,11 @@ class BareFiles(ClientTest):
         super().setUp()
         self.node = self.start_node("--max-body", "4M")
 
-    def output(self, *arguments, data: bytes = b"", stdout=subprocess.PIPE) -> bytes:
+    def output(self, *arguments, data: bytes = b"", stdout=subprocess.PIPE, warning: bytes = b"") -> bytes:
         result = subprocess.run([self.nesoi, "--node", self.node.url, *arguments], input=data, stdout=stdout,
                                 stderr=subprocess.PIPE, timeout=LIMIT, env=clean_environment())
-        self.assertEqual((result.returncode, result.stderr), (0, b""))
+        self.assertEqual((result.returncode, bool(result.stderr)), (0, bool(warning)), result.stderr)
+        self.assertIn(warning, result.stderr)
         return result.stdout
 
     def format(self) -> str:
@@ -64,6 +65,13 @@ class BareFiles(ClientTest):
         for file in ([], ["/dev/stdin"]):
             self.output("put", CONFIG, *file, data=b"a: 3")
             self.assertEqual(self.format(), "yaml")
+
+    def test_put_warns_of_likely_mistakes(self):
+        self.output("put", CONFIG, "--format", "env", data=b"A=1")
+        (self.folder / "env.prod").write_text("A=2")
+        self.output("put", CONFIG, self.folder / "env.prod", warning=b"use --format")
+        self.output("put", CONFIG, self.folder / "env.prod")
+        self.output("put", CONFIG, warning=b"the input was empty")
 
     def test_a_large_document_can_be_put_back(self):
         data = b"\x01" * 1_390_000  # Six bytes each, in `config` and in `config_file`

@@ -135,6 +135,12 @@ class Delivery(RunTest):
         self.assertEqual(result.stdout, "2\n")
         self.assertIn("disagree", result.stderr)
 
+    def test_variables_survive_writes_of_old_clients(self):
+        put_file(self.node, b"db: {v: 1.10}", "yaml")
+        for value, expected in ((1.1, "S_DB_V=1.10"), (2, "S_DB_V=2")):
+            self.node.request("PUT", f"{SHOP}?restore=true", self.node.get(SHOP) | {"config": {"db": {"v": value}}})
+            self.assertEqual(self.variables("--app shop"), [expected])
+
     def test_the_last_of_equal_variables_counts(self):
         self.node.put(SHOP, {"config": {"db": "base", "max-items": 1, "max_items": 2, "nested": {"a": 1}}})
         self.node.put("/app/prod", {"config": {"db": "prod"}})

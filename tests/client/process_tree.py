@@ -107,6 +107,13 @@ class ProcessTree(RunTest):
         self.started_pid(2)
         self.assertIn("Use --on-change restart", client.output())
 
+    def test_a_program_whose_handler_exits_as_java_does_is_restarted(self):
+        code = "import os, signal, time; signal.signal(1, lambda *_: os._exit(129)); print('ready'); time.sleep(3600)"
+        client = self.start_script("--on-change HUP", f'exec {sys.executable} -uc "{code}"')
+        client.await_output("ready")
+        self.node.put(SHOP, {"config": 2})
+        client.await_output("so it is restarted")
+
     def test_sigint_reaches_the_command_of_a_script(self):
         client = self.start("env --default-signal nesoi run -- bash -c 'sh -c \"echo ready; exec sleep 3600\"; true'")
         client.await_output("ready")
