@@ -44,10 +44,12 @@ void appendLineBreak(std::string &out, size_t depth)
 /// Returns the end of the string that begins with a quote at this offset.
 size_t endOfString(std::string_view json, size_t begin)
 {
-    size_t i = begin + 1;
-    while (i < json.size() && json[i] != '"')
-        i += json[i] == '\\' ? 2 : 1;
-    return i + 1;
+    for (size_t quote = json.find('"', begin + 1); quote < json.size(); quote = json.find('"', quote + 1)) {
+        const size_t backslashes = quote - 1 - json.find_last_not_of('\\', quote - 1);
+        if (backslashes % 2 == 0)
+            return quote + 1;
+    }
+    return json.size();
 }
 
 /// Returns the digits of a number from its first to its last that is not 0; none for zero.

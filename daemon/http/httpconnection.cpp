@@ -234,17 +234,16 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
             return false;
         }
     }
-    const qint64 maxBody = limits.maxBodyOf(*head);
     if (head->isChunked) {
         position += head->size;
         if (head->expectsContinue && position == input.size())
             sendContinue();
         m_chunked = std::make_unique<ChunkedRequest>(rest.first(head->size).toByteArray(),
-                                                     ChunkedBody(maxBody, limits.maxHead));
+                                                     ChunkedBody(limits.maxBodyOf(*head), limits.maxHead));
         return advanceChunked(input, position);
     }
-    if (head->contentLength > maxBody) {
-        refuse(bodyTooLarge(maxBody), Refusal::BodyTooLarge, rest);
+    if (head->contentLength > limits.maxBody && head->contentLength > limits.maxBodyOf(*head)) {
+        refuse(bodyTooLarge(limits.maxBodyOf(*head)), Refusal::BodyTooLarge, rest);
         return false;
     }
     m_needed = head->size + head->contentLength;
