@@ -3,20 +3,22 @@
 
 """A cluster of real nodes, each on a host of its own."""
 
+import os
+import re
 import shutil
 import sys
 import tempfile
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from network import Network, leftovers, own_name
+from network import Network
 from node import Node
 from patience import eventually
 
-MEETING_LIMIT = 20.0  # seconds, until all nodes know each other
 # Slow disks do not affect measurements here. Data that a killed process has written is still there
 # afterwards, like on any disk: no test cuts the power.
 MEMORY = Path("/dev/shm")
+PREFIX = "nesoi-test"
 LOG_LINES = 40  # of each node's, when a test has failed
 
 
@@ -30,9 +32,9 @@ class Cluster:
         self.network = Network()
         self.nodes: list[Node] = []
         parent = MEMORY if MEMORY.is_dir() else Path(tempfile.gettempdir())
-        for leftover in leftovers(parent):
+        for leftover in _leftovers(parent):
             shutil.rmtree(leftover, ignore_errors=True)
-        self.folder = Path(tempfile.mkdtemp(prefix=own_name(""), dir=parent))
+        self.folder = Path(tempfile.mkdtemp(prefix=f"{PREFIX}-{os.getpid()}-", dir=parent))
         self._program = program
         self._size = size
         self._environment = environment
@@ -68,13 +70,22 @@ class Cluster:
     def running(self) -> list[Node]:
         return [node for node in self.nodes if node.is_running]
 
-    def node_of(self, id: str) -> Node:
-        return next(node for node in self.running() if node.id == id)
+    def await_leader(self) -> Node:
+        """Returns the leader. On a busy machine, a cluster can be without one for a moment."""
+        leader = None
+
+        def is_elected() -> bool:
+            nonlocal leader
+            leader = self.nodes[0].leader()
+            return leader is not None
+
+        eventually("a node leads", is_elected)
+        return next(node for node in self.running() if node.id == leader)
 
     def split(self, *sides: Iterable[Node]) -> None:
         self.network.split(*([node.host for node in side] for side in sides))
 
-    def await_meeting(self, nodes: list[Node] | None = None, limit: float = MEETING_LIMIT) -> float:
+    def await_meeting(self, nodes: list[Node] | None = None) -> float:
         """Waits until these nodes (default: all running ones) see each other alive, no others, and have one
         leader. Returns the seconds."""
         nodes = nodes or self.running()
@@ -85,18 +96,29 @@ class Cluster:
             return all({one["id"] for one in view["members"] if one["state"] == "alive"} == ids for view in views) \
                 and len({view["leader"] for view in views}) == 1 and views[0]["leader"] in ids
 
-        return eventually(f"{len(nodes)} nodes see each other alive, and one leader", have_met, limit)
+        return eventually(f"{len(nodes)} nodes see each other alive, and one leader", have_met)
 
-    def await_equality(self, limit: float, nodes: list[Node] | None = None) -> float:
+    def await_equality(self, nodes: list[Node] | None = None) -> float:
         """Waits until these nodes (default: all running ones) have identical data. Returns the seconds."""
         nodes = nodes or self.running()
         return eventually(f"{len(nodes)} nodes hold the same",
-                          lambda: len({node.everything() for node in nodes}) == 1, limit)
+                          lambda: len({node.everything() for node in nodes}) == 1)
+
+    def await_rounds(self, count: int) -> None:
+        """Waits until each running node has made this many further rounds of gossip."""
+        ends = {node: node.rounds() + count for node in self.running()}
+        eventually(f"{count} rounds of gossip", lambda: all(node.rounds() >= end for node, end in ends.items()))
 
     def _print_logs(self) -> None:
         for node in self.nodes:
             lines = node.log().splitlines()[-LOG_LINES:]
             print("\n".join([f"--- {node}:", *lines]), file=sys.stderr)
+
+
+def _leftovers(folder: Path) -> list[Path]:
+    """Returns the folders of tests that were killed."""
+    return [entry for entry in folder.glob(f"{PREFIX}-*")
+            if (owner := re.match(rf"{PREFIX}-(\d+)-", entry.name)) and not Path(f"/proc/{owner[1]}").exists()]
 
 
 def _address(number: int) -> str:

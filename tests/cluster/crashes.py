@@ -4,6 +4,7 @@
 """Nodes that stop or crash while clients write."""
 
 import random
+import sys
 import time
 from contextlib import ExitStack
 
@@ -13,12 +14,6 @@ from proxy import Proxy
 from scenario import Scenario
 from workload import Refusal, Writer
 
-AGREE_LIMIT = 30.0  # seconds
-LEADER_LIMIT = 3.0  # seconds, from the kill
-DEAD_LIMIT = 3.0  # seconds, from the kill
-LATENESS_LIMIT = 2.0  # seconds, until all nodes have a write
-DOWN_LIMIT = 1.5  # seconds that a killed node is down at most
-
 
 class Crashes(Scenario):
     def test_kills_at_random_lose_nothing_that_was_acknowledged(self):
@@ -26,21 +21,18 @@ class Crashes(Scenario):
             writers = [stack.enter_context(Writer(f"writer{number}", lambda: random.choice(cluster.nodes)))
                        for number in range(3)]
             kills = 0
-            end = time.monotonic() + self.times(15, 300)
-            while time.monotonic() < end:
+            for _ in range(self.times(15, 600)):
                 victims = random.sample(cluster.nodes, random.choice((1, 1, 2)))
                 for victim in victims:
                     victim.kill()
                     kills += 1
-                time.sleep(random.uniform(0, DOWN_LIMIT))
+                random.choice(writers).await_writes(random.randrange(15, 60))
                 for victim in victims:
                     victim.start()
             stack.close()
-            took = cluster.await_equality(AGREE_LIMIT)
+            took = cluster.await_equality()
             writes = sum(writer.writes for writer in writers)
             self.report(f"{kills} kills, {writes} writes: equal after {took:.2f} s")
-            self.assertGreaterEqual(kills, 5)
-            self.assertGreaterEqual(writes, 200)
             for writer in writers:
                 for node in cluster.nodes:
                     writer.check(node)
@@ -57,7 +49,7 @@ class Crashes(Scenario):
                 restarts.append((node, begin, time.monotonic()))
                 cluster.await_meeting()
             stack.close()
-            took = cluster.await_equality(AGREE_LIMIT)
+            took = cluster.await_equality()
             self.report(f"{len(restarts)} restarts of {max(end - begin for _, begin, end in restarts):.2f} s at most, "
                         f"{sum(writer.writes for writer in writers)} writes: equal after {took:.2f} s")
 
@@ -72,39 +64,44 @@ class Crashes(Scenario):
 
     def test_a_rolling_restart_behind_a_proxy_fails_no_request(self):
         with self.cluster(3) as cluster, Proxy(cluster) as proxy, ExitStack() as stack:
-            writers = [stack.enter_context(Writer(f"writer{number}", lambda: proxy)) for number in range(3)]
+            # The proxy chooses the node, so no name is written twice.
+            writers = [stack.enter_context(Writer(f"writer{number}", lambda: proxy, names=sys.maxsize))
+                       for number in range(3)]
             for node in cluster.nodes * self.times(1, 10):
                 self.assertEqual(node.stop(), 0)
                 node.start()
                 cluster.await_meeting()
+                proxy.await_all_nodes()
                 for writer, ready in zip(writers, cluster.nodes):
-                    writer.check_promptness(ready, LATENESS_LIMIT)
+                    writer.await_writes(1)
+                    self.report_time("writes arrived", writer.await_arrival(ready))
             stack.close()
-            took = cluster.await_equality(AGREE_LIMIT)
+            took = cluster.await_equality()
             self.report(f"{sum(writer.writes for writer in writers)} writes: equal after {took:.2f} s")
             for writer in writers:
                 self.assertEqual(writer.refusals, [])
                 for node in cluster.nodes:
                     writer.check(node)
 
-    def test_a_killed_leader_is_replaced_within_three_seconds(self):
+    def test_a_killed_leader_is_replaced(self):
         with self.cluster(3) as cluster:
             for _ in range(self.times(3, 20)):
                 self._kill_leader(cluster)
 
     def _kill_leader(self, cluster: Cluster) -> None:
-        former = cluster.nodes[0].leader()
-        victim = cluster.node_of(former)
+        victim = cluster.await_leader()
+        former = victim.id
         others = [node for node in cluster.nodes if node is not victim]
         ids = {node.id for node in others}
 
         begin = time.monotonic()
         victim.kill()
         dead = eventually("the killed leader is dead for all",
-                          lambda: {node.state_of(former) for node in others} == {"dead"}, DEAD_LIMIT, begin)
+                          lambda: {node.state_of(former) for node in others} == {"dead"}, since=begin)
         elected = eventually("all have the same new leader",
                              lambda: len(leaders := {node.leader() for node in others}) == 1 and leaders <= ids,
-                             LEADER_LIMIT, begin)
-        self.report(f"killed leader: dead for all after {dead:.2f} s, replaced after {elected:.2f} s")
+                             since=begin)
+        self.report_time("dead for all", dead)
+        self.report_time("another leader", elected)
         victim.start()
         cluster.await_meeting()

@@ -14,9 +14,6 @@ from patience import eventually
 from scenario import Scenario
 from workload import application, fill
 
-SPREAD_LIMIT = 10.0  # seconds
-JOIN_LIMIT = 20.0  # seconds, of a debug build
-LEAVE_LIMIT = 2.0  # seconds
 HOUR = 3600  # seconds
 OFFSET_TOLERANCE_MS = 1000
 
@@ -26,28 +23,29 @@ class Membership(Scenario):
         count = self.times(5000, 100_000)
         with self.cluster(3) as cluster:
             fill(cluster.nodes[0], "app", count)
-            cluster.await_equality(SPREAD_LIMIT)
+            cluster.await_equality()
             joiner = cluster.add()
             begin = time.monotonic()
             joiner.launch()
-            took = eventually("the joiner holds everything", lambda: _holds(joiner, count), JOIN_LIMIT, begin)
-            cluster.await_equality(SPREAD_LIMIT)
+            took = eventually("the joiner holds everything", lambda: _holds(joiner, count), since=begin)
+            cluster.await_equality()
             cluster.await_meeting()
-            self.report(f"{count} resources within {took:.2f} s of the start")
+            self.report_time("joined", took)
 
-    def test_a_node_that_leaves_has_left_at_once(self):
+    def test_a_node_that_leaves_has_left_for_all(self):
         with self.cluster(3) as cluster:
-            leaver = cluster.node_of(cluster.nodes[0].leader())
+            leaver = cluster.await_leader()
             others = [node for node in cluster.nodes if node is not leaver]
             id = leaver.id
             leaver.put("/app/last", application("last", 1))
             begin = time.monotonic()
             self.assertEqual(leaver.stop(), 0)
             left = eventually("all know that it has left",
-                              lambda: all(node.state_of(id) == "left" for node in others), LEAVE_LIMIT, begin)
+                              lambda: all(node.state_of(id) == "left" for node in others), since=begin)
             elected = eventually("another leads", lambda: all(node.leader() not in (id, None) for node in others),
-                                 LEAVE_LIMIT, begin)
-            self.report(f"left for all after {left:.2f} s, another leader after {elected:.2f} s")
+                                 since=begin)
+            self.report_time("left for all", left)
+            self.report_time("another leader", elected)
             for node in others:
                 self.assertIsNotNone(node.get("/app/last"))
             leaver.start()
@@ -58,7 +56,7 @@ class Membership(Scenario):
         with self.cluster(3) as cluster:
             original = cluster.nodes[2]
             original.put("/app/shop", application("shop", 1))
-            cluster.await_equality(SPREAD_LIMIT)
+            cluster.await_equality()
             self.assertEqual(original.stop(), 0)
             copy = cluster.add()
             original.copy_data_file(copy.data_file)
@@ -67,17 +65,17 @@ class Membership(Scenario):
             id = original.id
 
             copy.start()
-            eventually("the copy has another id", lambda: copy.id != id, SPREAD_LIMIT)
+            eventually("the copy has another id", lambda: copy.id != id)
             self.assertEqual(original.id, id)
             cluster.await_meeting()
             copy.put("/app/shop", application("shop", 2))
-            cluster.await_equality(SPREAD_LIMIT)
+            cluster.await_equality()
 
     def test_a_restored_backup_loses_nothing(self):
         with self.cluster(3) as cluster:
             node, *others = cluster.nodes
             node.put("/app/old", application("old", 1))
-            cluster.await_equality(SPREAD_LIMIT)
+            cluster.await_equality()
             self.assertEqual(node.stop(), 0)
             backup = cluster.folder / "backup.db"
             node.copy_data_file(backup)
@@ -85,7 +83,7 @@ class Membership(Scenario):
             changed = node.put("/app/old", application("old", 2))
             for number in range(20):
                 node.put(f"/app/forgotten{number}", application(f"forgotten{number}", number))
-            cluster.await_equality(SPREAD_LIMIT)
+            cluster.await_equality()
             node.kill()
             node.replace_data_file(backup)
 
@@ -94,8 +92,8 @@ class Membership(Scenario):
             node.start()
             node.put("/app/new", application("new", 1))
             cluster.network.heal()
-            equal = cluster.await_equality(SPREAD_LIMIT)
-            self.report(f"equal after {equal:.2f} s")
+            equal = cluster.await_equality()
+            self.report_time("equal", equal)
             held = json.loads(others[0].get("/app"))
             self.assertEqual(set(held), {"old", "new", *(f"forgotten{number}" for number in range(20))})
             self.assertEqual(node.get("/app/old"), changed)
@@ -111,16 +109,16 @@ class Membership(Scenario):
 
             for number in range(3):
                 fast.put("/app/shared", application("shared", number))
-                cluster.await_equality(SPREAD_LIMIT)
+                cluster.await_equality()
                 written = right.put("/app/shared", application("shared", -1))
-                cluster.await_equality(SPREAD_LIMIT)
+                cluster.await_equality()
                 self.assertEqual(fast.get("/app/shared"), written)
 
             # Its writes after its clock was corrected spread as well.
             self.assertEqual(fast.stop(), 0)
             fast.start()
             later = fast.put("/app/shared", application("shared", 5))
-            eventually("the others receive it", lambda: other.get("/app/shared") == later, SPREAD_LIMIT)
+            eventually("the others receive it", lambda: other.get("/app/shared") == later)
 
     def _check_offset(self, cluster: Cluster, seer: Node, fast: Node) -> None:
         id = fast.id
@@ -129,12 +127,12 @@ class Membership(Scenario):
             offset = seer.members()[id]["clock_offset_ms"]
             return offset is not None and abs(offset - HOUR * 1000) < OFFSET_TOLERANCE_MS
 
-        eventually("the clock's offset is known", is_measured, SPREAD_LIMIT)
+        eventually("the clock's offset is known", is_measured)
 
 
 def _holds(node: Node, count: int) -> bool:
     try:
-        return len(json.loads(node.get("/app"))) == count
+        return node.metric('nesoi_store_resources{kind="application"}') == count
     except OSError:
         return False  # Not up yet.
 

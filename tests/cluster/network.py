@@ -4,8 +4,7 @@
 """A network of hosts on this machine, and its faults.
 
 Each host is a network namespace, joined by a veth pair to a bridge in one more namespace. The namespace of this machine
-gets no interface, address or rule. Names hold the process id of who made them, so that what a killed test left behind
-is told from what another one uses.
+gets no interface, address or rule. The namespaces have no names, so they end with the test and its programs.
 
 Faults are rules of nftables on what a host receives: a rule on what it sends would have send() report an error,
 which no network does.
@@ -17,13 +16,13 @@ import re
 import shutil
 import subprocess
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-PREFIX = "nesoi-test"
 TOOLS = {"ip": "iproute2", "nft": "nftables", "nsenter": "util-linux", "setpriv": "util-linux"}  # packages by program
 SEARCH_PATH = os.environ.get("PATH", "") + os.pathsep + "/usr/sbin" + os.pathsep + "/sbin"
-MOUNTS = Path("/run/netns")
+CURRENT = "/proc/thread-self/ns/net"
+CLONE_NEWUSER = 0x10000000
 CLONE_NEWNET = 0x40000000
 
 _libc = ctypes.CDLL(None, use_errno=True)
@@ -40,30 +39,26 @@ def tool(name: str) -> str:
     return path
 
 
-def check() -> None:
-    """Raises NoNetwork if networks are not possible."""
+def prepare() -> None:
+    """Gets the right to create networks, or raises NoNetwork. The process must have only one thread."""
     for name in TOOLS:
         tool(name)
-    if os.geteuid() != 0:
-        raise NoNetwork("Network namespaces are root's to make.")
-    with Network() as network:
-        network.add("10.66.0.1").drop(set(), 1)
-
-
-def own_name(what: str) -> str:
-    return f"{PREFIX}-{os.getpid()}-{what}"
-
-
-def leftovers(folder: Path) -> list[Path]:
-    """Removes namespaces with an own_name() of a killed test."""
-    return [entry for entry in folder.glob(f"{PREFIX}-*")
-            if (owner := re.match(rf"{PREFIX}-(\d+)-", entry.name)) and not Path(f"/proc/{owner[1]}").exists()]
+    user, group = os.geteuid(), os.getegid()
+    try:
+        if user != 0:
+            _unshare(CLONE_NEWUSER | CLONE_NEWNET)  # inside() could not return to the machine's network.
+            for name, text in ("setgroups", "deny"), ("uid_map", f"0 {user} 1"), ("gid_map", f"0 {group} 1"):
+                Path("/proc/self", name).write_text(text)
+        with Network() as network:
+            network.add("10.66.0.1").drop(set(), 1)
+    except OSError as error:
+        raise NoNetwork(f"Network namespaces need root with CAP_SYS_ADMIN, or user namespaces: {error}") from error
 
 
 @contextmanager
 def inside(namespace: str) -> Iterator[None]:
     """Sockets that this thread creates meanwhile belong to that namespace permanently."""
-    with open("/proc/thread-self/ns/net", "rb") as home, open(MOUNTS / namespace, "rb") as there:
+    with open(CURRENT, "rb") as home, open(namespace, "rb") as there:
         _enter(there.fileno())
         try:
             yield
@@ -78,7 +73,7 @@ class Host:
 
     def command(self, *arguments: str) -> list[str]:
         """The command prefix that runs a program here. It ends at the latest with the thread that started it."""
-        return [tool("nsenter"), f"--net={MOUNTS / self.namespace}", tool("setpriv"), "--pdeathsig", "KILL", *arguments]
+        return [tool("nsenter"), f"--net={self.namespace}", tool("setpriv"), "--pdeathsig", "KILL", *arguments]
 
     def drop(self, senders: set[str], percent: int) -> None:
         """Drops all packets from these addresses, and this share of the packets from other hosts."""
@@ -95,7 +90,7 @@ class Host:
         return sum(map(int, re.findall(r"counter packets (\d+)", self._nft("list", "table", "ip", "faults"))))
 
     def _nft(self, *arguments: str, text: str = "") -> str:
-        return _run([tool("nsenter"), f"--net={MOUNTS / self.namespace}", tool("nft"), *arguments], text)
+        return _run(self.namespace, [tool("nft"), *arguments], text)
 
 
 class Network:
@@ -103,34 +98,24 @@ class Network:
 
     def __init__(self) -> None:
         self.hosts: list[Host] = []
-        self.bridge = own_name("bridge")
+        self._namespaces = ExitStack()
 
     def __enter__(self) -> "Network":
-        _remove_leftovers()
-        try:
-            _ip("netns", "add", self.bridge)
-            _ip("-n", self.bridge, "link", "add", "bridge", "type", "bridge")
-            _ip("-n", self.bridge, "link", "set", "bridge", "up")
-        except BaseException:
-            self._remove()
-            raise
+        self.bridge = self._new_namespace()
+        _ip(self.bridge, "link add bridge type bridge", "link set bridge up")
         return self
 
     def __exit__(self, *_exception) -> None:
-        self._remove()
+        self._namespaces.close()
 
     def add(self, address: str) -> Host:
         """Adds a host, on a network of 24 bits."""
-        number = len(self.hosts) + 1
-        host = Host(own_name(str(number)), address)
+        host = Host(self._new_namespace(), address)
         self.hosts.append(host)
-        _ip("netns", "add", host.namespace)
-        _ip("-n", self.bridge, "link", "add", f"port{number}", "type", "veth", "peer", "name", "eth0",
-            "netns", host.namespace)
-        _ip("-n", self.bridge, "link", "set", f"port{number}", "master", "bridge", "up")
-        _ip("-n", host.namespace, "address", "add", f"{address}/24", "dev", "eth0")
-        for interface in ("lo", "eth0"):
-            _ip("-n", host.namespace, "link", "set", interface, "up")
+        port = f"port{len(self.hosts)}"
+        _ip(self.bridge, f"link add {port} type veth peer name eth0 netns {host.namespace}",
+            f"link set {port} master bridge up")
+        _ip(host.namespace, f"address add {address}/24 dev eth0", "link set lo up", "link set eth0 up")
         return host
 
     def split(self, *sides: Iterable[Host]) -> None:
@@ -149,15 +134,17 @@ class Network:
     def heal(self) -> None:
         self.lose(0)
 
-    def _remove(self) -> None:
-        for namespace in [self.bridge, *(host.namespace for host in self.hosts)]:
-            if (MOUNTS / namespace).exists():
-                _ip("netns", "delete", namespace)
+    def _new_namespace(self) -> str:
+        """Returns its path."""
+        with inside(CURRENT):
+            _unshare(CLONE_NEWNET)
+            file = self._namespaces.enter_context(open(CURRENT, "rb"))
+        return f"{Path('/proc/self').resolve()}/fd/{file.fileno()}"
 
 
-def _remove_leftovers() -> None:
-    for mount in leftovers(MOUNTS):
-        _ip("netns", "delete", mount.name)
+def _unshare(flags: int) -> None:
+    if _libc.unshare(flags) != 0:
+        raise OSError(ctypes.get_errno(), "unshare() failed")
 
 
 def _enter(namespace: int) -> None:
@@ -165,12 +152,13 @@ def _enter(namespace: int) -> None:
         raise OSError(ctypes.get_errno(), "setns() failed")
 
 
-def _ip(*arguments: str) -> None:
-    _run([tool("ip"), *arguments])
+def _ip(namespace: str, *commands: str) -> None:
+    _run(namespace, [tool("ip"), "-batch", "-"], "\n".join(commands))
 
 
-def _run(command: list[str], text: str = "") -> str:
-    result = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
+def _run(namespace: str, command: list[str], text: str) -> str:
+    with inside(namespace):
+        result = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
     if result.returncode != 0:
         raise NoNetwork(f"`{' '.join(command)}` failed: {result.stderr.strip()}")
     return result.stdout

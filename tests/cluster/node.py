@@ -14,12 +14,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from network import Host, inside
-from patience import eventually
+from patience import PATIENCE, eventually
 
 PORT = 6553
 LOOPBACK = "127.0.0.1"  # of the node's own host
-START_LIMIT = 20.0  # seconds, of a debug build on a busy machine
-STOP_LIMIT = 20.0  # seconds
 
 
 @dataclass(frozen=True)
@@ -33,7 +31,7 @@ class Client:
 
     def __init__(self, host: Host, address: str, token: str | None = None):
         self._host = host
-        self._connection = http.client.HTTPConnection(address, PORT, timeout=5)
+        self._connection = http.client.HTTPConnection(address, PORT, timeout=PATIENCE)
         self._fields = {"Authorization": f"Bearer {token}"} if token else {}
 
     def ask(self, method: str, path: str, document: dict | None = None) -> Answer:
@@ -76,7 +74,7 @@ class Node:
         self.await_readiness()
 
     def await_readiness(self) -> None:
-        eventually(f"{self} is ready", lambda: self._is_ready() or self._has_ended(), START_LIMIT)
+        eventually(f"{self} is ready", lambda: self._is_ready() or self._has_ended())
         assert self.is_running, f"{self} has ended with code {self.process.returncode}."
 
     def launch(self, environment: Mapping[str, str] | None = None) -> None:
@@ -108,9 +106,9 @@ class Node:
         self.process.send_signal(signal.SIGTERM)
         return self.exit_code()
 
-    def exit_code(self, limit: float = STOP_LIMIT) -> int:
+    def exit_code(self) -> int:
         """Waits for its end."""
-        return self.process.wait(limit)
+        return self.process.wait(PATIENCE)
 
     def copy_data_file(self, copy: Path) -> None:
         """Only while it is not running."""
@@ -166,6 +164,10 @@ class Node:
     def members(self) -> dict[str, dict]:
         """The members as it sees them, by id."""
         return {member["id"]: member for member in self.view()["members"]}
+
+    def rounds(self) -> int:
+        """Returns the number of its rounds of gossip."""
+        return self.members()[self.id]["heartbeat"]
 
     def state_of(self, id: str) -> str | None:
         return self.members().get(id, {}).get("state")

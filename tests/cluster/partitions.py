@@ -4,7 +4,6 @@
 """Networks that are split or lose packets."""
 
 import json
-import time
 from contextlib import ExitStack
 
 from cluster import Cluster
@@ -13,9 +12,8 @@ from patience import eventually
 from scenario import Scenario
 from workload import Writer, application, host
 
-HEAL_LIMIT = 20.0  # seconds
 LOSS = 5  # percent
-LOSS_LIMIT = 20.0  # seconds
+SLOW_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "1500"}  # milliseconds: a stall of the machine must not look like a death
 
 
 class Partitions(Scenario):
@@ -30,16 +28,19 @@ class Partitions(Scenario):
                 self._split_and_heal(cluster, number)
 
     def test_nodes_agree_although_datagrams_and_segments_are_lost(self):
-        with self.cluster(3) as cluster, ExitStack() as stack:
+        with self.cluster(3, SLOW_GOSSIP) as cluster, ExitStack() as stack:
             cluster.network.lose(LOSS)
             writers = [Writer(f"writer{number}", lambda node=node: node) for number, node in enumerate(cluster.nodes)]
             for writer in writers:
                 stack.enter_context(writer)
             states = set()
+            last_round = cluster.nodes[0].rounds() + 6
             eventually("enough is written", lambda: states.update(_states(cluster)) or
                        min(writer.writes for writer in writers) >= self.times(500, 20_000), 300)
             stack.close()
-            took = cluster.await_equality(LOSS_LIMIT)
+            eventually("a death could have been detected",
+                       lambda: states.update(_states(cluster)) or cluster.nodes[0].rounds() >= last_round)
+            took = cluster.await_equality()
             states |= _states(cluster)
             dropped = sum(node.host.dropped() for node in cluster.nodes)
             self.report(f"{sum(writer.writes for writer in writers)} writes, {dropped} packets lost: equal after "
@@ -56,32 +57,34 @@ class Partitions(Scenario):
         left, right = cluster.nodes[:half], cluster.nodes[half:]
         for name in ("contested", "replaced", "deleted"):
             left[0].put(f"/app/{name}", application(name, number))
-        cluster.await_equality(HEAL_LIMIT)
+        cluster.await_equality()
 
         cluster.split(left, right)
         for side in (left, right):
             cluster.await_meeting(side)  # Each side considers the other one dead and has a leader of its own.
         for side, nodes in (("left", left), ("right", right)):
             for node in nodes:
+                if node in right:
+                    _await_later_time(node, left)
                 _write_own(node, f"{side}-{nodes.index(node)}", number)
                 node.put("/app/contested", application("contested", number))
                 node.put("/srv/contested/host", host("host", number))
-            time.sleep(0.1)  # The cluster's time is only known to some milliseconds on each side.
         left[0].delete("/app/replaced")
         right[0].put("/app/deleted", application("deleted", number + 1))
-        time.sleep(0.1)
+        _await_later_time(right[0], left)
+        _await_later_time(left[0], right)
         right[0].put("/app/replaced", application("replaced", number + 1))
         left[0].delete("/app/deleted")
         for side in (left, right):
-            cluster.await_equality(HEAL_LIMIT, side)
+            cluster.await_equality(side)
         self.assertNotEqual(left[0].everything(), right[0].everything())
         last = right[-1].get("/app/contested")
 
         cluster.network.heal()
-        took = cluster.await_equality(HEAL_LIMIT)
+        took = cluster.await_equality()
         met = cluster.await_meeting()
-        self.report(f"{len(left)} and {len(right)} nodes: equal {took:.2f} s after the partition, one leader "
-                    f"{took + met:.2f} s after")
+        self.report_time("equal", took)
+        self.report_time("one leader", took + met)
         node = left[0]
         self.assertEqual(node.get("/app/contested"), last)
         self.assertIsNotNone(node.get("/app/replaced"))
@@ -90,6 +93,15 @@ class Partitions(Scenario):
         for side, nodes in (("left", left), ("right", right)):
             for index in range(len(nodes)):
                 self.assertEqual(names[f"{side}-{index}-39"]["config"]["count"], number)
+
+
+def _await_later_time(node: Node, others: list[Node]) -> None:
+    """Waits until the node's writes win against those that the others have made. Nodes only estimate the time."""
+    def time_of(one: Node) -> str:
+        return json.loads(one.put("/app/clock", application("clock", 0)))["updated_at"]
+
+    latest = max(map(time_of, others))
+    eventually(f"the time of {node} is after {latest}", lambda: time_of(node) > latest)
 
 
 def _write_own(node: Node, prefix: str, number: int) -> None:

@@ -6,10 +6,11 @@
 import time
 from collections.abc import Callable
 
+PATIENCE = 60.0  # seconds for what usually takes less than one: sanitizers and a busy machine are slow
 POLL_INTERVAL = 0.02  # seconds
 
 
-def eventually(what: str, condition: Callable[[], object], limit: float, since: float | None = None) -> float:
+def eventually(what: str, condition: Callable[[], object], limit: float = PATIENCE, since: float | None = None) -> float:
     """Waits until the condition is true. Returns the seconds since now or since an earlier time.monotonic()."""
     begin = time.monotonic() if since is None else since
     while not condition():

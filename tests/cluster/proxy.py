@@ -12,19 +12,21 @@ from node import PORT, Answer, ask_from
 from patience import eventually
 
 ADDRESS = "10.66.0.200"
-START_LIMIT = 10.0  # seconds
 CONFIGURATION = """
 defaults
     mode http
-    timeout connect 1s
-    timeout client 20s
-    timeout server 20s
+    timeout connect 60s
+    timeout check 60s
+    timeout client 60s
+    timeout server 60s
     retries 3
     option redispatch 1
     option http-buffer-request
     retry-on conn-failure empty-response 503
 frontend clients
     bind {address}:{port}
+    monitor-uri /all-up
+    monitor fail if {{ nbsrv(nodes) lt {count} }}
     default_backend nodes
 backend nodes
     balance roundrobin
@@ -42,30 +44,34 @@ class Proxy:
         self._program = shutil.which("haproxy", path="/usr/sbin:/usr/bin:/sbin:/bin")
         if self._program is None:
             raise unittest.SkipTest("There is no HAProxy; install the package haproxy.")
-        self._host = cluster.network.add(ADDRESS)
+        self.host = cluster.network.add(ADDRESS)
         self._file = cluster.folder / "haproxy.cfg"
         servers = "\n".join(f"    server node{number} {node.host.address}:{PORT}"
                             for number, node in enumerate(cluster.nodes))
-        self._file.write_text(CONFIGURATION.format(address=ADDRESS, port=PORT, servers=servers))
+        self._file.write_text(CONFIGURATION.format(address=ADDRESS, port=PORT, servers=servers,
+                                                   count=len(cluster.nodes)))
         self._log = cluster.folder / "haproxy.log"
 
     def __enter__(self) -> "Proxy":
         with self._log.open("ab") as log:
-            self._process = subprocess.Popen(self._host.command(self._program, "-db", "-f", str(self._file)),
+            self._process = subprocess.Popen(self.host.command(self._program, "-db", "-f", str(self._file)),
                                              stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
-        eventually("the proxy is ready", self._is_ready, START_LIMIT)
+        self.await_all_nodes()
         return self
 
     def __exit__(self, *_exception) -> None:
         self._process.kill()
         self._process.wait()
 
+    def await_all_nodes(self) -> None:
+        eventually("the proxy uses all nodes", self._is_ready)
+
     def ask(self, method: str, path: str, document: dict | None = None) -> Answer:
-        return ask_from(self._host, ADDRESS, method, path, document)
+        return ask_from(self.host, ADDRESS, method, path, document)
 
     def _is_ready(self) -> bool:
         assert self._process.poll() is None, self._log.read_text(errors="replace")
         try:
-            return self.ask("GET", "/readyz").status == 200
+            return self.ask("GET", "/all-up").status == 200
         except OSError:
             return False

@@ -71,16 +71,17 @@ class Receiver:
             head, _, body = whole.partition(b"\r\n\r\n")
             length = re.search(rb"\r\ncontent-length: *(\d+)", head, re.IGNORECASE)
             if length and len(body) >= int(length[1]):
-                self._note(head, body)
+                status = self.status  # The test may change it meanwhile.
+                self._note(head, body, status)
                 whole = b""
-                connection.sendall(b"HTTP/1.1 %d Status\r\nContent-Length: 0\r\n\r\n" % self.status)
+                connection.sendall(b"HTTP/1.1 %d Status\r\nContent-Length: 0\r\n\r\n" % status)
             connections[connection] = whole
             return bool(data)
         except OSError:  # The sender was killed.
             return False
 
-    def _note(self, head: bytes, body: bytes) -> None:
-        if 200 <= self.status <= 299:
+    def _note(self, head: bytes, body: bytes, status: int) -> None:
+        if 200 <= status <= 299:
             name = re.search(rb"\r\nwebhook-id: *([^\r]*)", head, re.IGNORECASE)
             self.notifications.append(Notification(time.monotonic(), head.split()[1].decode(), name[1].decode(),
                                                    json.loads(body)))

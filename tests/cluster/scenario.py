@@ -20,9 +20,13 @@ class Scenario(unittest.TestCase):
         return Cluster(self.program, size, environment)
 
     def times(self, short: int, long: int) -> int:
-        """The number of repetitions, or the duration in seconds."""
+        """The number of repetitions."""
         return long if self.is_long else short
 
     def report(self, text: str) -> None:
         """Logs a measurement."""
         print(f"    {text}", flush=True)
+
+    def report_time(self, what: str, seconds: float) -> None:
+        """Logs a time. Its limit is in bench/faults.py, because tests must pass on a busy machine."""
+        self.report(f"{what} after {seconds:.2f} s")

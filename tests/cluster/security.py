@@ -11,23 +11,21 @@ import socket
 import subprocess
 import tempfile
 import threading
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
 from cluster import Cluster
 from network import inside
 from node import PORT
-from patience import eventually
+from patience import PATIENCE, eventually
 from scenario import Scenario
 from workload import Writer, application
 
-SPREAD_LIMIT = 10.0  # seconds
-LOG_LIMIT = 10.0  # seconds
-ROTATION_LIMIT = 20.0  # seconds, until all nodes know each other's first key
 SECRET = "Hildegard"
 ALL_PROTOCOLS = 3  # ETH_P_ALL
 FORCED_BUFFER_SIZE = 33  # SO_RCVBUFFORCE
+IGNORE_OUTGOING = 263, 23  # SOL_PACKET, PACKET_IGNORE_OUTGOING
 FIRST_ENCRYPTED = 27  # Position in an envelope
 
 
@@ -50,7 +48,11 @@ class Recorder:
     def __init__(self, cluster: Cluster):
         with inside(cluster.network.bridge):
             self._socket = socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(ALL_PROTOCOLS))
-        self._socket.setsockopt(socket.SOL_SOCKET, FORCED_BUFFER_SIZE, 1 << 26)
+        self._socket.setsockopt(*IGNORE_OUTGOING, 1)  # Each frame once, so that a small buffer is enough.
+        try:
+            self._socket.setsockopt(socket.SOL_SOCKET, FORCED_BUFFER_SIZE, 1 << 26)
+        except PermissionError:
+            self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 26)
         self._socket.settimeout(0.1)
         self._stop = threading.Event()
         self._thread = threading.Thread(target=self._run, daemon=True)
@@ -63,6 +65,10 @@ class Recorder:
     def __exit__(self, *_exception) -> None:
         self._stop.set()
         self._thread.join()
+        self._socket.setblocking(False)
+        with suppress(BlockingIOError):  # The thread may have been behind.
+            while True:
+                self.frames.append(self._socket.recv(1 << 17))
         self._socket.close()
 
     def datagrams(self) -> list[Message]:
@@ -80,7 +86,8 @@ class Recorder:
             rest = b"".join(parts[position] for position in sorted(parts))
             while head := re.match(rb"POST (\S+) .*?\r\nContent-Length: (\d+)\r\n.*?\r\n\r\n", rest, re.S):
                 body, rest = rest[head.end():head.end() + int(head[2])], rest[head.end() + int(head[2]):]
-                requests.append(Message(*addresses, body, head[1].decode()))
+                if len(body) == int(head[2]):  # The recording can end within a request.
+                    requests.append(Message(*addresses, body, head[1].decode()))
         return requests
 
     def _of_protocol(self, protocol: int) -> list[bytes]:
@@ -107,7 +114,7 @@ class Security(Scenario):
                 self.assertEqual(node.view()["open"], is_readable)
                 node.put(f"/app/{SECRET}", application(SECRET, 1))
                 node.put("/app/large", {"name": "large", "config": SECRET * 10_000})  # By TCP.
-                cluster.await_equality(SPREAD_LIMIT)
+                cluster.await_equality()
             traffic = b"".join(recorder.frames)
             self.assertGreater(len(traffic), 10_000 * len(SECRET))
             self.assertEqual(SECRET.encode() in traffic, is_readable)
@@ -123,7 +130,7 @@ class Security(Scenario):
                 stranger.start(environment)
                 stranger.put("/app/theirs", application("theirs", 1))
                 eventually("both logs say why",
-                           lambda: reason in node.log() and reason_of_stranger in stranger.log(), LOG_LIMIT)
+                           lambda: reason in node.log() and reason_of_stranger in stranger.log())
                 self.assertEqual(len(stranger.members()), 1)
                 self.assertEqual(len(node.members()), 2)
                 self.assertIsNone(stranger.get("/app/ours"))
@@ -138,17 +145,16 @@ class Security(Scenario):
                 cluster.nodes[0].put("/app/ghost/web-hooks/hook", {"name": "hook", "endpoint": "http://127.0.0.1:1/"})
                 cluster.nodes[0].put("/app/ghost", application("ghost", 2))  # The leader tries to notify the web-hook.
                 cluster.nodes[0].put("/app/large", {"name": "large", "config": SECRET * 10_000})  # By TCP.
-                cluster.await_equality(SPREAD_LIMIT)
+                cluster.await_equality()
                 self.assertEqual(cluster.nodes[1].stop(), 0)  # It says that it leaves.
                 cluster.nodes[1].start(environment)
                 cluster.await_meeting()
                 eventually("enough is recorded", lambda: len(recorder.datagrams()) >= 10 and
-                           {message.path for message in recorder.requests()} == {"/cluster/compare", "/cluster/hooks"},
-                           SPREAD_LIMIT)
+                           {message.path for message in recorder.requests()} == {"/cluster/compare", "/cluster/hooks"})
             recorded = recorder.datagrams() + recorder.requests()
             cluster.nodes[1].delete("/app/ghost/web-hooks/hook")
             cluster.nodes[1].delete("/app/ghost")
-            cluster.await_equality(SPREAD_LIMIT)
+            cluster.await_equality()
             self._replay(cluster, recorded)
 
             # Without their data, the nodes do not know that it was deleted.
@@ -183,20 +189,19 @@ class Security(Scenario):
             def all_have_the_new_key() -> bool:
                 return not any(member["old_key"] for node in nodes for id, member in node.members().items() if id in ids)
 
-            eventually("all nodes begin with the new key", all_have_the_new_key, ROTATION_LIMIT)
+            eventually("all nodes begin with the new key", all_have_the_new_key)
 
             # A node that was off all the time comes back with the old key.
             absent.start(self._environment(self._write("absent", both.read_text().splitlines()[1:])))
             cluster.await_meeting()
             id = absent.id
-            eventually("its key is old for all", lambda: all(node.members()[id]["old_key"] for node in cluster.nodes),
-                       ROTATION_LIMIT)
+            eventually("its key is old for all", lambda: all(node.members()[id]["old_key"] for node in cluster.nodes))
             for node in reversed(cluster.nodes[1:]):
                 self.assertEqual(node.stop(), 0)
                 node.start(self._environment(new))
                 cluster.await_meeting()
             stack.close()
-            cluster.await_equality(SPREAD_LIMIT)
+            cluster.await_equality()
             for writer in writers:
                 self.assertEqual(writer.refusals, [])
                 for node in cluster.nodes:
@@ -215,7 +220,7 @@ class Security(Scenario):
                     self._send(message, content)
         # What comes later is processed later.
         cluster.nodes[0].put("/app/later", application("later", random.randrange(1 << 30)))
-        cluster.await_equality(SPREAD_LIMIT)
+        cluster.await_equality()
         for node in cluster.nodes:
             self.assertIsNone(node.get("/app/ghost"))
             self.assertIsNone(node.get("/app/ghost/web-hooks/hook"))
@@ -231,7 +236,7 @@ class Security(Scenario):
             with socket.socket(type=socket.SOCK_DGRAM) as sender:
                 sender.sendto(content, (message.receiver, PORT))
             return
-        connection = http.client.HTTPConnection(message.receiver, PORT, timeout=5)
+        connection = http.client.HTTPConnection(message.receiver, PORT, timeout=PATIENCE)
         connection.request("POST", message.path, content)
         status = connection.getresponse().status
         connection.close()

@@ -9,12 +9,11 @@ import time
 
 from network import inside
 from node import PORT, Node
-from patience import eventually
+from patience import PATIENCE, eventually
 from scenario import Scenario
 from workload import application
 
-SILENCE = 2  # seconds that a client may take nothing for
-END_LIMIT = 20.0  # seconds
+SILENCE = 5  # seconds that a client may take nothing for
 
 
 class Streams(Scenario):
@@ -22,16 +21,16 @@ class Streams(Scenario):
         with self.cluster(2, {"NESOI_REQUEST_TIMEOUT": str(SILENCE)}) as cluster:
             node, other = cluster.nodes
             with inside(other.host.namespace):
-                client = socket.create_connection((node.host.address, PORT), timeout=5)
+                client = socket.create_connection((node.host.address, PORT), timeout=PATIENCE)
             with client:
                 client.sendall(b"GET /events HTTP/1.1\r\nHost: node\r\n\r\n")
                 self.assertIn(b" 200 ", client.recv(4096))
-                self.assertEqual(_streams(node), 1)
+                eventually("the node counts its client", lambda: _streams(node) == 1)
                 cluster.split([node], [other])
                 begin = time.monotonic()
                 node.put("/app/news", application("news", 1))
-                took = eventually("the node forgets its client", lambda: _streams(node) == 0, END_LIMIT, begin)
-                self.report(f"forgotten after {took:.1f} s")
+                took = eventually("the node forgets its client", lambda: _streams(node) == 0, since=begin)
+                self.report_time("forgotten", took)
 
 
 def _streams(node: Node) -> int:

@@ -5,25 +5,26 @@
 
 import json
 import random
+import sqlite3
 import time
+from contextlib import closing
 
 from cluster import Cluster
 from node import Node
-from patience import eventually
+from patience import PATIENCE, eventually
 from receiver import Receiver
 from scenario import Scenario
 from workload import application
 
 QUICK_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "100"}  # milliseconds: leaders are replaced five times as fast as usual
-TOLD_LIMIT = 6.0  # seconds, from a leader's end
-HEAL_LIMIT = 20.0  # seconds
+SETTLING_ROUNDS = 5  # of gossip: longer than Notifier::settlingMs, whose end no event shows
 
 
 class WebHooks(Scenario):
     def test_a_killed_leader_is_followed_by_one_that_tells_what_it_had_not(self):
         with self.cluster(3, QUICK_GOSSIP) as cluster, _receiver(cluster) as receiver:
             _register(cluster.nodes[0], "app/shop", receiver)
-            cluster.await_equality(HEAL_LIMIT)
+            cluster.await_equality()
             kills = self.times(50, 300)
             took = [self._kill(cluster, receiver, number) for number in range(kills)]
             ids = [one.id for one in receiver.notifications]
@@ -33,17 +34,17 @@ class WebHooks(Scenario):
     def _kill(self, cluster: Cluster, receiver: Receiver, number: int) -> float:
         """Seconds until a change just before the kill is delivered."""
         cluster.await_meeting()
-        victim = cluster.node_of(cluster.nodes[0].leader())
+        victim = cluster.await_leader()
         others = [node for node in cluster.nodes if node is not victim]
         writer = random.choice(others)
         # In half of the cases the receiver cannot be reached, so the old leader cannot have notified it.
         receiver.status = random.choice((204, 503))
         written = json.loads(writer.put("/app/shop", application("shop", number)))["updated_at"]
-        time.sleep(random.uniform(0, 0.004))
+        time.sleep(random.uniform(0, 0.004))  # The kill hits different steps of the delivery.
         begin = time.monotonic()
         victim.kill()
         receiver.status = 204
-        eventually("the change is told", lambda: _is_told(receiver, "app/shop", written), HEAL_LIMIT)
+        eventually("the change is told", lambda: _is_told(receiver, "app/shop", written))
         took = time.monotonic() - begin
         victim.start(QUICK_GOSSIP)
         return took
@@ -54,63 +55,68 @@ class WebHooks(Scenario):
             for subject in ("app/both", "app/left", "app/right"):
                 left[0].put(f"/{subject}", application(subject.split("/")[1], 0))
             _register(left[0], "app/both", receiver)
-            cluster.await_equality(HEAL_LIMIT)
+            cluster.await_equality()
             cluster.split(left, right)
             for side in (left, right):
                 cluster.await_meeting(side)
 
-            # A hook that both sides know is notified of the changes of both at once.
-            for side, number in ((left, 1), (right, 2)):
-                written = _change(side[1], "both", number)
-                eventually("its side tells of it", lambda: _is_told(receiver, "app/both", written), TOLD_LIMIT)
             # A hook that only one side knows, and a change that only the other one knows.
             _register(left[1], "app/right", receiver)
             _register(right[1], "app/left", receiver)
             there, here = _change(right[0], "right", 3), _change(left[0], "left", 4)
-            time.sleep(2)
+            # A hook that both sides know is notified of the later changes of both.
+            for side, number in ((left, 1), (right, 2)):
+                cluster.await_equality(side)
+                written = _change(side[1], "both", number)
+                took = eventually("its side tells of it", lambda: _is_told(receiver, "app/both", written))
+                self.report_time("delivered", took)
             self.assertEqual(receiver.of("app/right") + receiver.of("app/left"), [])
 
             cluster.network.heal()
             begin = time.monotonic()
             eventually("the hook of the left is told of the right's change",
-                       lambda: _is_told(receiver, "app/right", there), HEAL_LIMIT)
-            eventually("and the other way round", lambda: _is_told(receiver, "app/left", here), HEAL_LIMIT)
+                       lambda: _is_told(receiver, "app/right", there))
+            eventually("and the other way round", lambda: _is_told(receiver, "app/left", here))
             took = time.monotonic() - begin
             cluster.await_meeting()
             last = _change(right[1], "both", 5)
-            eventually("the leader of all tells", lambda: _is_told(receiver, "app/both", last), TOLD_LIMIT)
+            self.report_time("delivered",
+                             eventually("the leader of all tells", lambda: _is_told(receiver, "app/both", last)))
             # While two still lead, each may notify the hook again when it learns about the other one's notification. With
             # one leader this ends.
             notifications = len(receiver.of("app/both"))
-            time.sleep(2)
+            cluster.await_rounds(SETTLING_ROUNDS)
             self.assertLessEqual(len(receiver.of("app/both")), notifications + 1)
-            self.report(f"hooks of one side told of the other's changes {took:.2f} s after the partition; "
-                        f"{len(receiver.of('app/both'))} notifications for three changes")
+            self.report_time("healed", took)
+            self.report(f"{len(receiver.of('app/both'))} notifications for three changes")
 
     def test_a_hook_that_is_owed_something_is_told_after_all_nodes_were_down(self):
         with self.cluster(3) as cluster, _receiver(cluster) as receiver:
             _register(cluster.nodes[0], "app/shop", receiver)
-            cluster.await_equality(HEAL_LIMIT)
+            cluster.await_equality()
             receiver.status = 503
             written = _change(cluster.nodes[1], "shop", 1)
-            cluster.await_equality(HEAL_LIMIT)
+            cluster.await_equality()
             for node in cluster.nodes:
                 node.kill()
             receiver.status = 204
             for node in cluster.nodes:
                 node.start()
-            eventually("the change is told", lambda: _is_told(receiver, "app/shop", written), HEAL_LIMIT)
+            eventually("the change is told", lambda: _is_told(receiver, "app/shop", written))
             cluster.await_meeting()
 
             # Delivered changes are not delivered again. Until the nodes had met, each of them led and notified the hook.
-            time.sleep(3)  # Until all of this is settled and on disk.
+            eventually("all nodes know of the last delivery", lambda: _is_settled(cluster))
             count = len(receiver.of("app/shop"))
             for node in cluster.nodes:
                 self.assertEqual(node.stop(), 0)
             for node in cluster.nodes:
                 node.start()
             cluster.await_meeting()
-            time.sleep(2)
+            _register(cluster.nodes[0], "app/later", receiver)
+            later = _change(cluster.nodes[0], "later", 1)
+            eventually("a later change is told", lambda: _is_told(receiver, "app/later", later))
+            eventually("no delivery is in flight", lambda: _is_settled(cluster))
             self.assertEqual(len(receiver.of("app/shop")), count)
 
 
@@ -128,5 +134,15 @@ def _change(node: Node, name: str, number: int) -> str:
     return json.loads(node.put(f"/app/{name}", application(name, number)))["updated_at"]
 
 
+def _is_settled(cluster: Cluster) -> bool:
+    """Returns whether all data files have the same checkpoints, and each says that its notification was accepted."""
+    def checkpoints(node: Node) -> set[tuple]:
+        with closing(sqlite3.connect(f"{node.data_file.as_uri()}?mode=ro", uri=True, timeout=PATIENCE)) as file:
+            return set(file.execute("SELECT accepted, hook, time, leader FROM checkpoint"))
+
+    first, *others = map(checkpoints, cluster.nodes)
+    return {accepted for accepted, *_ in first} == {1} and all(other == first for other in others)
+
+
 def _is_told(receiver: Receiver, path: str, written: str) -> bool:
-    return any(one.body["updated_at"] >= written for one in receiver.of(path))
+    return any(one.body.get("updated_at", "") >= written for one in receiver.of(path))

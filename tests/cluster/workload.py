@@ -7,11 +7,11 @@ import http.client
 import json
 import threading
 import time
-from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass
 
 from node import Node
+from patience import eventually
 
 PAUSE = 0.002  # seconds between a client's writes: the nodes need the machine too
 
@@ -45,17 +45,17 @@ class Refusal:
 
 class Writer:
     """Use as a context manager: writes meanwhile, names of its own again and again, counting up, each time on the node
-    that choose() tells. A name whose count is lower than an acknowledged one is a lost write."""
+    that choose() tells. A name whose count is lower than an acknowledged one is a lost write.
 
-    NAMES = 20
+    Each node gets other names: on a busy machine, the times of two nodes can differ by more than two writes do."""
 
-    def __init__(self, name: str, choose: Callable[[], Node]):
+    def __init__(self, name: str, choose: Callable[[], Node], names: int = 20):
+        self._names = names
         self.writes = 0
         self.refusals: list[Refusal] = []
         self._name = name
         self._choose = choose
         self._acknowledged: dict[str, int] = {}  # the highest count by application
-        self._moments: deque[tuple[float, str, int]] = deque(maxlen=100_000)  # of acknowledgement
         self._attempted: dict[str, int] = {}
         self._stop = threading.Event()
         self._thread = threading.Thread(target=self._run, name=name, daemon=True)
@@ -75,22 +75,27 @@ class Writer:
             assert count <= held.get(name, -1) <= self._attempted[name], \
                 f"{node} has count {held.get(name)} of {name}; {count} was acknowledged, {self._attempted[name]} attempted."
 
-    def check_promptness(self, node: Node, limit: float) -> None:
-        """Checks that the node has all writes that were acknowledged more than this many seconds ago."""
-        expected = {}
-        while self._moments and self._moments[0][0] < time.monotonic() - limit:
-            _, name, count = self._moments.popleft()
-            expected[name] = count
-        held = json.loads(node.get("/app"))
-        for name, count in expected.items():
-            assert held.get(name, {"config": {"count": -1}})["config"]["count"] >= count, \
-                f"{node} lacks count {count} of {name} after {limit} s."
+    def await_writes(self, count: int) -> None:
+        """Waits until this many further writes are acknowledged."""
+        end = self.writes + count
+        eventually(f"{self._name} makes {count} writes", lambda: self.writes >= end)
+
+    def await_arrival(self, node: Node) -> float:
+        """Waits until the node has all writes that are acknowledged now. Returns the seconds."""
+        expected = self._acknowledged.copy()
+
+        def have_arrived() -> bool:
+            held = json.loads(node.get("/app"))
+            return all(name in held and held[name]["config"]["count"] >= count for name, count in expected.items())
+
+        return eventually(f"{node} has the writes of {self._name}", have_arrived)
 
     def _run(self) -> None:
         count = 0
         while not self._stop.wait(PAUSE):
             count += 1
-            self._write(self._choose(), f"{self._name}-{count % self.NAMES}", count)
+            node = self._choose()
+            self._write(node, f"{self._name}-{node.host.address}-{count % self._names}", count)
 
     def _write(self, node: Node, name: str, count: int) -> None:
         self._attempted[name] = count
@@ -102,7 +107,6 @@ class Writer:
             return
         if answer.status in (200, 201):
             self._acknowledged[name] = count
-            self._moments.append((time.monotonic(), name, count))
             self.writes += 1
         else:
             self.refusals.append(Refusal(node, begin, time.monotonic(), f"{answer.status} {answer.body!r}"))
