@@ -11,12 +11,14 @@ import subprocess
 import threading
 
 from patience import eventually
-from processes import LIMIT, ClientTest
+from processes import LIMIT, MEMORY, ClientTest
 
 SHOP = "/app/shop"
 
 
 class Configuration(ClientTest):
+    parent_folder = MEMORY
+
     def setUp(self):
         super().setUp()
         self.file = self.folder / "shop.json"
@@ -102,8 +104,10 @@ class Configuration(ClientTest):
         self.run_shop(node, "--on-change", "HUP", "--label", "canary", "--srv", "shop/web1")
         self.assertEqual(self.await_event("started")["config"], document["config"])
         other = self.folder / "other.json"
-        self.start_client(node, "run", "--app", f"shop={other}", "--srv", "shop/web2", "--on-change", "restart",
-                          "--", "sh", "-c", f"echo started >>{self.folder}/starts; exec sleep 3600")
+        second = self.start_client(node, "run", "--app", f"shop={other}", "--srv", "shop/web2", "--on-change", "restart",
+                                   "--", "sh", "-c",
+                                   f"echo started >>{self.folder}/starts; echo ready; exec sleep 3600")
+        second.await_output("ready")
         eventually("both hosts are registered", lambda: len(node.alive_hosts()) == 2, LIMIT)
 
         version = node.put(SHOP, document | {"for": {"canary": {"theme": "new"}}})["updated_at"]
@@ -197,10 +201,13 @@ class Configuration(ClientTest):
                  json.dumps(good | {"config": "older", "updated_at": "2026-11-01 00:00:00.000000"}),
                  json.dumps(later | {"config": {"color": "blue"}})]
         count = 0
+        await_event = self.await_event
 
         class Server(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
                 nonlocal count
+                if count > 0:
+                    await_event("started")
                 body = texts[min(count, len(texts) - 1)].encode()
                 count += 1
                 self.send_response(200)

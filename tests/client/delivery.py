@@ -61,6 +61,7 @@ class Delivery(RunTest):
                 self.shell(f"nesoi put --node {node.url} /app/{name}/config nginx.conf")
                 eventually(f"{name}: nginx serves {text}", lambda: page(port) == text.encode(), LIMIT)
                 self.shell("cmp nginx.conf live.conf")
+                eventually("the second node has it", lambda: second.request("GET", f"/app/{name}")[0] == 200, LIMIT)
                 masters.add(int((self.folder / "nginx.pid").read_text()))
             self.assertEqual(len(masters), 2 if action == "restart" else 1)
             self.assert_stops(client, *masters)

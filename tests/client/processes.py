@@ -18,18 +18,23 @@ import unittest
 from collections.abc import Mapping
 from pathlib import Path
 
-from patience import eventually
+from patience import PATIENCE, eventually
 
-LIMIT = 60.0  # seconds for what usually takes less than one: sanitizers and a busy machine are slow
+LIMIT = PATIENCE
 PROGRAM = Path(__file__).resolve().parent / "program.py"
+# For tests that expect a host to be deleted: nesoi waits two seconds for that, and a busy disk can take longer.
+MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
 
 
 def free_port() -> int:
     """Returns a port that is free for TCP and UDP. The system does not give it to clients, so that a node can use it again
-    after a restart."""
+    after a restart. An abstract socket reserves it against other tests until this process ends."""
     while True:
         port = random.randrange(12000, 32000)
         with socket.socket() as tcp, socket.socket(type=socket.SOCK_DGRAM) as udp, contextlib.suppress(OSError):
+            with socket.socket(socket.AF_UNIX) as reservation:
+                reservation.bind(f"\0nesoi-test-port-{port}")
+                reservation.detach()
             tcp.bind(("127.0.0.1", port))
             udp.bind(("127.0.0.1", port))
             return port
@@ -142,9 +147,10 @@ class ClientTest(unittest.TestCase):
 
     nesoid: Path
     nesoi: Path
+    parent_folder: str | None = None
 
     def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(dir=self.parent_folder)))
         self.events = self.folder / "events"  # See program.py.
         self.events.touch()
         self._clients = 0

@@ -8,12 +8,14 @@ import signal
 import socket
 
 from patience import eventually
-from processes import LIMIT, ClientTest, free_port
+from processes import LIMIT, MEMORY, ClientTest, free_port
 
 HOST = "/srv/shop/web1"
 
 
 class Registration(ClientTest):
+    parent_folder = MEMORY
+
     def test_the_host_has_the_attributes_of_the_command_line(self):
         node = self.start_node()
         self.start_client(node, "run", "--srv", "shop/web1", "--ttl", 20, "--endpoint", "http=http://:8080/",
@@ -126,13 +128,13 @@ class Registration(ClientTest):
 
     def test_the_older_instance_waits_for_the_end_of_the_newer_one(self):
         node = self.start_node()
-        old = self.start_instance(node, 1, "--ttl", 1)
+        old = self.start_instance(node, 1, "--ttl", 9)  # A heartbeat times out after a third of this.
         new = self.start_instance(node, 2, "--ttl", 3600)
         old.await_output("Another instance")
         self.await_port(node, 2)
         new.stop()
         self.await_port(node, 1)
-        self.start_instance(node, 3, "--ttl", 2).kill()
+        self.start_instance(node, 3, "--ttl", 5).kill()
         self.await_port(node, 1)
 
     def test_instances_with_the_same_endpoints_notice_each_other(self):

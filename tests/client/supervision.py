@@ -69,8 +69,9 @@ class Supervision(ClientTest):
     def test_works_as_process_1_of_a_container(self):
         # The inner shell leaves two processes without a parent: process 1 gets them, and must wait for their end.
         script = """
-            sh -c 'true & sleep 0.1 & echo $$'
-            while grep -l '^State:.Z' /proc/[0-9]*/status 2>/dev/null; do sleep 0.1; done
+            for pid in $(sh -c 'true & echo $!; while [ -e /proc/$$ ]; do sleep 0.02; done >&- & echo $!'); do
+                while [ -e /proc/$pid ]; do sleep 0.02; done
+            done
             trap 'echo terminated; exit 3' TERM
             kill -TERM 1
             while true; do sleep 0.1; done
