@@ -32,7 +32,7 @@ namespace
 constexpr qsizetype maxLineBytes = 4096; // In bytes. Words in longer lines are not compared.
 constexpr int maxPairs = 5000; // Maximum number of line pairs whose words are compared.
 
-QByteArrayView lineOf(const Lines &lines, int line)
+QByteArrayView lineOrNothing(const Lines &lines, int line)
 {
     return line < 0 ? QByteArrayView() : lines[static_cast<size_t>(line)];
 }
@@ -289,7 +289,7 @@ void DiffView::renderSide(PaneColumn &column, bool isBefore)
 {
     QByteArray text;
     for (const Row &row : m_rows)
-        text.append(isBefore ? lineOf(m_before, row.before) : lineOf(m_after, row.after)).append('\n');
+        text.append(isBefore ? lineOrNothing(m_before, row.before) : lineOrNothing(m_after, row.after)).append('\n');
     text.chop(1); // Avoids an empty row at the end.
     column.setText(text, QString(digits(m_before, m_after), u'9'));
     for (int i = 0; i < static_cast<int>(m_rows.size()); ++i) {
@@ -304,7 +304,8 @@ void DiffView::renderUnified()
 {
     QByteArray text;
     for (const Row &row : m_rows)
-        text.append(row.before >= 0 ? lineOf(m_before, row.before) : lineOf(m_after, row.after)).append('\n');
+        text.append(row.before >= 0 ? lineOrNothing(m_before, row.before) : lineOrNothing(m_after, row.after))
+            .append('\n');
     text.chop(1);
     const qsizetype width = digits(m_before, m_after);
     m_afterColumn->setText(text, QString(2 * width + 1, u'9'));
@@ -330,8 +331,8 @@ void DiffView::markWords()
         const std::vector<LinePair> lines = pairLines(m_before, m_after, change);
         for (int i = 0; i < static_cast<int>(lines.size()); ++i) {
             const LinePair &pair = lines[static_cast<size_t>(i)];
-            const QByteArrayView from = lineOf(m_before, pair.before);
-            const QByteArrayView to = lineOf(m_after, pair.after);
+            const QByteArrayView from = lineOrNothing(m_before, pair.before);
+            const QByteArrayView to = lineOrNothing(m_after, pair.after);
             if (pair.before < 0 || pair.after < 0 || from.size() > maxLineBytes || to.size() > maxLineBytes
                 || ++pairs > maxPairs)
                 continue;

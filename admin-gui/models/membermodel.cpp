@@ -17,7 +17,7 @@ namespace nesoi
 namespace
 {
 
-bool isNumber(int column)
+bool isNumberColumn(int column)
 {
     return column == MemberModel::Phi || column == MemberModel::Compared || column == MemberModel::ClockOffset;
 }
@@ -59,7 +59,7 @@ QVariant MemberModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole:
         return textOf(row, column);
     case Qt::TextAlignmentRole:
-        return isNumber(column) ? QVariant(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
+        return isNumberColumn(column) ? QVariant(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
     case SortRole:
         return sortKeyOf(row, column);
     case PathRole:
@@ -135,7 +135,7 @@ QVariant MemberModel::headerData(int section, Qt::Orientation orientation, int r
     if (orientation != Qt::Horizontal)
         return {};
     if (role == Qt::TextAlignmentRole)
-        return QVariant((isNumber(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+        return QVariant((isNumberColumn(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role == Qt::ToolTipRole && section == Phi)
         return tr("How suspicious its silence is: 8 is as good as certainly dead.");
     if (role == Qt::ToolTipRole && section == Compared)

@@ -14,15 +14,16 @@ namespace nesoi
 namespace
 {
 
-constexpr QByteArrayView magic("NC");
+constexpr QByteArrayView compareMagic("NC");
 enum class MessageType : quint8 { Request = 1, Response = 2 };
 
-constexpr qsizetype maxBodySize = qsizetype(1) << 31; // A body as large as --max-body allows grows when it is printed.
+constexpr qsizetype maxComparedBodySize = qsizetype(1)
+    << 31; // A body as large as --max-body allows grows when it is printed.
 constexpr qsizetype fingerprintSize = 16;
 
 void putHead(Encoder &out, MessageType kind, quint64 cluster)
 {
-    out.raw(magic);
+    out.raw(compareMagic);
     out.byte(wireVersion);
     out.byte(static_cast<quint8>(kind));
     out.fixed64(cluster);
@@ -30,8 +31,8 @@ void putHead(Encoder &out, MessageType kind, quint64 cluster)
 
 bool getHead(Decoder &in, MessageType kind, quint64 cluster)
 {
-    return in.raw(magic.size()) == magic && in.byte() == wireVersion && in.byte() == static_cast<quint8>(kind)
-        && in.fixed64() == cluster;
+    return in.raw(compareMagic.size()) == compareMagic && in.byte() == wireVersion
+        && in.byte() == static_cast<quint8>(kind) && in.fixed64() == cluster;
 }
 
 void put(Encoder &out, const Fingerprint &fingerprint)
@@ -120,7 +121,7 @@ std::optional<CompareResponse> decodeCompareResponse(QByteArrayView bytes, quint
     CompareResponse response{.at = static_cast<MonotonicMs>(in.number())};
     response.parts = in.list(2 + fingerprintSize, getSummedPart);
     response.completed = static_cast<quint32>(std::min<quint64>(in.number(), PartIndex::partCount));
-    response.records = in.list(minRecordSize, [](Decoder &from) { return decodeRecord(from, maxBodySize); });
+    response.records = in.list(minRecordSize, [](Decoder &from) { return decodeRecord(from, maxComparedBodySize); });
     if (in.failed() || !in.atEnd() || response.parts.size() > PartIndex::partCount)
         return std::nullopt;
     return response;

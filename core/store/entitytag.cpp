@@ -19,7 +19,7 @@ void putHex(char *end, quint64 number)
     }
 }
 
-Hash128 hashOf(QByteArrayView name)
+Hash128 hashOfName(QByteArrayView name)
 {
     Hash128 hash;
     hash.absorb(name);
@@ -28,7 +28,7 @@ Hash128 hashOf(QByteArrayView name)
 
 Fingerprint versionHash(QByteArrayView name, const Record &record)
 {
-    Hash128 hash = hashOf(name);
+    Hash128 hash = hashOfName(name);
     hash.absorb(record.time.ticks);
     hash.absorb(record.author.value);
     return hash.result();
@@ -37,7 +37,7 @@ Fingerprint versionHash(QByteArrayView name, const Record &record)
 /// Ignores refreshes of the host.
 Fingerprint changeHash(QByteArrayView name, const Record &host)
 {
-    Hash128 hash = hashOf(name);
+    Hash128 hash = hashOfName(name);
     hash.absorb(host.changedAt.ticks);
     return hash.result();
 }
@@ -137,12 +137,12 @@ quint64 CollectionHash::changes() const
 
 void CollectionHash::add(QByteArrayView name)
 {
-    m_versions += hashOf(name).result();
+    m_versions += hashOfName(name).result();
 }
 
 void CollectionHash::remove(QByteArrayView name)
 {
-    m_versions -= hashOf(name).result();
+    m_versions -= hashOfName(name).result();
 }
 
 QByteArray CollectionHash::entityTag() const

@@ -17,7 +17,7 @@ namespace nesoi
 namespace
 {
 
-constexpr qint64 maxResponseBytes = 16 * 1024 * 1024;
+constexpr qint64 maxPeerResponseBytes = 16 * 1024 * 1024;
 
 std::optional<QJsonObject> parseObject(const QByteArray &text)
 {
@@ -70,7 +70,7 @@ void HookPeers::send(const NetworkAddress &member, QJsonObject request, int time
                    .path = "/cluster/hooks",
                    .content = toText(request),
                    .timeoutMs = timeoutMs,
-                   .maxResponseBytes = maxResponseBytes},
+                   .maxResponseBytes = maxPeerResponseBytes},
                   [received = std::move(received)](const Result<QByteArray, QString> &response) {
                       received(response ? parseObject(*response) : std::nullopt);
                   });

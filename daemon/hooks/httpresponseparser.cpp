@@ -12,7 +12,7 @@ namespace nesoi
 namespace
 {
 
-bool isDigit(char c)
+bool isDecimal(char c)
 {
     return c >= '0' && c <= '9';
 }
@@ -27,7 +27,7 @@ std::optional<qint64> readLength(QByteArrayView text)
 {
     bool ok = false;
     const qint64 length = text.toLongLong(&ok);
-    return ok && std::all_of(text.begin(), text.end(), isDigit) ? std::optional(length) : std::nullopt;
+    return ok && std::all_of(text.begin(), text.end(), isDecimal) ? std::optional(length) : std::nullopt;
 }
 
 bool lists(QByteArrayView value, QByteArrayView word)
@@ -131,8 +131,8 @@ void HttpResponseParser::takeStatusLine(QByteArrayView line)
     static constexpr qsizetype statusAt = sizeof "HTTP/1.1 " - 1;
     static constexpr qsizetype statusEnd = statusAt + 3;
     const QByteArrayView digits = line.size() < statusEnd ? QByteArrayView() : line.sliced(statusAt, 3);
-    const bool isStatus = line.startsWith("HTTP/1.") && digits.size() == 3 && isDigit(line[statusAt - 2])
-        && line[statusAt - 1] == ' ' && std::all_of(digits.begin(), digits.end(), isDigit) && digits[0] != '0'
+    const bool isStatus = line.startsWith("HTTP/1.") && digits.size() == 3 && isDecimal(line[statusAt - 2])
+        && line[statusAt - 1] == ' ' && std::all_of(digits.begin(), digits.end(), isDecimal) && digits[0] != '0'
         && (line.size() == statusEnd || line[statusEnd] == ' ');
     if (!isStatus) {
         m_state = State::Broken;

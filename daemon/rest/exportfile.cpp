@@ -14,8 +14,6 @@ namespace nesoi
 namespace
 {
 
-using Type = JsonMember::Type;
-
 constexpr QByteArrayView exportVersion("1");
 constexpr int deepestHook = 1000; ///< Texts were accepted with this depth at most (--max-depth).
 
@@ -67,7 +65,7 @@ Result<std::vector<JsonMember>, Problem> parseExport(QByteArrayView file, int ma
         return object.error();
     const JsonMember *format = object->find("nesoi_export");
     const JsonMember *resources = object->find("resources");
-    if (!format || format->text != exportVersion || !resources || resources->type != Type::Object)
+    if (!format || format->text != exportVersion || !resources || resources->type != JsonMember::Type::Object)
         return Problem{400, "bad-export",
                        "Send what GET /export has returned: an object with `nesoi_export`: 1 and `resources`."};
     auto list = parseCanonicalObject(resources->text, maxDepth + 1, KeyOrder::Kept);

@@ -88,8 +88,6 @@ Response answerOutcome(const Result<HookAttempt, Problem> &outcome)
 
 // ---- The texts of web-hooks and attempts
 
-using Type = JsonMember::Type;
-
 constexpr int deepest = 1000; ///< Stored texts were accepted with this depth at most (--max-depth).
 constexpr qsizetype hashDigits = 16;
 
@@ -102,15 +100,15 @@ bool isHttpStatus(QByteArrayView status)
 JsonMember textMember(const QByteArray &key, const QByteArray &text)
 {
     if (text.isEmpty())
-        return {key, Type::Null, "null"};
-    return {key, Type::String, jsonString(text), text};
+        return {key, JsonMember::Type::Null, "null"};
+    return {key, JsonMember::Type::String, jsonString(text), text};
 }
 
 /// Returns a number for an HTTP status, otherwise the word as a string.
 JsonMember statusMember(const QByteArray &key, const QByteArray &status)
 {
     if (isHttpStatus(status))
-        return {key, Type::Number, status};
+        return {key, JsonMember::Type::Number, status};
     return textMember(key, status);
 }
 
@@ -119,7 +117,7 @@ QString timeOf(qint64 msSinceEpoch)
     return QString::fromLatin1(HybridTime::fromMicroseconds(msSinceEpoch * 1000).toUpdatedAt());
 }
 
-QJsonObject toJson(const HookAttempt &attempt)
+QJsonObject shownAttempt(const HookAttempt &attempt)
 {
     const HookResponse &response = attempt.response;
     QJsonObject object{{u"at"_s, timeOf(response.startedAtMs)},
@@ -198,12 +196,12 @@ QByteArray toText(QByteArrayView hook, const ShownHookState &state)
     auto object = parseCanonicalObject(shown, deepest);
     if (!object)
         return shown;
-    object->set({"failures", Type::Number, QByteArray::number(state.failures)});
+    object->set({"failures", JsonMember::Type::Number, QByteArray::number(state.failures)});
     object->set(textMember("last_delivery", state.lastDelivery));
     object->set(statusMember("last_status", state.lastStatus));
     object->set(textMember("next_try", state.nextTry));
     if (state.isFailing)
-        object->set({"failing", Type::Boolean, "true"});
+        object->set({"failing", JsonMember::Type::Boolean, "true"});
     return object->print();
 }
 
@@ -224,7 +222,7 @@ QByteArray entityTagWith(const QByteArray &tag, const ShownHookStates &states)
 
 QByteArray toText(const HookAttempt &attempt)
 {
-    return toText(toJson(attempt));
+    return toText(shownAttempt(attempt));
 }
 
 QByteArray toText(const std::vector<HookAttempt> &attempts)

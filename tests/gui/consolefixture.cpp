@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int maxWaitMs = 30'000;
+constexpr int maxConsoleWaitMs = 30'000;
 
 } // namespace
 
@@ -82,7 +82,7 @@ bool ConsoleFixture::waitForMembers(int alive)
 
 bool ConsoleFixture::waitUntil(const std::function<bool()> &condition)
 {
-    return QTest::qWaitFor(condition, maxWaitMs);
+    return QTest::qWaitFor(condition, maxConsoleWaitMs);
 }
 
 bool ConsoleFixture::isBannerShown(const QString &part) const

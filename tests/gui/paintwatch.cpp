@@ -16,7 +16,7 @@ namespace nesoi
 namespace
 {
 
-constexpr int maxWaitMs = 30'000;
+constexpr int maxPaintWaitMs = 30'000;
 /// After its rows have changed, a view needs one iteration of the event loop for its layout and another one for
 /// painting.
 constexpr int quietTurns = 3;
@@ -34,7 +34,7 @@ std::optional<PaintWatch::Times> PaintWatch::measure(const std::function<void()>
 {
     QTimer wake; // Checks conditions that become true without an event.
     wake.start(1);
-    const QDeadlineTimer deadline(maxWaitMs);
+    const QDeadlineTimer deadline(maxPaintWaitMs);
     QElapsedTimer elapsed;
     elapsed.start();
     const double cpu = threadMs();

@@ -11,7 +11,7 @@ namespace nesoi::simulation
 namespace
 {
 
-constexpr VirtualTime slack = 400 * millisecond; // A worker may be busy with other work for this time.
+constexpr VirtualTime pollSlack = 400 * millisecond; // A worker may be busy with other work for this time.
 
 /// Creates a read like Read::of().
 Read readOf(const QByteArray &text)
@@ -91,7 +91,7 @@ void LongPollClient::answered(const Response &response)
     }
     if (response.status != 304)
         m_known = response.status == 200 ? response.entityTag : QByteArray();
-    if (now > m_deadline + slack)
+    if (now > m_deadline + pollSlack)
         m_cluster.writeChecker().violated(description() + " lasted too long");
     askLater(m_random.chance(0.1) ? 5 * second : 100 * millisecond);
 }
@@ -105,11 +105,11 @@ void LongPollClient::check()
         return;
     }
     const VirtualTime now = m_cluster.timeline().now();
-    if (now > m_deadline + slack)
+    if (now > m_deadline + pollSlack)
         m_cluster.writeChecker().violated(description() + " lasts past its time");
     if (m_read.isUnchanged(m_node->live().evaluate(m_read)))
         m_differsSince.reset();
-    else if (now - m_differsSince.value_or(now) > slack)
+    else if (now - m_differsSince.value_or(now) > pollSlack)
         m_cluster.writeChecker().violated(description() + " misses a change");
     else if (!m_differsSince)
         m_differsSince = now;

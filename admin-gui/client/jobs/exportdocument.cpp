@@ -16,7 +16,7 @@ namespace nesoi
 namespace
 {
 
-constexpr int maxDepth = 64 + 2; // The maximum depth of a resource, plus two levels around it.
+constexpr int maxExportDepth = 64 + 2; // The maximum depth of a resource, plus two levels around it.
 
 QString translatedError(const char *text)
 {
@@ -53,7 +53,7 @@ QByteArray ExportDocument::print() const
 
 Result<ExportDocument, QString> ExportDocument::parse(QByteArrayView text)
 {
-    const auto object = parseCanonicalObject(normalizeJsonFile(text), maxDepth, KeyOrder::Kept);
+    const auto object = parseCanonicalObject(normalizeJsonFile(text), maxExportDepth, KeyOrder::Kept);
     if (!object)
         return QString::fromUtf8(object.error().detail);
     const JsonMember *format = object->find("nesoi_export");
@@ -71,13 +71,13 @@ Result<ExportDocument, QString> ExportDocument::parse(QByteArrayView text)
         document.cluster = cluster->string;
     if (const JsonMember *exportedAt = object->find("exported_at"))
         document.exportedAt = exportedAt->string;
-    const auto list = parseCanonicalObject(resources->text, maxDepth, KeyOrder::Kept);
+    const auto list = parseCanonicalObject(resources->text, maxExportDepth, KeyOrder::Kept);
     if (!list)
         return QString::fromUtf8(list.error().detail);
     for (const JsonMember &member : list->members) {
         const auto path = ResourcePath::fromRecordText(member.key);
         const auto resource
-            = parseCanonicalObject(member.text, maxDepth, path ? keyOrderOf(path->kind()) : KeyOrder::Sorted);
+            = parseCanonicalObject(member.text, maxExportDepth, path ? keyOrderOf(path->kind()) : KeyOrder::Sorted);
         // The import reports values that are no objects, like other invalid resources.
         document.resources.append({member.key, resource ? resource->print() : member.text + '\n'});
     }

@@ -12,8 +12,6 @@ namespace nesoi
 namespace
 {
 
-using Kind = MergeChunk::Kind;
-
 /// The changes of one side, processed in order.
 class Side
 {
@@ -95,7 +93,7 @@ public:
     void append(const LineRange &base, const LineRange &mine, const LineRange &theirs)
     {
         const MergeChunk whole{kindOf(base, mine, theirs), base, mine, theirs};
-        if (whole.kind != Kind::Conflict) {
+        if (whole.kind != MergeChunk::Kind::Conflict) {
             m_chunks.push_back(whole);
             return;
         }
@@ -157,13 +155,13 @@ private:
         return true;
     }
 
-    [[nodiscard]] Kind kindOf(const LineRange &base, const LineRange &mine, const LineRange &theirs) const
+    [[nodiscard]] MergeChunk::Kind kindOf(const LineRange &base, const LineRange &mine, const LineRange &theirs) const
     {
         const bool isMine = !sameLines(m_base, base, m_mine, mine);
         const bool isTheirs = !sameLines(m_base, base, m_theirs, theirs);
         if (isMine && isTheirs)
-            return sameLines(m_mine, mine, m_theirs, theirs) ? Kind::Agreed : Kind::Conflict;
-        return isMine ? Kind::Mine : isTheirs ? Kind::Theirs : Kind::Unchanged;
+            return sameLines(m_mine, mine, m_theirs, theirs) ? MergeChunk::Kind::Agreed : MergeChunk::Kind::Conflict;
+        return isMine ? MergeChunk::Kind::Mine : isTheirs ? MergeChunk::Kind::Theirs : MergeChunk::Kind::Unchanged;
     }
 
     static bool sameLines(const Lines &one, const LineRange &oneRange, const Lines &other, const LineRange &otherRange)

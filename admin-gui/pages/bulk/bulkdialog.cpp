@@ -26,8 +26,6 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-using State = BulkChange::State;
-
 namespace
 {
 
@@ -141,10 +139,10 @@ void BulkDialog::proceed()
 
 void BulkDialog::stepFinished()
 {
-    const bool isRead = m_change->count(State::Unread) + m_change->count(State::Failed) == 0;
+    const bool isRead = m_change->count(BulkChange::State::Unread) + m_change->count(BulkChange::State::Failed) == 0;
     if (m_phase == Phase::Reading)
         setPhase(isRead ? Phase::Reviewing : Phase::Failed);
-    else if (isRead && m_change->count(State::Ready) == 0)
+    else if (isRead && m_change->count(BulkChange::State::Ready) == 0)
         accept();
     else
         setPhase(Phase::Failed);
@@ -200,13 +198,13 @@ void BulkDialog::showItems()
 void BulkDialog::showItem(QTreeWidgetItem &row) const
 {
     const BulkChange::Item &item = itemOf(row);
-    const bool canChoose = item.state == State::Ready && m_phase == Phase::Reviewing;
+    const bool canChoose = item.state == BulkChange::State::Ready && m_phase == Phase::Reviewing;
     row.setData(Resource, Qt::CheckStateRole,
                 canChoose ? QVariant(item.isChosen ? Qt::Checked : Qt::Unchecked) : QVariant());
     row.setText(Result, item.reason);
     row.setToolTip(Result, item.reason);
     row.setForeground(Result, Theme::current().bad);
-    row.setHidden(item.state == State::Done || (m_phase == Phase::Failed && !item.isChosen));
+    row.setHidden(item.state == BulkChange::State::Done || (m_phase == Phase::Failed && !item.isChosen));
 }
 
 const BulkChange::Item &BulkDialog::itemOf(const QTreeWidgetItem &row) const
@@ -226,7 +224,7 @@ void BulkDialog::showDifference()
     if (!row)
         return;
     const BulkChange::Item &item = itemOf(*row);
-    const bool isReady = item.state == State::Ready;
+    const bool isReady = item.state == BulkChange::State::Ready;
     if (isReady)
         m_diff->setTexts(item.now.text, item.text);
     else
@@ -238,21 +236,22 @@ void BulkDialog::showDifference()
 
 QString BulkDialog::summary() const
 {
-    const int refused = static_cast<int>(m_change->count(State::Refused));
+    const int refused = static_cast<int>(m_change->count(BulkChange::State::Refused));
     QString text;
     switch (m_phase) {
     case Phase::Reading:
         return tr("Reading the resources. Nothing has been changed yet.");
     case Phase::Reviewing:
         //: %1: address of a node.
-        text = tr("%Ln resource(s) will be changed on %1.", nullptr, static_cast<int>(m_change->count(State::Ready)))
+        text = tr("%Ln resource(s) will be changed on %1.", nullptr,
+                  static_cast<int>(m_change->count(BulkChange::State::Ready)))
                    .arg(m_change->client().state().node.toText());
         break;
     case Phase::Sending:
         return tr("Sending…");
     case Phase::Failed:
         text = tr("%Ln resource(s) changed. The others are in the list.", nullptr,
-                  static_cast<int>(m_change->count(State::Done)));
+                  static_cast<int>(m_change->count(BulkChange::State::Done)));
         break;
     }
     if (refused > 0)
@@ -264,7 +263,7 @@ void BulkDialog::updateTexts()
 {
     m_summary->setText(summary());
     const bool isReviewing = m_phase == Phase::Reviewing;
-    m_send->setEnabled(m_phase == Phase::Failed || (isReviewing && m_change->count(State::Ready) > 0));
+    m_send->setEnabled(m_phase == Phase::Failed || (isReviewing && m_change->count(BulkChange::State::Ready) > 0));
     //: Button: reads the resources again that could not be changed, and shows the differences.
     m_send->setText(m_phase == Phase::Failed ? tr("&Review Again")
                                              //: Button: sends the displayed changes to the node.

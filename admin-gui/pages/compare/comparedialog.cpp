@@ -31,7 +31,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int indexRole = Qt::UserRole; ///< Index in ComparisonJob::differences().
+constexpr int differenceRole = Qt::UserRole; ///< Index in ComparisonJob::differences().
 
 } // namespace
 
@@ -197,7 +197,7 @@ void CompareDialog::showRows(int current)
         if (!isShown(difference))
             continue;
         items << new QTreeWidgetItem({QString::fromUtf8(difference.path), kindText(kindOf(difference))});
-        items.last()->setData(0, indexRole, i);
+        items.last()->setData(0, differenceRole, i);
     }
     m_list->addTopLevelItems(items);
     m_list->setCurrentItem(items.value(std::min(current, static_cast<int>(items.size()) - 1)));
@@ -207,7 +207,7 @@ void CompareDialog::showRows(int current)
 
 const ComparisonJob::Difference &CompareDialog::differenceOf(const QTreeWidgetItem &item) const
 {
-    return m_job->differences().at(item.data(0, indexRole).toLongLong());
+    return m_job->differences().at(item.data(0, differenceRole).toLongLong());
 }
 
 QList<ComparisonJob::Difference> CompareDialog::selectedFor(size_t to) const

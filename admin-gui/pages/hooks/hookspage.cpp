@@ -25,12 +25,10 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-using Kind = ResourcePath::Kind;
-
 namespace
 {
 
-ResourceBrowser::Texts texts(int selected)
+ResourceBrowser::Texts hookBrowserTexts(int selected)
 {
     return {
         .name = HooksPage::tr("Web-hooks"),
@@ -48,7 +46,7 @@ HooksPage::HooksPage(PageContext context, QWidget *parent)
     : QWidget(parent)
     , m_context(std::move(context))
     , m_list(new HookList(m_context.client, m_context.catalog, m_context.drafts))
-    , m_browser(new ResourceBrowser(m_context, m_list, texts, u"webhooks"_s, this))
+    , m_browser(new ResourceBrowser(m_context, m_list, hookBrowserTexts, u"webhooks"_s, this))
     , m_deliveries(new DeliveriesPane(m_context))
 {
     m_browser->setForm([](JsonEditor &json) { return new HookForm(json); });
@@ -82,12 +80,12 @@ void HooksPage::select(const QString &selection)
     const auto path = ResourcePath::parse(selection.toLatin1());
     if (!path)
         return;
-    if (path->kind() == Kind::Hook) {
+    if (path->kind() == ResourcePath::Kind::Hook) {
         m_browser->show(*path);
-    } else if (path->kind() == Kind::Hooks) {
+    } else if (path->kind() == ResourcePath::Kind::Hooks) {
         m_list->setSubject(path->subject());
         m_browser->showNothing();
-    } else if (path->kind() == Kind::AllHooks) {
+    } else if (path->kind() == ResourcePath::Kind::AllHooks) {
         m_list->setSubject(std::nullopt);
     }
 }

@@ -16,8 +16,6 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-using Kind = ResourcePath::Kind;
-
 SubjectField::SubjectField(const Catalog &catalog, QWidget *parent)
     : CheckedField(u"subject"_s, u"subjectProblem"_s, parent)
     , m_catalog(catalog)
@@ -33,7 +31,8 @@ SubjectField::SubjectField(const Catalog &catalog, QWidget *parent)
 std::optional<ResourcePath> SubjectField::subject() const
 {
     const auto path = ResourcePath::parse(text().trimmed().toUtf8());
-    const bool isSubject = path && (path->kind() == Kind::Application || path->kind() == Kind::Service);
+    const bool isSubject
+        = path && (path->kind() == ResourcePath::Kind::Application || path->kind() == ResourcePath::Kind::Service);
     return isSubject ? std::optional(*path) : std::nullopt;
 }
 
@@ -52,13 +51,13 @@ void SubjectField::check()
     CheckedField::check();
     const auto path = subject();
     const bool isThere = path
-        && (path->kind() == Kind::Application ? m_catalog.applications().find(path->name()) >= 0
-                                              : m_catalog.services().find(path->name()) >= 0);
+        && (path->kind() == ResourcePath::Kind::Application ? m_catalog.applications().find(path->name()) >= 0
+                                                            : m_catalog.services().find(path->name()) >= 0);
     m_hint->setVisible(path && !isThere);
     if (!path || isThere)
         return;
     const QString name = QString::fromLatin1(path->name());
-    m_hint->setText(path->kind() == Kind::Application
+    m_hint->setText(path->kind() == ResourcePath::Kind::Application
                         ? tr("There is no application %1 yet: the web-hook waits for it.").arg(name)
                         : tr("There is no service %1 yet: the web-hook waits for it.").arg(name));
 }

@@ -17,8 +17,6 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-using Kind = ResourcePath::Kind;
-
 DeleteDialog::DeleteDialog(QList<ResourcePath> paths, Effects effects, QWidget *parent)
     : QDialog(parent)
     , m_paths(std::move(paths))
@@ -71,14 +69,14 @@ QString DeleteDialog::title() const
     const QString name = QString::fromLatin1(first.name());
     const int count = static_cast<int>(m_paths.size());
     switch (first.kind()) {
-    case Kind::Application:
+    case ResourcePath::Kind::Application:
         return count == 1 ? tr("Delete the application %1?").arg(name)
                           : tr("Delete %n application(s)?", nullptr, count);
-    case Kind::Host:
+    case ResourcePath::Kind::Host:
         //: %1: name of a host, %2: name of a service.
         return count == 1 ? tr("Delete the host %1 of %2?").arg(name, QString::fromLatin1(first.subject().name()))
                           : tr("Delete %n host(s)?", nullptr, count);
-    case Kind::Token:
+    case ResourcePath::Kind::Token:
         return tr("Delete the token %1?").arg(name);
     default:
         return count == 1 ? tr("Remove the web-hook %1?").arg(name) : tr("Remove %n web-hook(s)?", nullptr, count);
@@ -88,11 +86,11 @@ QString DeleteDialog::title() const
 QString DeleteDialog::hint() const
 {
     switch (m_paths.first().kind()) {
-    case Kind::Application:
+    case ResourcePath::Kind::Application:
         break;
-    case Kind::Host:
+    case ResourcePath::Kind::Host:
         return hostHint();
-    case Kind::Token:
+    case ResourcePath::Kind::Token:
         return tr("Its users lose access at once. A new token of this name has another secret.");
     default:
         return tr("Its receiver will no longer be notified.");

@@ -26,7 +26,7 @@ using namespace std::chrono_literals;
 namespace
 {
 
-constexpr auto bannerLifetime = 4s;
+constexpr auto resultLifetime = 4s;
 constexpr qsizetype maxNameSize = 128;
 
 QString nameOf(const ResourcePath &path)
@@ -36,7 +36,7 @@ QString nameOf(const ResourcePath &path)
 
 Banner done(const QString &text)
 {
-    return Banner::done(text, u"done"_s, bannerLifetime);
+    return Banner::done(text, u"done"_s, resultLifetime);
 }
 
 QString createTitle(ResourcePath::Kind kind, bool isCopy)

@@ -19,7 +19,7 @@ namespace nesoi
 namespace
 {
 
-constexpr int padding = 8;
+constexpr int matchPadding = 8;
 constexpr int numberDigits = 5; ///< Width of the line numbers.
 
 } // namespace
@@ -46,7 +46,7 @@ QSize MatchDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIn
 {
     useFont(option.font);
     const auto lines = static_cast<int>(m_matches.at(index.row()).lines.size()) + 1;
-    return {0, lines * m_lineHeight + 2 * padding};
+    return {0, lines * m_lineHeight + 2 * matchPadding};
 }
 
 void MatchDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
@@ -65,7 +65,7 @@ void MatchDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->setPen(theme.accent);
         painter->drawRect(option.rect.adjusted(0, 0, -1, -1));
     }
-    QRect place = option.rect.adjusted(padding, padding, -padding, 0);
+    QRect place = option.rect.adjusted(matchPadding, matchPadding, -matchPadding, 0);
     place.setHeight(m_lineHeight);
     painter->setFont(option.font);
     painter->setPen(muted);
@@ -76,7 +76,7 @@ void MatchDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     bold.setWeight(QFont::DemiBold);
     painter->setFont(bold);
     painter->setPen(text);
-    const int width = place.width() - option.fontMetrics.horizontalAdvance(count) - padding;
+    const int width = place.width() - option.fontMetrics.horizontalAdvance(count) - matchPadding;
     painter->drawText(place, Qt::AlignLeft | Qt::AlignVCenter,
                       QFontMetrics(bold).elidedText(index.data().toString(), Qt::ElideMiddle, width));
     painter->setFont(m_codeFont);
@@ -96,7 +96,7 @@ void MatchDelegate::paintLine(QPainter &painter, const QRect &place, const TextM
     painter.setPen(colour);
     painter.drawText(QRect(place.topLeft(), QSize(numberWidth, place.height())), Qt::AlignRight | Qt::AlignVCenter,
                      QString::number(line.number));
-    const QRect textPlace = place.adjusted(numberWidth + padding, 0, 0, 0);
+    const QRect textPlace = place.adjusted(numberWidth + matchPadding, 0, 0, 0);
 
     const QString escaped = QString::fromUtf8(escapedForJson(m_query.text.toUtf8()));
     const Qt::CaseSensitivity sensitivity = m_query.matchCase ? Qt::CaseSensitive : Qt::CaseInsensitive;

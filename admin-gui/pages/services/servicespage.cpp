@@ -43,7 +43,7 @@ namespace
 
 constexpr auto newHostText = R"({"endpoints": {}})";
 
-ResourceBrowser::Texts texts(int selected)
+ResourceBrowser::Texts hostBrowserTexts(int selected)
 {
     return {
         .name = ServicesPage::tr("Hosts"),
@@ -70,7 +70,7 @@ ServicesPage::ServicesPage(PageContext context, QWidget *parent)
     , m_nothing(new EmptyState(symbol(pageId::services), this))
     , m_header(new ServiceHeader(m_context.catalog, this))
     , m_hosts(new HostList(m_context.client, m_context.catalog, m_context.drafts, this))
-    , m_browser(new ResourceBrowser(m_context, m_hosts, texts, u"hosts"_s, this))
+    , m_browser(new ResourceBrowser(m_context, m_hosts, hostBrowserTexts, u"hosts"_s, this))
 {
     m_browser->setForm([](JsonEditor &json) { return new HostForm(json); });
     makeActions();

@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int padding = 16;
+constexpr int bandPadding = 16;
 
 } // namespace
 
@@ -104,7 +104,7 @@ void ConnectionBand::paintEvent(QPaintEvent * /*event*/)
     painter.fillRect(rect(), background.isValid() ? background : theme.hover);
     painter.setPen(background.isValid() ? QColor(Qt::white) : theme.text);
 
-    QRect rest = rect().adjusted(padding, 0, -padding, 0);
+    QRect rest = rect().adjusted(bandPadding, 0, -bandPadding, 0);
     const auto draw = [&](const QString &text, QFont::Weight weight) {
         QFont face = font();
         face.setWeight(weight);
@@ -113,7 +113,7 @@ void ConnectionBand::paintEvent(QPaintEvent * /*event*/)
         painter.drawText(QStyle::visualRect(layoutDirection(), rect(), rest),
                          static_cast<int>(Qt::AlignVCenter | QStyle::visualAlignment(layoutDirection(), Qt::AlignLeft)),
                          shown);
-        rest.setLeft(rest.left() + painter.fontMetrics().horizontalAdvance(shown) + padding);
+        rest.setLeft(rest.left() + painter.fontMetrics().horizontalAdvance(shown) + bandPadding);
     };
     draw(m_state.title, QFont::Bold);
     if (rest.width() > 0)

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int padding = 10;
+constexpr int chipPadding = 10;
 constexpr int dot = 10;
 
 QColor colourOf(ShownConnection::Phase phase, const Theme &theme)
@@ -96,7 +96,7 @@ void ConnectionChip::refresh()
 
 QSize ConnectionChip::sizeHint() const
 {
-    return {180, 2 * fontMetrics().height() + 2 * padding};
+    return {180, 2 * fontMetrics().height() + 2 * chipPadding};
 }
 
 void ConnectionChip::changeEvent(QEvent *event)
@@ -119,7 +119,7 @@ void ConnectionChip::paintEvent(QPaintEvent * /*event*/)
     painter.setBrush(underMouse() ? theme.hover : theme.window);
     painter.drawRoundedRect(box, 7, 7);
 
-    QRect rest = rect().adjusted(padding, padding, -padding, -padding);
+    QRect rest = rect().adjusted(chipPadding, chipPadding, -chipPadding, -chipPadding);
     const int line = fontMetrics().height();
     const QRect mark(rest.left(), rest.top() + (line - dot) / 2, dot, dot);
     const QColor colour = colourOf(m_state.phase, theme);
@@ -127,7 +127,7 @@ void ConnectionChip::paintEvent(QPaintEvent * /*event*/)
     const bool isSolid = m_state.phase == ShownConnection::Phase::Connected;
     painter.setBrush(isSolid ? QBrush(colour) : QBrush(Qt::NoBrush)); // The state must also be visible without colours.
     painter.drawEllipse(QRectF(visual(mark)).adjusted(1, 1, -1, -1));
-    rest.setLeft(mark.right() + padding);
+    rest.setLeft(mark.right() + chipPadding);
 
     const int flags = static_cast<int>(Qt::AlignVCenter | QStyle::visualAlignment(layoutDirection(), Qt::AlignLeft));
     const auto draw = [&](int top, const QString &text, const QColor &textColour, QFont::Weight weight) {

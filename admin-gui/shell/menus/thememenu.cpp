@@ -13,13 +13,13 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-struct Entry {
+struct ThemeEntry {
     Appearance::Choice choice;
     const char *name;
     const char *text;
 };
 
-constexpr Entry entries[] = {
+constexpr ThemeEntry themeEntries[] = {
     //: Uses the theme of the desktop.
     {Appearance::Choice::System, "themeSystem", QT_TRANSLATE_NOOP("nesoi::ThemeMenu", "&Follow the system")},
     //: Theme with dark text on a light background.
@@ -34,7 +34,7 @@ ThemeMenu::ThemeMenu(Appearance &appearance, QWidget *parent)
     : QMenu(parent)
     , m_choices(new QActionGroup(this))
 {
-    for (const Entry &entry : entries) {
+    for (const ThemeEntry &entry : themeEntries) {
         QAction *action = m_choices->addAction(addAction(QString()));
         action->setObjectName(QString::fromLatin1(entry.name));
         action->setCheckable(true);
@@ -52,7 +52,7 @@ void ThemeMenu::retranslate()
     setTitle(tr("&Theme"));
     const QList<QAction *> actions = m_choices->actions();
     for (qsizetype i = 0; i < actions.size(); ++i)
-        actions[i]->setText(tr(entries[i].text));
+        actions[i]->setText(tr(themeEntries[i].text));
 }
 
 } // namespace nesoi

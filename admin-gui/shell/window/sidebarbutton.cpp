@@ -17,7 +17,7 @@ namespace nesoi
 namespace
 {
 
-constexpr int padding = 12;
+constexpr int buttonPadding = 12;
 constexpr int gap = 10;
 
 } // namespace
@@ -70,7 +70,7 @@ QSize SidebarButton::sizeHint() const
 {
     const QFontMetrics metrics = fontMetrics();
     const int badge = m_badge.count > 0 ? metrics.horizontalAdvance(badgeText()) + 16 + gap : 0;
-    return {2 * padding + metrics.height() + gap + metrics.horizontalAdvance(text()) + gap + badge,
+    return {2 * buttonPadding + metrics.height() + gap + metrics.horizontalAdvance(text()) + gap + badge,
             metrics.height() + 18};
 }
 
@@ -95,7 +95,7 @@ void SidebarButton::paintEvent(QPaintEvent * /*event*/)
 
     const QColor textColour = isChecked() ? theme.onSelection : theme.text;
     const int side = fontMetrics().height() + 2;
-    QRect rest = rect().adjusted(padding, 0, -padding, 0);
+    QRect rest = rect().adjusted(buttonPadding, 0, -buttonPadding, 0);
     const QRect iconPlace(rest.left(), rest.center().y() - side / 2, side, side);
     icon().paint(&painter, visual(iconPlace), Qt::AlignCenter, isChecked() ? QIcon::Selected : QIcon::Normal);
     rest.setLeft(iconPlace.right() + gap);
