@@ -9,14 +9,17 @@ option(NESOI_WERROR "Treat warnings as errors" OFF)
 option(NESOI_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(NESOI_MIMALLOC "Link nesoid with mimalloc, which makes it faster (never with sanitizers, who have their own)" ON)
 set(NESOI_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize, such as address,undefined or thread")
+set(NESOI_SIMULATOR_FLAGS -O1 CACHE STRING "Further options for core and the simulator in a debug build")
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_AUTOMOC ON)
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # Otherwise a library is compiled only after those that it links.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
-# A hundred tests are linked in a fifth of the time.
+# mold links faster than the default linker.
 find_program(NESOI_MOLD mold)
 if(NESOI_MOLD)
     add_link_options(-fuse-ld=mold)

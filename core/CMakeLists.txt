@@ -44,9 +44,6 @@ add_library(nesoi-core STATIC
     store/version.cpp
 )
 nesoi_target(nesoi-core)
+nesoi_optimize(nesoi-core)
 target_include_directories(nesoi-core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-core PUBLIC nesoi-config Qt6::Core PRIVATE ${NESOI_LIBSODIUM})
-# What most sources include, compiled once for all targets (nesoi_target()).
-target_precompile_headers(nesoi-core PRIVATE
-    <QByteArray> <QByteArrayView> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QObject> <QString> <QTimer>
-    <algorithm> <chrono> <functional> <map> <memory> <optional> <span> <utility> <vector>)

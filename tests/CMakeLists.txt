@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
+include(${PROJECT_SOURCE_DIR}/cmake/NesoiTests.cmake)
 
 add_subdirectory(unit)
 add_subdirectory(daemon)

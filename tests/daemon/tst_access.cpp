@@ -25,6 +25,9 @@
 #include <map>
 #include <memory>
 
+namespace tst_access
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -54,7 +57,7 @@ QByteArray bearer(const QByteArray &token)
 
 QByteArray tokenBody(const QByteArray &name, const QByteArray &allow, const QByteArray &further = {})
 {
-    return R"({"name": ")" + name + R"(", "allow": )" + allow + further + '}';
+    return "{\"name\": \"" + name + "\", \"allow\": " + allow + further + '}';
 }
 
 /// A node with cluster keys.
@@ -974,4 +977,7 @@ void TestAccess::aPageUnderAForeignNameCannotRead()
 }
 
 QTEST_GUILESS_MAIN(TestAccess)
+
+} // namespace tst_access
+
 #include "tst_access.moc"

@@ -12,6 +12,9 @@
 #include <thread>
 #include <vector>
 
+namespace tst_allhooks
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -322,4 +325,7 @@ void TestAllHooks::aFollowerShowsWhatTheLeaderKnowsOfThousands()
 }
 
 QTEST_GUILESS_MAIN(TestAllHooks)
+
+} // namespace tst_allhooks
+
 #include "tst_allhooks.moc"

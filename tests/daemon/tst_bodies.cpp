@@ -14,6 +14,9 @@
 
 #include <zlib.h>
 
+namespace tst_bodies
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -495,4 +498,7 @@ void TestBodies::curlAsksForSeveralHeads()
 }
 
 QTEST_GUILESS_MAIN(TestBodies)
+
+} // namespace tst_bodies
+
 #include "tst_bodies.moc"

@@ -18,6 +18,9 @@
 #include <thread>
 #include <vector>
 
+namespace tst_cluster
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -429,4 +432,7 @@ void TestCluster::aTakenUdpPortLeavesNoDataFile()
 }
 
 QTEST_GUILESS_MAIN(TestCluster)
+
+} // namespace tst_cluster
+
 #include "tst_cluster.moc"

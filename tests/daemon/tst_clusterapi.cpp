@@ -11,6 +11,9 @@
 #include <algorithm>
 #include <array>
 
+namespace tst_clusterapi
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -164,4 +167,7 @@ void TestClusterApi::onlyPostIsTaken()
 }
 
 QTEST_GUILESS_MAIN(TestClusterApi)
+
+} // namespace tst_clusterapi
+
 #include "tst_clusterapi.moc"

@@ -12,6 +12,9 @@
 
 #include <limits>
 
+namespace tst_clusterview
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -250,4 +253,7 @@ void TestClusterView::aLargeClusterHasABoundedNumberOfSeries()
 }
 
 QTEST_GUILESS_MAIN(TestClusterView)
+
+} // namespace tst_clusterview
+
 #include "tst_clusterview.moc"

@@ -9,6 +9,9 @@
 #include <algorithm>
 #include <optional>
 
+namespace tst_collections
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -259,5 +262,7 @@ void TestCollections::parametersOfOthersAreLeftAlone()
 }
 
 QTEST_GUILESS_MAIN(TestCollections)
+
+} // namespace tst_collections
 
 #include "tst_collections.moc"

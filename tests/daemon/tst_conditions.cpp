@@ -9,6 +9,9 @@
 
 #include <algorithm>
 
+namespace tst_conditions
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -535,5 +538,7 @@ void TestConditions::aPagesTagIsAboutThePageAlone()
 }
 
 QTEST_GUILESS_MAIN(TestConditions)
+
+} // namespace tst_conditions
 
 #include "tst_conditions.moc"

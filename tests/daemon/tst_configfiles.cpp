@@ -11,6 +11,9 @@
 #include <memory>
 #include <thread>
 
+namespace tst_configfiles
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -254,4 +257,7 @@ void TestConfigFiles::aLargeFileReachesOtherNodesAndSurvivesARestart()
 }
 
 QTEST_GUILESS_MAIN(TestConfigFiles)
+
+} // namespace tst_configfiles
+
 #include "tst_configfiles.moc"

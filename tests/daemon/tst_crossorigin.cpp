@@ -9,6 +9,9 @@
 
 #include <memory>
 
+namespace tst_crossorigin
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -182,4 +185,7 @@ void TestCrossOrigin::originsAreTakenAsBrowsersSendThem()
 }
 
 QTEST_GUILESS_MAIN(TestCrossOrigin)
+
+} // namespace tst_crossorigin
+
 #include "tst_crossorigin.moc"

@@ -16,6 +16,9 @@
 #include <sys/mount.h>
 #include <unistd.h>
 
+namespace tst_diskfull
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -218,4 +221,7 @@ void TestDiskFull::stopsInOrder()
 }
 
 QTEST_GUILESS_MAIN(TestDiskFull)
+
+} // namespace tst_diskfull
+
 #include "tst_diskfull.moc"

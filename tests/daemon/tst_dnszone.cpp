@@ -6,6 +6,9 @@
 #include <QTest>
 #include <QtEndian>
 
+namespace tst_dnszone
+{
+
 using namespace nesoi;
 
 namespace
@@ -118,4 +121,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestDnsZone)
+
+} // namespace tst_dnszone
+
 #include "tst_dnszone.moc"

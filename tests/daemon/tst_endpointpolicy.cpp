@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_endpointpolicy
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -142,4 +145,7 @@ void TestEndpointPolicy::allowingDoesNotMakeSenseOfSenselessAddresses()
 }
 
 QTEST_APPLESS_MAIN(TestEndpointPolicy)
+
+} // namespace tst_endpointpolicy
+
 #include "tst_endpointpolicy.moc"

@@ -7,6 +7,9 @@
 
 #include <thread>
 
+namespace tst_eventbuffer
+{
+
 using namespace nesoi;
 
 namespace
@@ -219,4 +222,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestEventBuffer)
+
+} // namespace tst_eventbuffer
+
 #include "tst_eventbuffer.moc"

@@ -17,6 +17,9 @@
 #include <thread>
 #include <vector>
 
+namespace tst_events
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -511,4 +514,7 @@ void TestEvents::aHundredStreamsReceiveOneChange()
 }
 
 QTEST_GUILESS_MAIN(TestEvents)
+
+} // namespace tst_events
+
 #include "tst_events.moc"

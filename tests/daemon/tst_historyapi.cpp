@@ -11,6 +11,9 @@
 #include <algorithm>
 #include <memory>
 
+namespace tst_historyapi
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -327,4 +330,7 @@ void TestHistoryApi::nodesThatWereCutOffMarkOnlyTheLoser()
 }
 
 QTEST_GUILESS_MAIN(TestHistoryApi)
+
+} // namespace tst_historyapi
+
 #include "tst_historyapi.moc"

@@ -12,6 +12,9 @@
 #include <algorithm>
 #include <optional>
 
+namespace tst_historyreader
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -165,4 +168,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestHistoryReader)
+
+} // namespace tst_historyreader
+
 #include "tst_historyreader.moc"

@@ -14,6 +14,9 @@
 #include <chrono>
 #include <future>
 
+namespace tst_hookapi
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -598,4 +601,7 @@ void TestHookApi::theOptionsSayWhatIsDeliveredTo()
 }
 
 QTEST_GUILESS_MAIN(TestHookApi)
+
+} // namespace tst_hookapi
+
 #include "tst_hookapi.moc"

@@ -24,11 +24,13 @@
 #include <algorithm>
 #include <vector>
 
+namespace tst_hooksender
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
 using Kind = HookResponse::Kind;
-Q_DECLARE_METATYPE(nesoi::HookResponse::Kind)
 
 /// Tests sending to real receivers, good and bad ones, in a process of their own.
 class TestHookSender : public QObject
@@ -697,4 +699,7 @@ void TestHookSender::noCallbackAfterTheSenderIsDestroyed()
 }
 
 QTEST_GUILESS_MAIN(TestHookSender)
+
+} // namespace tst_hooksender
+
 #include "tst_hooksender.moc"

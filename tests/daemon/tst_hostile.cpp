@@ -15,6 +15,9 @@
 
 #include <sys/resource.h>
 
+namespace tst_hostile
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -946,4 +949,7 @@ void TestHostile::servesBeside10000IdleConnections()
 }
 
 QTEST_GUILESS_MAIN(TestHostile)
+
+} // namespace tst_hostile
+
 #include "tst_hostile.moc"

@@ -28,6 +28,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+namespace tst_httpworker
+{
+
 using namespace nesoi;
 using namespace std::chrono_literals;
 
@@ -872,4 +875,7 @@ void TestHttpWorker::thousandsOfThemCostLittle()
 }
 
 QTEST_GUILESS_MAIN(TestHttpWorker)
+
+} // namespace tst_httpworker
+
 #include "tst_httpworker.moc"

@@ -10,6 +10,9 @@
 
 #include <memory>
 
+namespace tst_importexport
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -206,4 +209,7 @@ void TestImportExport::anEarlierStateCanBeImported()
 }
 
 QTEST_GUILESS_MAIN(TestImportExport)
+
+} // namespace tst_importexport
+
 #include "tst_importexport.moc"

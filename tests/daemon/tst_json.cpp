@@ -6,6 +6,9 @@
 
 #include <QTest>
 
+namespace tst_json
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -483,5 +486,7 @@ void TestJson::nestingOf65IsRefused()
 }
 
 QTEST_GUILESS_MAIN(TestJson)
+
+} // namespace tst_json
 
 #include "tst_json.moc"

@@ -11,6 +11,9 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_keyfile
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -238,4 +241,7 @@ void TestKeyFile::secretsAreNeitherLoggedNorMeasured()
 }
 
 QTEST_GUILESS_MAIN(TestKeyFile)
+
+} // namespace tst_keyfile
+
 #include "tst_keyfile.moc"

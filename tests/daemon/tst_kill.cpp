@@ -15,6 +15,9 @@
 #include <thread>
 #include <vector>
 
+namespace tst_kill
+{
+
 using namespace nesoi;
 using namespace std::chrono_literals;
 
@@ -215,4 +218,7 @@ void TestKill::noAcknowledgedWriteIsLost()
 }
 
 QTEST_GUILESS_MAIN(TestKill)
+
+} // namespace tst_kill
+
 #include "tst_kill.moc"

@@ -10,6 +10,9 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_liveness
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -539,4 +542,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestLiveness)
+
+} // namespace tst_liveness
+
 #include "tst_liveness.moc"

@@ -16,6 +16,9 @@
 
 #include <unistd.h>
 
+namespace tst_logging
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -225,4 +228,7 @@ void LoggingTest::linesOfThreadsStayWhole()
 }
 
 QTEST_GUILESS_MAIN(LoggingTest)
+
+} // namespace tst_logging
+
 #include "tst_logging.moc"

@@ -16,6 +16,9 @@
 #include <thread>
 #include <vector>
 
+namespace tst_longpolling
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -580,4 +583,7 @@ void TestLongPolling::aRefreshThatMakesAnotherHostTheMasterIsNews()
 }
 
 QTEST_GUILESS_MAIN(TestLongPolling)
+
+} // namespace tst_longpolling
+
 #include "tst_longpolling.moc"

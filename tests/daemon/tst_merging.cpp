@@ -14,6 +14,9 @@
 
 #include <atomic>
 
+namespace tst_merging
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -250,4 +253,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestMerging)
+
+} // namespace tst_merging
+
 #include "tst_merging.moc"

@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_network
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -52,4 +55,7 @@ void TestNetwork::aNetworkHoldsItsAddresses()
 }
 
 QTEST_APPLESS_MAIN(TestNetwork)
+
+} // namespace tst_network
+
 #include "tst_network.moc"

@@ -12,6 +12,9 @@
 
 #include <functional>
 
+namespace tst_options
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -771,4 +774,7 @@ void OptionsTest::endpointsPrintAsTheyAreGiven()
 }
 
 QTEST_GUILESS_MAIN(OptionsTest)
+
+} // namespace tst_options
+
 #include "tst_options.moc"

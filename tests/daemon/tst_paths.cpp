@@ -6,6 +6,9 @@
 
 #include <QTest>
 
+namespace tst_paths
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -366,5 +369,7 @@ void TestPaths::aProblemIsPrintedAsAllAnswersAre()
 }
 
 QTEST_GUILESS_MAIN(TestPaths)
+
+} // namespace tst_paths
 
 #include "tst_paths.moc"

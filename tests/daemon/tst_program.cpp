@@ -12,6 +12,9 @@
 
 #include <sys/resource.h>
 
+namespace tst_program
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -186,4 +189,7 @@ void ProgramTest::sighupDoesNotEndIt()
 }
 
 QTEST_GUILESS_MAIN(ProgramTest)
+
+} // namespace tst_program
+
 #include "tst_program.moc"

@@ -15,6 +15,9 @@
 #include <array>
 #include <utility>
 
+namespace tst_proxies
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -232,4 +235,7 @@ void TestProxies::requestsForNodesOnlyAreDenied()
 }
 
 QTEST_GUILESS_MAIN(TestProxies)
+
+} // namespace tst_proxies
+
 #include "tst_proxies.moc"

@@ -13,6 +13,9 @@
 #include <optional>
 #include <vector>
 
+namespace tst_rest
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -900,5 +903,7 @@ void TestRest::aRestartReadsEverythingBack()
 }
 
 QTEST_GUILESS_MAIN(TestRest)
+
+} // namespace tst_rest
 
 #include "tst_rest.moc"

@@ -10,6 +10,9 @@
 #include <memory>
 #include <vector>
 
+namespace tst_search
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -247,4 +250,7 @@ void TestSearch::aSearchThatTakesTooLongSaysWhereToContinue()
 }
 
 QTEST_GUILESS_MAIN(TestSearch)
+
+} // namespace tst_search
+
 #include "tst_search.moc"

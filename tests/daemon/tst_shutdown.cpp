@@ -15,6 +15,9 @@
 
 #include <unistd.h>
 
+namespace tst_shutdown
+{
+
 using namespace nesoi;
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
@@ -33,7 +36,7 @@ int statusOf(const std::optional<RawResponse> &response)
 
 QByteArray application(const QByteArray &name)
 {
-    return R"({"name":")" + name + R"(","config":{}})";
+    return "{\"name\":\"" + name + "\",\"config\":{}}";
 }
 
 /// Returns the message of a node that does not start: one sentence on one line.
@@ -252,4 +255,7 @@ void TestShutdown::refusesToStartOnAnothersDataFile()
 }
 
 QTEST_GUILESS_MAIN(TestShutdown)
+
+} // namespace tst_shutdown
+
 #include "tst_shutdown.moc"

@@ -15,6 +15,9 @@
 #include <memory>
 #include <tuple>
 
+namespace tst_slowdisk
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -247,4 +250,7 @@ void TestSlowDisk::aLeaderWithAStuckDiskIsReplacedAndDeletesNoLivingHost()
 }
 
 QTEST_GUILESS_MAIN(TestSlowDisk)
+
+} // namespace tst_slowdisk
+
 #include "tst_slowdisk.moc"

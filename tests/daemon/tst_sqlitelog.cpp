@@ -22,6 +22,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+namespace tst_sqlitelog
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -1172,4 +1175,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestSqliteLog)
+
+} // namespace tst_sqlitelog
+
 #include "tst_sqlitelog.moc"

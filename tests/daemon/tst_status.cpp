@@ -13,6 +13,9 @@
 #include <cmath>
 #include <limits>
 
+namespace tst_status
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -496,5 +499,7 @@ void TestStatus::optionsOfTheWholeServer()
 }
 
 QTEST_GUILESS_MAIN(TestStatus)
+
+} // namespace tst_status
 
 #include "tst_status.moc"

@@ -14,6 +14,9 @@
 #include <sys/ptrace.h>
 #include <sys/wait.h>
 
+namespace tst_systemd
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -122,4 +125,7 @@ void SystemdTest::isSilentWhileAWorkerHangs()
 }
 
 QTEST_GUILESS_MAIN(SystemdTest)
+
+} // namespace tst_systemd
+
 #include "tst_systemd.moc"

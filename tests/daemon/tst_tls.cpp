@@ -26,6 +26,9 @@
 #include <memory>
 #include <vector>
 
+namespace tst_tls
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -329,4 +332,7 @@ void TestTls::faultyFilesAreNamed()
 }
 
 QTEST_GUILESS_MAIN(TestTls)
+
+} // namespace tst_tls
+
 #include "tst_tls.moc"

@@ -14,6 +14,9 @@
 #include <array>
 #include <set>
 
+namespace tst_webhooks
+{
+
 using namespace Qt::StringLiterals;
 using namespace nesoi;
 
@@ -500,5 +503,7 @@ void TestWebHooks::aHostThatIsNotRefreshedAfterTheStartExpires()
 }
 
 QTEST_GUILESS_MAIN(TestWebHooks)
+
+} // namespace tst_webhooks
 
 #include "tst_webhooks.moc"

@@ -16,6 +16,9 @@
 #include <map>
 #include <thread>
 
+namespace tst_writer
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -871,4 +874,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestWriter)
+
+} // namespace tst_writer
+
 #include "tst_writer.moc"

@@ -11,6 +11,9 @@
 #include <QProcess>
 #include <QtTest>
 
+namespace tst_apirequest
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -224,4 +227,7 @@ void ApiRequestTest::parsesClusterStatus()
 }
 
 QTEST_GUILESS_MAIN(ApiRequestTest)
+
+} // namespace tst_apirequest
+
 #include "tst_apirequest.moc"

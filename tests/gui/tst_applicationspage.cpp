@@ -31,6 +31,9 @@
 #include <QTreeView>
 #include <QtTest>
 
+namespace tst_applicationspage
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -644,4 +647,7 @@ void ApplicationsPageTest::duplicatesFileAndValuesAsTheyAreStored()
 }
 
 QTEST_MAIN(ApplicationsPageTest)
+
+} // namespace tst_applicationspage
+
 #include "tst_applicationspage.moc"

@@ -16,6 +16,9 @@
 #include <algorithm>
 #include <utility>
 
+namespace tst_catalog
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -507,4 +510,7 @@ void CatalogTest::burstsOfChangesDoNotBlockTheEventLoop()
 }
 
 QTEST_GUILESS_MAIN(CatalogTest)
+
+} // namespace tst_catalog
+
 #include "tst_catalog.moc"

@@ -20,6 +20,9 @@
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
+namespace tst_changespage
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -286,4 +289,7 @@ void ChangesPageTest::aFileThatDisagreesWithItsValuesIsRestored()
 }
 
 QTEST_MAIN(ChangesPageTest)
+
+} // namespace tst_changespage
+
 #include "tst_changespage.moc"

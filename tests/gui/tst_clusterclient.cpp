@@ -13,6 +13,9 @@
 
 #include <algorithm>
 
+namespace tst_clusterclient
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -435,4 +438,7 @@ void ClusterClientTest::readOnlyClientChangesNothing()
 }
 
 QTEST_GUILESS_MAIN(ClusterClientTest)
+
+} // namespace tst_clusterclient
+
 #include "tst_clusterclient.moc"

@@ -18,6 +18,9 @@
 
 #include <memory>
 
+namespace tst_clustermap
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 using State = MemberStatus::State;
@@ -779,4 +782,7 @@ void ClusterMapTest::mirrorsTheMapForRightToLeftLanguages()
 }
 
 QTEST_MAIN(ClusterMapTest)
+
+} // namespace tst_clustermap
+
 #include "tst_clustermap.moc"

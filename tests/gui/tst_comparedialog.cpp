@@ -20,6 +20,9 @@
 #include <QTreeWidget>
 #include <QtTest>
 
+namespace tst_comparedialog
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -253,4 +256,7 @@ void CompareDialogTest::waitsForTheOtherCluster()
 }
 
 QTEST_MAIN(CompareDialogTest)
+
+} // namespace tst_comparedialog
+
 #include "tst_comparedialog.moc"

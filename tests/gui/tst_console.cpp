@@ -28,6 +28,9 @@
 #include <QSignalSpy>
 #include <QtTest>
 
+namespace tst_console
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -461,4 +464,7 @@ void ConsoleTest::pluralStatesAreTranslated()
 }
 
 QTEST_MAIN(ConsoleTest)
+
+} // namespace tst_console
+
 #include "tst_console.moc"

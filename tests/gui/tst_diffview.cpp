@@ -12,6 +12,9 @@
 #include <QTranslator>
 #include <QtTest>
 
+namespace tst_diffview
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -311,4 +314,7 @@ void DiffViewTest::showsLargeTexts()
 }
 
 QTEST_MAIN(DiffViewTest)
+
+} // namespace tst_diffview
+
 #include "tst_diffview.moc"

@@ -36,6 +36,9 @@
 #include <QToolButton>
 #include <QTreeView>
 
+namespace tst_hookspage
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -880,4 +883,7 @@ void HooksPageTest::mirrorsTheLayoutForRightToLeftLanguages()
 }
 
 QTEST_MAIN(HooksPageTest)
+
+} // namespace tst_hookspage
+
 #include "tst_hookspage.moc"

@@ -23,6 +23,9 @@
 #include <QSignalSpy>
 #include <QtTest>
 
+namespace tst_jobs
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -632,4 +635,7 @@ void JobsTest::parsesFilesFromWindows()
 }
 
 QTEST_GUILESS_MAIN(JobsTest)
+
+} // namespace tst_jobs
+
 #include "tst_jobs.moc"

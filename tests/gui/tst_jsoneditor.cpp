@@ -18,6 +18,9 @@
 #include <QWheelEvent>
 #include <QtTest>
 
+namespace tst_jsoneditor
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -632,4 +635,7 @@ void JsonEditorTest::editsLargeTexts()
 }
 
 QTEST_MAIN(JsonEditorTest)
+
+} // namespace tst_jsoneditor
+
 #include "tst_jsoneditor.moc"

@@ -7,6 +7,9 @@
 #include <QRandomGenerator>
 #include <QtTest>
 
+namespace tst_jsontext
+{
+
 using namespace nesoi;
 
 class JsonTextTest : public QObject
@@ -34,8 +37,6 @@ private Q_SLOTS:
 };
 
 using Kind = JsonError::Kind;
-
-Q_DECLARE_METATYPE(JsonError::Kind)
 
 void JsonTextTest::findsErrors_data()
 {
@@ -322,4 +323,7 @@ void JsonTextTest::supportsDeepNesting()
 }
 
 QTEST_APPLESS_MAIN(JsonTextTest)
+
+} // namespace tst_jsontext
+
 #include "tst_jsontext.moc"

@@ -6,6 +6,9 @@
 #include <QRandomGenerator>
 #include <QtTest>
 
+namespace tst_linediff
+{
+
 using namespace nesoi;
 
 class LineDiffTest : public QObject
@@ -170,4 +173,7 @@ void LineDiffTest::unmarkedWordsAreEqualOnBothSides()
 }
 
 QTEST_APPLESS_MAIN(LineDiffTest)
+
+} // namespace tst_linediff
+
 #include "tst_linediff.moc"

@@ -6,6 +6,9 @@
 #include <QRandomGenerator>
 #include <QtTest>
 
+namespace tst_linemerge
+{
+
 using namespace nesoi;
 
 class LineMergeTest : public QObject
@@ -209,4 +212,7 @@ void LineMergeTest::resultIsSymmetric()
 }
 
 QTEST_APPLESS_MAIN(LineMergeTest)
+
+} // namespace tst_linemerge
+
 #include "tst_linemerge.moc"

@@ -26,6 +26,9 @@
 #include <QVBoxLayout>
 #include <QtTest>
 
+namespace tst_mainwindow
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -469,4 +472,7 @@ void MainWindowTest::quitClosesTheWindow()
 }
 
 QTEST_MAIN(MainWindowTest)
+
+} // namespace tst_mainwindow
+
 #include "tst_mainwindow.moc"

@@ -22,6 +22,9 @@
 
 #include <algorithm>
 
+namespace tst_manyresources
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -207,4 +210,7 @@ void ManyResourcesTest::searchingContentsDoesNotBlockTheWindow()
 }
 
 QTEST_MAIN(ManyResourcesTest)
+
+} // namespace tst_manyresources
+
 #include "tst_manyresources.moc"

@@ -19,6 +19,9 @@
 #include <QTableView>
 #include <QtTest>
 
+namespace tst_memberspage
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -226,4 +229,7 @@ void MembersPageTest::showsTheAgeOfTheData()
 }
 
 QTEST_MAIN(MembersPageTest)
+
+} // namespace tst_memberspage
+
 #include "tst_memberspage.moc"

@@ -13,6 +13,9 @@
 #include <QTranslator>
 #include <QtTest>
 
+namespace tst_mergeview
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -361,4 +364,7 @@ void MergeViewTest::updatesTextsForAnotherLanguage()
 }
 
 QTEST_MAIN(MergeViewTest)
+
+} // namespace tst_mergeview
+
 #include "tst_mergeview.moc"

@@ -21,6 +21,9 @@
 #include <map>
 #include <random>
 
+namespace tst_models
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -628,4 +631,7 @@ void ModelsTest::emptyModelsHaveHeaders()
 }
 
 QTEST_GUILESS_MAIN(ModelsTest)
+
+} // namespace tst_models
+
 #include "tst_models.moc"

@@ -24,6 +24,9 @@
 #include <QTreeView>
 #include <QtTest>
 
+namespace tst_overviewpage
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -284,4 +287,7 @@ void OverviewPageTest::fitsIntoTheWindow()
 }
 
 QTEST_MAIN(OverviewPageTest)
+
+} // namespace tst_overviewpage
+
 #include "tst_overviewpage.moc"

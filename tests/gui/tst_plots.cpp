@@ -24,6 +24,9 @@
 
 #include <ctime>
 
+namespace tst_plots
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 using State = MemberStatus::State;
@@ -745,4 +748,7 @@ void PlotsTest::hintsNameWhatIsUnusual()
 }
 
 QTEST_MAIN(PlotsTest)
+
+} // namespace tst_plots
+
 #include "tst_plots.moc"

@@ -21,6 +21,9 @@
 #include <QSignalSpy>
 #include <QtTest>
 
+namespace tst_resourceeditor
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -600,4 +603,7 @@ void ResourceEditorTest::membersOfTheUserHaveNoRules()
 }
 
 QTEST_MAIN(ResourceEditorTest)
+
+} // namespace tst_resourceeditor
+
 #include "tst_resourceeditor.moc"

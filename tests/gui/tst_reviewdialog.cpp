@@ -10,6 +10,9 @@
 #include <QTranslator>
 #include <QtTest>
 
+namespace tst_reviewdialog
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -163,4 +166,7 @@ void ReviewDialogTest::updatesTextsForAnotherLanguage()
 }
 
 QTEST_MAIN(ReviewDialogTest)
+
+} // namespace tst_reviewdialog
+
 #include "tst_reviewdialog.moc"

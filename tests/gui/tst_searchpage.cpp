@@ -15,6 +15,9 @@
 #include <QListWidget>
 #include <QTreeWidget>
 
+namespace tst_searchpage
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -332,4 +335,7 @@ void SearchPageTest::refusesToDamageFiles()
 }
 
 QTEST_MAIN(SearchPageTest)
+
+} // namespace tst_searchpage
+
 #include "tst_searchpage.moc"

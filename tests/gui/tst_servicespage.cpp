@@ -41,6 +41,9 @@
 #include <QUrl>
 #include <QtTest>
 
+namespace tst_servicespage
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -930,4 +933,7 @@ void ServicesPageTest::opensTheBrowser()
 }
 
 QTEST_MAIN(ServicesPageTest)
+
+} // namespace tst_servicespage
+
 #include "tst_servicespage.moc"

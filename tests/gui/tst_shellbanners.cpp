@@ -15,6 +15,9 @@
 #include <QVBoxLayout>
 #include <QtTest>
 
+namespace tst_shellbanners
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -288,4 +291,7 @@ void BannersTest::greyedTextIsReadable()
 }
 
 QTEST_MAIN(BannersTest)
+
+} // namespace tst_shellbanners
+
 #include "tst_shellbanners.moc"

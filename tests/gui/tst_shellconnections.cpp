@@ -21,6 +21,9 @@
 #include <QTimeZone>
 #include <QtTest>
 
+namespace tst_shellconnections
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -360,4 +363,7 @@ void ConnectionsTest::chipShowsTheState()
 }
 
 QTEST_MAIN(ConnectionsTest)
+
+} // namespace tst_shellconnections
+
 #include "tst_shellconnections.moc"

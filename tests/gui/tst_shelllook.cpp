@@ -15,6 +15,9 @@
 #include <QSignalSpy>
 #include <QtTest>
 
+namespace tst_shelllook
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -279,4 +282,7 @@ void LookTest::usesThePaletteWithoutAPortal()
 }
 
 QTEST_MAIN(LookTest)
+
+} // namespace tst_shelllook
+
 #include "tst_shelllook.moc"

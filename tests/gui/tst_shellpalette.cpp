@@ -13,6 +13,9 @@
 #include <QVBoxLayout>
 #include <QtTest>
 
+namespace tst_shellpalette
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -315,4 +318,7 @@ void PaletteTest::closesIfTheFocusMoves()
 }
 
 QTEST_MAIN(PaletteTest)
+
+} // namespace tst_shellpalette
+
 #include "tst_shellpalette.moc"

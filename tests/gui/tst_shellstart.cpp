@@ -5,6 +5,9 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+namespace tst_shellstart
+{
+
 using namespace Qt::StringLiterals;
 
 /// Tests the real program.
@@ -82,4 +85,7 @@ void StartTest::rejectsInvalidOptions()
 }
 
 QTEST_GUILESS_MAIN(StartTest)
+
+} // namespace tst_shellstart
+
 #include "tst_shellstart.moc"

@@ -12,6 +12,9 @@
 #include <map>
 #include <random>
 
+namespace tst_sortedtable
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -233,4 +236,7 @@ void SortedTableTest::parsesHostsAndHooks()
 }
 
 QTEST_GUILESS_MAIN(SortedTableTest)
+
+} // namespace tst_sortedtable
+
 #include "tst_sortedtable.moc"

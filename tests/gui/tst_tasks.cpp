@@ -17,6 +17,9 @@
 #include <QMenuBar>
 #include <QTreeWidget>
 
+namespace tst_tasks
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -234,4 +237,7 @@ void TasksTest::giveAnApplicationItsToken()
 }
 
 QTEST_MAIN(TasksTest)
+
+} // namespace tst_tasks
+
 #include "tst_tasks.moc"

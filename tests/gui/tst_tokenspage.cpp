@@ -24,6 +24,9 @@
 #include <QMessageBox>
 #include <QTreeWidget>
 
+namespace tst_tokenspage
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -325,4 +328,7 @@ void TokensPageTest::replacementNamesWhatTheTokenMayNotChange()
 }
 
 QTEST_MAIN(TokensPageTest)
+
+} // namespace tst_tokenspage
+
 #include "tst_tokenspage.moc"

@@ -25,6 +25,7 @@ add_library(nesoi-simulation STATIC
     writechecker.cpp
 )
 nesoi_target(nesoi-simulation)
+nesoi_optimize(nesoi-simulation)
 target_include_directories(nesoi-simulation PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-simulation PUBLIC nesoi-core nesoi-daemon)
 
@@ -32,9 +33,5 @@ add_executable(nesoi-sim main.cpp)
 nesoi_target(nesoi-sim)
 target_link_libraries(nesoi-sim PRIVATE nesoi-simulation)
 
-nesoi_test(tst_simulation nesoi-simulation)
-nesoi_test(tst_mutants nesoi-simulation)
-set_tests_properties(tst_simulation tst_mutants PROPERTIES TIMEOUT 900)
+nesoi_tests(simulation-tests nesoi-simulation)
 set_tests_properties(tst_simulation PROPERTIES COST 1000) # Takes longest: begins first, beside the others.
-# QtTest's own limit of 5 minutes a function is for all its rows together.
-set_property(TEST tst_simulation tst_mutants APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000")

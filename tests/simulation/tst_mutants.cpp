@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_mutants
+{
+
 using namespace nesoi::simulation;
 
 class TestMutants : public QObject
@@ -47,4 +50,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestMutants)
+
+} // namespace tst_mutants
+
 #include "tst_mutants.moc"

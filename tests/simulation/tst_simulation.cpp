@@ -12,6 +12,9 @@
 #include <algorithm>
 #include <vector>
 
+namespace tst_simulation
+{
+
 using namespace nesoi;
 using namespace nesoi::simulation;
 using namespace Qt::StringLiterals;
@@ -192,4 +195,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestSimulation)
+
+} // namespace tst_simulation
+
 #include "tst_simulation.moc"

@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_accessrules
+{
+
 using namespace nesoi;
 
 namespace
@@ -212,4 +215,7 @@ void TestAccessRules::a100RulesAreTheLimit()
 }
 
 QTEST_GUILESS_MAIN(TestAccessRules)
+
+} // namespace tst_accessrules
+
 #include "tst_accessrules.moc"

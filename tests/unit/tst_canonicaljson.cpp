@@ -7,6 +7,9 @@
 
 #include <clocale>
 
+namespace tst_canonicaljson
+{
+
 using namespace nesoi;
 
 namespace
@@ -538,4 +541,7 @@ void TestCanonicalJson::indentedTextIsNeverTooDeepForItsSize()
 }
 
 QTEST_APPLESS_MAIN(TestCanonicalJson)
+
+} // namespace tst_canonicaljson
+
 #include "tst_canonicaljson.moc"

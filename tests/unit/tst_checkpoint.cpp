@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_checkpoint
+{
+
 using namespace nesoi;
 
 namespace
@@ -276,4 +279,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestCheckpoint)
+
+} // namespace tst_checkpoint
+
 #include "tst_checkpoint.moc"

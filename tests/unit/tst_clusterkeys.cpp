@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_clusterkeys
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -94,4 +97,7 @@ void TestClusterKeys::errorsContainNoPartOfAKey()
 }
 
 QTEST_APPLESS_MAIN(TestClusterKeys)
+
+} // namespace tst_clusterkeys
+
 #include "tst_clusterkeys.moc"

@@ -7,6 +7,9 @@
 #include <QRandomGenerator>
 #include <QTest>
 
+namespace tst_comparison
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -150,4 +153,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestComparison)
+
+} // namespace tst_comparison
+
 #include "tst_comparison.moc"

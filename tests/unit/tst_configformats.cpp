@@ -7,6 +7,9 @@
 #include <QStringEncoder>
 #include <QTest>
 
+namespace tst_configformats
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -270,4 +273,7 @@ void TestConfigFormats::theChecksumStaysTheSameInAllReleases()
 #endif
 
 QTEST_GUILESS_MAIN(TestConfigFormats)
+
+} // namespace tst_configformats
+
 #include "tst_configformats.moc"

@@ -7,6 +7,9 @@
 
 #include <QTest>
 
+namespace tst_document
+{
+
 using namespace nesoi;
 
 namespace
@@ -175,7 +178,7 @@ void TestDocument::goodBodiesPass()
 {
     QFETCH(const QByteArray, path);
     QFETCH(const QByteArray, body);
-    const auto document = parseDocument(::path(path), body, {});
+    const auto document = parseDocument(tst_document::path(path), body, {});
     QVERIFY2(document.ok(), document.ok() ? "" : document.error().detail.constData());
 }
 
@@ -236,7 +239,7 @@ void TestDocument::badBodiesAreRefused()
     QFETCH(const QByteArray, body);
     QFETCH(const QByteArray, type);
     QFETCH(const QByteArray, pointer);
-    const auto document = parseDocument(::path(path), body, {});
+    const auto document = parseDocument(tst_document::path(path), body, {});
     QVERIFY(!document.ok());
     QCOMPARE(document.error().status, 400);
     QCOMPARE(document.error().type, type);
@@ -542,4 +545,7 @@ void TestDocument::findsMasters()
 }
 
 QTEST_APPLESS_MAIN(TestDocument)
+
+} // namespace tst_document
+
 #include "tst_document.moc"

@@ -8,6 +8,9 @@
 
 #include <vector>
 
+namespace tst_election
+{
+
 using namespace nesoi;
 
 using Candidates = std::vector<Candidate>;
@@ -67,4 +70,7 @@ void TestElection::electsTheMemberThatAllVoteFor()
 }
 
 QTEST_APPLESS_MAIN(TestElection)
+
+} // namespace tst_election
+
 #include "tst_election.moc"

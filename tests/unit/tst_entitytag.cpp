@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_entitytag
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -237,4 +240,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestEntityTag)
+
+} // namespace tst_entitytag
+
 #include "tst_entitytag.moc"

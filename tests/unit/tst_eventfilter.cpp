@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_eventfilter
+{
+
 using namespace nesoi;
 
 namespace
@@ -140,4 +143,7 @@ void EventFilterTest::filtersThatMeanTheSameAreTheSame()
 }
 
 QTEST_GUILESS_MAIN(EventFilterTest)
+
+} // namespace tst_eventfilter
+
 #include "tst_eventfilter.moc"

@@ -9,6 +9,9 @@
 #include <map>
 #include <memory>
 
+namespace tst_eventstreams
+{
+
 using namespace nesoi;
 using namespace std::chrono_literals;
 
@@ -354,4 +357,7 @@ void EventStreamsTest::allEndWhenTheNodeStops()
 }
 
 QTEST_GUILESS_MAIN(EventStreamsTest)
+
+} // namespace tst_eventstreams
+
 #include "tst_eventstreams.moc"

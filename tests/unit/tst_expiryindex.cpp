@@ -9,6 +9,9 @@
 #include <algorithm>
 #include <map>
 
+namespace tst_expiryindex
+{
+
 using namespace nesoi;
 
 namespace
@@ -305,4 +308,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestExpiryIndex)
+
+} // namespace tst_expiryindex
+
 #include "tst_expiryindex.moc"

@@ -12,6 +12,9 @@
 #include <optional>
 #include <random>
 
+namespace tst_gossipnode
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -794,4 +797,7 @@ void TestGossipNode::equalInputsGiveEqualOutputs()
 }
 
 QTEST_APPLESS_MAIN(TestGossipNode)
+
+} // namespace tst_gossipnode
+
 #include "tst_gossipnode.moc"

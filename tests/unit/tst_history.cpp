@@ -7,6 +7,9 @@
 
 #include <algorithm>
 
+namespace tst_history
+{
+
 using namespace nesoi;
 
 namespace
@@ -137,4 +140,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestHistory)
+
+} // namespace tst_history
+
 #include "tst_history.moc"

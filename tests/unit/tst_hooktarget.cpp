@@ -8,6 +8,9 @@
 
 #include <QTest>
 
+namespace tst_hooktarget
+{
+
 using namespace nesoi;
 
 /// Parses endpoints and secrets.
@@ -140,4 +143,7 @@ void TestHookTarget::theSignatureIsThatOfStandardWebhooks()
 }
 
 QTEST_APPLESS_MAIN(TestHookTarget)
+
+} // namespace tst_hooktarget
+
 #include "tst_hooktarget.moc"

@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_httpresponseparser
+{
+
 using namespace nesoi;
 
 /// Parses the responses of receivers, in any number of pieces.
@@ -159,4 +162,7 @@ void TestHttpResponseParser::anEndlessHeadIsGivenUp()
 }
 
 QTEST_APPLESS_MAIN(TestHttpResponseParser)
+
+} // namespace tst_httpresponseparser
+
 #include "tst_httpresponseparser.moc"

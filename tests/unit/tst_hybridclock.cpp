@@ -9,6 +9,9 @@
 
 #include <limits>
 
+namespace tst_hybridclock
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -156,4 +159,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestHybridClock)
+
+} // namespace tst_hybridclock
+
 #include "tst_hybridclock.moc"

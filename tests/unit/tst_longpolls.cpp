@@ -10,6 +10,9 @@
 #include <map>
 #include <memory>
 
+namespace tst_longpolls
+{
+
 using namespace nesoi;
 using namespace std::chrono_literals;
 
@@ -504,4 +507,7 @@ void LongPollsTest::allAreAnsweredWhenTheNodeStops()
 }
 
 QTEST_GUILESS_MAIN(LongPollsTest)
+
+} // namespace tst_longpolls
+
 #include "tst_longpolls.moc"

@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_membership
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -269,4 +272,7 @@ void TestMembership::badAddressesAreRefused()
 }
 
 QTEST_APPLESS_MAIN(TestMembership)
+
+} // namespace tst_membership
+
 #include "tst_membership.moc"

@@ -9,6 +9,9 @@
 #include <limits>
 #include <random>
 
+namespace tst_notificationqueue
+{
+
 using namespace nesoi;
 
 namespace
@@ -1327,4 +1330,7 @@ void TestNotificationQueue::agreesWithANaiveModel()
 }
 
 QTEST_APPLESS_MAIN(TestNotificationQueue)
+
+} // namespace tst_notificationqueue
+
 #include "tst_notificationqueue.moc"

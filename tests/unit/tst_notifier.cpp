@@ -10,6 +10,9 @@
 #include <array>
 #include <map>
 
+namespace tst_notifier
+{
+
 using namespace nesoi;
 
 namespace
@@ -771,4 +774,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestNotifier)
+
+} // namespace tst_notifier
+
 #include "tst_notifier.moc"

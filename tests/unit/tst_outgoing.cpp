@@ -12,6 +12,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+namespace tst_outgoing
+{
+
 using namespace nesoi;
 
 class TestOutgoing : public QObject
@@ -144,4 +147,7 @@ void TestOutgoing::saysThatTheConnectionIsGone()
 }
 
 QTEST_APPLESS_MAIN(TestOutgoing)
+
+} // namespace tst_outgoing
+
 #include "tst_outgoing.moc"

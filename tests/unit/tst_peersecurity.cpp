@@ -8,6 +8,9 @@
 #include <optional>
 #include <vector>
 
+namespace tst_peersecurity
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -385,4 +388,7 @@ void TestPeerSecurity::aRecordedRequestFromAnotherAddressIsRefused()
 }
 
 QTEST_APPLESS_MAIN(TestPeerSecurity)
+
+} // namespace tst_peersecurity
+
 #include "tst_peersecurity.moc"

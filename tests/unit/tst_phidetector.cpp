@@ -8,6 +8,9 @@
 
 #include <cmath>
 
+namespace tst_phidetector
+{
+
 using namespace nesoi;
 
 namespace
@@ -140,4 +143,7 @@ void TestPhiDetector::impossibleRoundTripsAreIgnored()
 }
 
 QTEST_APPLESS_MAIN(TestPhiDetector)
+
+} // namespace tst_phidetector
+
 #include "tst_phidetector.moc"

@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_prefer
+{
+
 using namespace nesoi;
 
 class PreferTest : public QObject
@@ -94,4 +97,7 @@ void PreferTest::whatIsNoWaitIsIgnored()
 }
 
 QTEST_GUILESS_MAIN(PreferTest)
+
+} // namespace tst_prefer
+
 #include "tst_prefer.moc"

@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_problem
+{
+
 using namespace nesoi;
 
 class TestProblem : public QObject
@@ -83,4 +86,7 @@ void TestProblem::reasonPhrases()
 }
 
 QTEST_APPLESS_MAIN(TestProblem)
+
+} // namespace tst_problem
+
 #include "tst_problem.moc"

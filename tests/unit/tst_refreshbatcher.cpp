@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+namespace tst_refreshbatcher
+{
+
 using namespace nesoi;
 using namespace std::chrono_literals;
 
@@ -87,4 +90,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestRefreshBatcher)
+
+} // namespace tst_refreshbatcher
+
 #include "tst_refreshbatcher.moc"

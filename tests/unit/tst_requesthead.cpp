@@ -7,6 +7,9 @@
 
 #include <variant>
 
+namespace tst_requesthead
+{
+
 using namespace nesoi;
 
 namespace
@@ -613,4 +616,7 @@ void TestRequestHead::everyProblemSaysWhatToDo()
 }
 
 QTEST_APPLESS_MAIN(TestRequestHead)
+
+} // namespace tst_requesthead
+
 #include "tst_requesthead.moc"

@@ -8,10 +8,11 @@
 #include <algorithm>
 #include <vector>
 
+namespace tst_resourcepath
+{
+
 using namespace nesoi;
 using Kind = ResourcePath::Kind;
-
-Q_DECLARE_METATYPE(ResourcePath::Kind)
 
 namespace
 {
@@ -341,4 +342,7 @@ void TestResourcePath::longestPathHas272Bytes()
 }
 
 QTEST_APPLESS_MAIN(TestResourcePath)
+
+} // namespace tst_resourcepath
+
 #include "tst_resourcepath.moc"

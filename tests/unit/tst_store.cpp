@@ -10,6 +10,9 @@
 #include <map>
 #include <thread>
 
+namespace tst_store
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -644,4 +647,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestStore)
+
+} // namespace tst_store
+
 #include "tst_store.moc"

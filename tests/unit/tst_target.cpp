@@ -7,6 +7,9 @@
 
 #include <QTest>
 
+namespace tst_target
+{
+
 using namespace nesoi;
 
 class TestTarget : public QObject
@@ -36,7 +39,6 @@ private Q_SLOTS:
 };
 
 using Pairs = std::vector<std::pair<QByteArray, QByteArray>>;
-Q_DECLARE_METATYPE(Pairs)
 
 void TestTarget::decodesThePath_data()
 {
@@ -256,4 +258,7 @@ void TestTarget::everyNameSurvives()
 }
 
 QTEST_APPLESS_MAIN(TestTarget)
+
+} // namespace tst_target
+
 #include "tst_target.moc"

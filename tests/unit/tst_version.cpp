@@ -8,6 +8,9 @@
 #include <algorithm>
 #include <vector>
 
+namespace tst_version
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -129,4 +132,7 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestVersion)
+
+} // namespace tst_version
+
 #include "tst_version.moc"

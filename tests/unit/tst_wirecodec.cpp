@@ -7,6 +7,9 @@
 
 #include <QTest>
 
+namespace tst_wirecodec
+{
+
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
@@ -299,4 +302,7 @@ void TestWireCodec::partsOfADigestCoverAllIds()
 }
 
 QTEST_APPLESS_MAIN(TestWireCodec)
+
+} // namespace tst_wirecodec
+
 #include "tst_wirecodec.moc"

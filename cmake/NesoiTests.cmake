@@ -1,0 +1,31 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+get_target_property(moc Qt6::moc LOCATION)
+configure_file(${CMAKE_CURRENT_LIST_DIR}/test-moc.in ${PROJECT_BINARY_DIR}/test-moc @ONLY)
+
+# nesoi_tests(PROGRAM LIBRARIES...): one program with all tst_*.cpp of this folder, and one ctest entry for each of them.
+# Each file has its class and its QTEST_MAIN in a namespace with the name of the file.
+function(nesoi_tests program)
+    file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tst_*.cpp)
+    list(TRANSFORM sources REPLACE "\\.cpp$" "" OUTPUT_VARIABLE tests)
+    list(JOIN tests ") X(" entries)
+    file(CONFIGURE OUTPUT testlist.h CONTENT "#define NESOI_TESTS(X) X(${entries})\n")
+
+    add_executable(${program} ${sources} ${PROJECT_SOURCE_DIR}/tests/main.cpp)
+    nesoi_target(${program})
+    set_target_properties(${program} PROPERTIES AUTOMOC_EXECUTABLE ${PROJECT_BINARY_DIR}/test-moc)
+    target_compile_options(${program} PRIVATE -include ${PROJECT_SOURCE_DIR}/tests/patience.h)
+    target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+    target_link_libraries(${program} PRIVATE Qt6::Test ${ARGN})
+    if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
+        target_compile_options(${program} PRIVATE -Wno-conversion) # The QTRY_ macros convert numbers.
+    endif()
+
+    foreach(test IN LISTS tests)
+        add_test(NAME ${test} COMMAND ${program} ${test})
+    endforeach()
+    # Qt Test's own limit for a function is for all its rows together.
+    set_tests_properties(${tests} PROPERTIES LABELS ${program} TIMEOUT 900 ENVIRONMENT
+        "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.httpserver=false;QTEST_FUNCTION_TIMEOUT=850000")
+endfunction()
