@@ -30,7 +30,7 @@ class OldNode(http.server.BaseHTTPRequestHandler):
 class BareFiles(ClientTest):
     def setUp(self):
         super().setUp()
-        self.node = self.start_node("--max-body", "4M")
+        self.node = self.start_node("--max-body", "8M")
 
     def output(self, *arguments, data: bytes = b"", stdout=subprocess.PIPE, warning: bytes = b"") -> bytes:
         result = subprocess.run([self.nesoi, "--node", self.node.url, *arguments], input=data, stdout=stdout,
@@ -74,7 +74,7 @@ class BareFiles(ClientTest):
         self.output("put", CONFIG, warning=b"the input was empty")
 
     def test_a_large_document_can_be_put_back(self):
-        data = b"\x01" * 1_390_000  # Six bytes each, in `config` and in `config_file`
+        data = b"\x01" * 10_000 + b"x" * 8_280_000  # Nearly 16 MiB with escapes, in `config` and in `config_file`
         self.output("put", CONFIG, "--format", "text", data=data)
         self.output("put", SHOP, data=self.output("get", SHOP))
         self.assertEqual(self.output("get", CONFIG), data)
