@@ -3,8 +3,15 @@
 
 #include "hooks/connectionpool.h"
 
+#include "http/textfile.h"
+#include "logging.h"
+
+#include <QDir>
 #include <QHashFunctions>
 #include <QNetworkProxy>
+#include <QSet>
+#include <QSslCertificate>
+#include <QSslConfiguration>
 #include <QSslSocket>
 
 namespace nesoi
@@ -16,6 +23,48 @@ namespace
 constexpr int sweepMs = 5000;
 /// Limits the unread data in this process; the rest stays with the other side.
 constexpr qint64 readBufferBytes = qint64(32) * 1024;
+
+/// Returns the certificates in a PEM file, or in all files of a folder.
+QList<QSslCertificate> readAuthorities(const QString &path)
+{
+    const QFileInfo named(path);
+    const QFileInfoList files = named.isDir() ? QDir(path).entryInfoList(QDir::Files) : QFileInfoList{named};
+    QList<QSslCertificate> found;
+    for (const QFileInfo &file : files) {
+        if (const auto text = readTextFile(file.filePath()))
+            found += QSslCertificate::fromData(*text);
+    }
+    if (found.isEmpty())
+        qCWarning(lcNode, "%ls has no PEM certificate that this user may read. Correct SSL_CERT_FILE or SSL_CERT_DIR.",
+                  qUtf16Printable(path));
+    return found;
+}
+
+/// Returns the authorities of the system and of OpenSSL's variables, which Qt ignores. Returns none if no variable is
+/// set.
+QList<QSslCertificate> authoritiesOfEnvironment()
+{
+    QStringList paths = qEnvironmentVariable("SSL_CERT_DIR").split(u':') << qEnvironmentVariable("SSL_CERT_FILE");
+    paths.removeAll(QString());
+    if (paths.isEmpty())
+        return {};
+    QList<QSslCertificate> all = QSslConfiguration::systemCaCertificates();
+    for (const QString &path : paths)
+        all += readAuthorities(path);
+    return QSet<QSslCertificate>(all.cbegin(), all.cend()).values();
+}
+
+QSslSocket *makeTlsSocket(QObject *parent)
+{
+    static const QList<QSslCertificate> authorities = authoritiesOfEnvironment();
+    auto *socket = new QSslSocket(parent);
+    if (!authorities.isEmpty()) {
+        QSslConfiguration configuration = socket->sslConfiguration();
+        configuration.addCaCertificates(authorities);
+        socket->setSslConfiguration(configuration);
+    }
+    return socket;
+}
 
 } // namespace
 
@@ -47,7 +96,7 @@ QTcpSocket *ConnectionPool::takeKept(const Destination &destination)
 
 QTcpSocket *ConnectionPool::make(const Destination &destination)
 {
-    QTcpSocket *socket = destination.isTls() ? new QSslSocket(this) : new QTcpSocket(this);
+    QTcpSocket *socket = destination.isTls() ? makeTlsSocket(this) : new QTcpSocket(this);
     socket->setProxy(QNetworkProxy::NoProxy);
     socket->setReadBufferSize(readBufferBytes);
     return socket;
