@@ -145,6 +145,11 @@ Result<Source, QString> fromEnvironment(const QProcessEnvironment &environment)
     const QStringList ofClient{u"NESOI_NODE"_s, u"NESOI_TOKEN_FILE"_s, u"NESOI_CA"_s}; // Those of the program `nesoi`
     const QStringList variables = environment.keys();
     for (const QString &variable : variables) {
+        if (variable.startsWith("NESOI_"_L1) && variable.endsWith("_SERVICE_HOST"_L1))
+            return u"%1 is no variable of nesoid; Kubernetes sets it for a Service. Set \"enableServiceLinks: false\" "
+                   "in the pod."_s.arg(variable);
+    }
+    for (const QString &variable : variables) {
         if (variable.startsWith("NESOI_"_L1) && !known.contains(variable) && !ofClient.contains(variable))
             return u"%1 is no variable of nesoid"_s.arg(variable) + suggestion(variable, known);
     }

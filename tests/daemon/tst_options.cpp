@@ -480,6 +480,8 @@ void OptionsTest::unknownNamesAreRefusedWithASuggestion_data()
     QTest::newRow("nothing similar") << u"--zzzzzzzzz"_s << u"--help"_s;
     QTest::newRow("letter") << u"-p"_s << u"--help"_s;
     QTest::newRow("variable") << u"NESOI_DATAFILE"_s << u"NESOI_DATA_FILE"_s;
+    QTest::newRow("Service nesoi") << u"NESOI_SERVICE_HOST"_s << u"enableServiceLinks"_s;
+    QTest::newRow("Service nesoi-api") << u"NESOI_API_SERVICE_HOST"_s << u"enableServiceLinks"_s;
     QTest::newRow("a switch is no variable") << u"NESOI_CHECK"_s << u"--help"_s;
     QTest::newRow("key") << u"data_file"_s << u"data-file"_s;
     QTest::newRow("key in capitals") << u"Port"_s << u"port"_s;
