@@ -19,6 +19,8 @@ namespace
 {
 
 constexpr std::array stopSignals{SIGTERM, SIGINT};
+constexpr int terminalCheckMs = 500;
+constexpr int maxHangUpDelayMs = 5000; ///< Between the end of a terminal and its SIGHUP, in either order.
 
 // Global, because a signal handler has no argument for it.
 volatile std::sig_atomic_t wakeUp = -1; ///< An eventfd.
@@ -54,18 +56,6 @@ void setHandler(void (*handler)(int))
         sigaction(number, &action, nullptr);
 }
 
-/// Replaces the handler of SIGHUP. In a terminal, it stays the default one.
-void replaceHangUpHandler(void (*previous)(int), void (*handler)(int))
-{
-    struct sigaction action = {};
-    sigaction(SIGHUP, nullptr, &action);
-    if (action.sa_handler != previous)
-        return;
-    action.sa_handler = handler;
-    action.sa_flags = SA_RESTART;
-    sigaction(SIGHUP, &action, nullptr);
-}
-
 } // namespace
 
 StopSignals::StopSignals()
@@ -73,13 +63,17 @@ StopSignals::StopSignals()
 {
     connect(&m_notifier, &QSocketNotifier::activated, this, &StopSignals::forward);
     setHandler(onSignal);
-    replaceHangUpHandler(SIG_IGN, onSignal);
+    if (std::signal(SIGHUP, onSignal) != SIG_IGN) {
+        connect(&m_terminalTimer, &QTimer::timeout, this, &StopSignals::checkTerminal);
+        m_terminalTimer.start(terminalCheckMs);
+        checkTerminal();
+    }
 }
 
 StopSignals::~StopSignals()
 {
     setHandler(SIG_DFL);
-    replaceHangUpHandler(onSignal, SIG_IGN);
+    std::signal(SIGHUP, SIG_IGN);
     m_notifier.setEnabled(false);
     ::close(wakeUp);
 }
@@ -90,12 +84,25 @@ void StopSignals::forward()
     [[maybe_unused]] const ssize_t read = ::read(wakeUp, &count, sizeof count);
     if (wantsReload.test()) {
         wantsReload.clear();
+        m_recentHangUp.setRemainingTime(maxHangUpDelayMs);
         Q_EMIT reloadRequested();
     }
     if (wasAsked.test()) {
         m_notifier.setEnabled(false);
         Q_EMIT stopRequested();
     }
+}
+
+/// Requests a shutdown if the terminal ends together with a SIGHUP. The sender says nothing, because the shell passes
+/// the signal on. The end alone is not enough either: after `disown`, the node must go on.
+void StopSignals::checkTerminal()
+{
+    if (isatty(STDIN_FILENO) != 0)
+        m_recentTerminal.setRemainingTime(maxHangUpDelayMs);
+    else if (!m_recentHangUp.hasExpired())
+        Q_EMIT stopRequested();
+    else if (m_recentTerminal.hasExpired())
+        m_terminalTimer.stop();
 }
 
 } // namespace nesoi
