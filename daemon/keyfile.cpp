@@ -7,8 +7,13 @@
 #include "logging.h"
 
 #include <QFile>
+#include <QFileInfo>
 
+#include <cerrno>
 #include <utility>
+
+#include <fcntl.h>
+#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -17,8 +22,6 @@ namespace nesoi
 
 namespace
 {
-
-constexpr int readAgainMs = 30'000;
 
 /// Returns the text of a key file without its comments. All lines keep their numbers.
 QByteArray withoutKeyComments(const QByteArray &text)
@@ -29,14 +32,25 @@ QByteArray withoutKeyComments(const QByteArray &text)
     return lines.join('\n');
 }
 
+/// Syncs a new file and its name. Sets errno if it fails.
+bool syncWithFolder(const QFile &file)
+{
+    if (fsync(file.handle()) != 0)
+        return false;
+    const int folder = ::open(QFile::encodeName(QFileInfo(file).path()).constData(), O_RDONLY | O_CLOEXEC);
+    if (folder < 0)
+        return syncfs(file.handle()) == 0; // The user may write to the folder, but not read it.
+    const bool isSynced = fsync(folder) == 0 || errno == EINVAL; // Some file systems cannot sync folders.
+    ::close(folder);
+    return isSynced;
+}
+
 } // namespace
 
 KeyFile::KeyFile(QString file, const ClusterKeys &keys)
     : m_file(std::move(file))
     , m_tokens(keys.adminTokens())
 {
-    connect(&m_timer, &QTimer::timeout, this, &KeyFile::readAgain);
-    m_timer.start(readAgainMs);
 }
 
 Result<ClusterKeys, QString> KeyFile::read(const QString &file)
@@ -44,9 +58,9 @@ Result<ClusterKeys, QString> KeyFile::read(const QString &file)
     const auto text = readTextFile(file);
     if (!text)
         return u"The cluster key file %1 cannot be read (%2): name a file that this user may read, or make one with "
-               "--new-cluster-key."_s.arg(file, text.error());
-    if (QFile::permissions(file).testFlag(QFile::ReadOther))
-        return u"All users can read the cluster key file %1: run \"chmod o= %1\"."_s.arg(file);
+               "--new-cluster-key. For a Secret of Kubernetes, set fsGroup in the pod."_s.arg(file, text.error());
+    if (const auto advice = checkPermissions(file))
+        return *advice;
     auto keys = ClusterKeys::parse(withoutKeyComments(*text));
     if (!keys)
         return u"The cluster key file %1 is faulty: %2"_s.arg(file, keys.error());
@@ -57,14 +71,31 @@ std::optional<QString> KeyFile::create(const QString &file)
 {
     QFile keyFile(file);
     const QByteArray line = ClusterKeys::newLine();
-    if (keyFile.open(QFile::WriteOnly | QFile::NewOnly, QFile::ReadOwner | QFile::WriteOwner)
-        && keyFile.write(line) == line.size() && keyFile.flush())
+    const QString failure = u"The cluster key file %1 cannot be made: %2."_s;
+    if (!keyFile.open(QFile::WriteOnly | QFile::NewOnly, QFile::ReadOwner | QFile::WriteOwner))
+        return failure.arg(file, keyFile.errorString());
+    const bool isWritten = keyFile.write(line) == line.size() && keyFile.flush();
+    if (isWritten && syncWithFolder(keyFile))
         return std::nullopt;
-    return u"The cluster key file %1 cannot be made: %2."_s.arg(file, keyFile.errorString());
+    const QString reason = isWritten ? qt_error_string(errno) : keyFile.errorString();
+    QFile::remove(file); // Otherwise the next attempt would fail because it exists.
+    return failure.arg(file, reason);
+}
+
+std::optional<QString> KeyFile::checkPermissions(const QString &file)
+{
+    const QFile::Permissions permissions = QFile::permissions(file);
+    if (!permissions.testAnyFlags(QFile::ReadOther | QFile::WriteOther))
+        return std::nullopt;
+    return u"All users can %1 the key file %2: run \"chmod o= %2\". For a Secret of Kubernetes, set "
+           "\"defaultMode: 0440\" in the volume and fsGroup in the pod."_s.arg(
+               permissions.testFlag(QFile::WriteOther) ? "change"_L1 : "read"_L1, file);
 }
 
 void KeyFile::readAgain()
 {
+    if (isReadableOnlyOnce(m_file))
+        return;
     const auto keys = read(m_file);
     if (!keys) {
         if (std::exchange(m_loggedError, keys.error()) != keys.error())

@@ -8,16 +8,15 @@
 
 #include <QObject>
 #include <QString>
-#include <QTimer>
 
 #include <optional>
 
 namespace nesoi
 {
 
-/// The file with the cluster keys. Notices changes within half a minute.
+/// The file with the cluster keys.
 ///
-/// Threads: one, with Qt's event loop.
+/// Threads: one.
 class KeyFile : public QObject
 {
     Q_OBJECT
@@ -26,10 +25,12 @@ public:
     /// keys: what read() has returned.
     KeyFile(QString file, const ClusterKeys &keys);
 
-    /// Returns the keys in a file. Refuses a file that all users can read. The error is a sentence for the user.
+    /// Returns the keys in a file. Refuses one that all users can read or write. The error is a sentence.
     [[nodiscard]] static Result<ClusterKeys, QString> read(const QString &file);
     /// Creates a file with a new key, which only its owner can read. Returns why that was not possible.
     [[nodiscard]] static std::optional<QString> create(const QString &file);
+    /// Returns a sentence with advice if all users can read or write a file with a key of any kind.
+    [[nodiscard]] static std::optional<QString> checkPermissions(const QString &file);
 
     /// Emits changed() if there are other keys in the file. If it is faulty, this is logged, and the keys stay in use.
     void readAgain();
@@ -41,7 +42,6 @@ private:
     const QString m_file;
     QByteArrayList m_tokens; ///< Identify the keys in use.
     QString m_loggedError;
-    QTimer m_timer;
 };
 
 } // namespace nesoi

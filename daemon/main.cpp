@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "http/tlsserver.h"
 #include "keyfile.h"
 #include "logging.h"
 #include "node.h"
@@ -31,6 +32,8 @@ namespace
 {
 
 enum ExitCode : quint8 { Success = 0, Failure = 1, WrongUsage = 2 };
+
+constexpr std::chrono::seconds keyFilesInterval(5); ///< Between two looks at the cluster key and the certificate.
 
 void say(std::FILE *stream, const QString &text)
 {
@@ -70,15 +73,30 @@ int fail(const QString &sentence)
     return Failure;
 }
 
+QStringList collectWarnings(const Options &options)
+{
+    const auto advice = options.tlsKey.isEmpty() ? std::nullopt : KeyFile::checkPermissions(options.tlsKey);
+    return advice ? options.warnings + QStringList{*advice} : options.warnings;
+}
+
 int check(const Options &options)
 {
     const auto keys = readKeys(options);
     if (!keys)
         return fail(keys.error());
-    const auto report = SqliteLog::check({.file = options.dataFile,
-                                          .historyBytes = options.historyBytes,
-                                          .hasClusterKey = !keys->isEmpty(),
-                                          .mayLoseKey = options.isOpen});
+    if (!options.tlsCertificate.isEmpty()) {
+        if (const auto error = TlsServer().load(options.tlsCertificate, options.tlsKey))
+            return fail(*error);
+    }
+    const SqliteLog::Settings file{.file = options.dataFile,
+                                   .historyBytes = options.historyBytes,
+                                   .hasClusterKey = !keys->isEmpty(),
+                                   .mayLoseKey = options.isOpen};
+    auto report = SqliteLog::check(file);
+    if (!report && report.error().isInUse) {
+        say(stdout, u"A running node uses the data file.\n"_s);
+        report = SqliteLog::checkWhileInUse(file);
+    }
     if (!report)
         return fail(report.error().sentence);
     say(stdout,
@@ -128,9 +146,9 @@ int showAdminToken(const Options &options)
 int run(const Options &options)
 {
     installLogging(options.logFormat, options.logLevel);
-    for (const QString &warning : options.warnings)
+    for (const QString &warning : collectWarnings(options))
         qCWarning(lcNode, "%ls", qUtf16Printable(warning));
-    const StopSignals signals;
+    StopSignals signals;
     const auto keys = readKeys(options);
     if (!keys)
         return fail(keys.error());
@@ -142,10 +160,14 @@ int run(const Options &options)
     QObject::connect(&node, &Node::stopped, QCoreApplication::instance(), &QCoreApplication::quit);
     notifySystemd(node);
     std::optional<KeyFile> keyFile;
+    QTimer keyFilesTimer;
     if (!keys->isEmpty()) {
         keyFile.emplace(options.clusterKeyFile, *keys);
         QObject::connect(&signals, &StopSignals::reloadRequested, &*keyFile, &KeyFile::readAgain);
         QObject::connect(&*keyFile, &KeyFile::changed, &node, &Node::setKeys);
+        QObject::connect(&keyFilesTimer, &QTimer::timeout, &*keyFile, &KeyFile::readAgain);
+        QObject::connect(&keyFilesTimer, &QTimer::timeout, &node, &Node::reloadChangedCertificate);
+        keyFilesTimer.start(keyFilesInterval);
     }
     return QCoreApplication::exec();
 }
@@ -164,7 +186,7 @@ int main(int argc, char *argv[])
         return WrongUsage;
     }
     if (options->action != Options::Action::Run) { // A node writes them to its log.
-        for (const QString &warning : options->warnings)
+        for (const QString &warning : collectWarnings(*options))
             say(stderr, u"nesoid: warning: %1\n"_s.arg(warning));
     }
     switch (options->action) {

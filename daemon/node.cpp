@@ -15,6 +15,7 @@
 #include "hooks/hookservice.h"
 #include "http/httpworker.h"
 #include "http/listener.h"
+#include "http/textfile.h"
 #include "live/eventbuffer.h"
 #include "live/expirythread.h"
 #include "live/liveness.h"
@@ -24,6 +25,7 @@
 #include "storage/writer.h"
 #include "store/store.h"
 
+#include <QCryptographicHash>
 #include <QFile>
 #include <QRandomGenerator>
 #include <QThread>
@@ -89,6 +91,19 @@ GossipSettings gossipSettings(const Options &options)
     return settings;
 }
 
+/// Returns a hash of the certificate and its key. It is empty if there are no files that can be read again.
+QByteArray hashTlsFiles(const Options &options)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    for (const QString &file : {options.tlsCertificate, options.tlsKey}) {
+        if (file.isEmpty() || isReadableOnlyOnce(file))
+            return {};
+        const auto text = readTextFile(file);
+        hash.addData(text ? *text : text.error().toUtf8());
+    }
+    return hash.result();
+}
+
 } // namespace
 
 struct Node::Private {
@@ -134,6 +149,7 @@ struct Node::Private {
     std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
     RepresentationCache representations;
     std::unique_ptr<NodeContext> context;
+    QByteArray tlsFilesHash; ///< Taken before the last attempt to load them, so that no change is missed.
     bool isStopping = false;
     QTimer drainCheck;
     std::chrono::steady_clock::time_point drainUntil;
@@ -157,6 +173,7 @@ Node::~Node()
 Result<quint16, QString> Node::start()
 {
     if (!d->options.tlsCertificate.isEmpty()) {
+        d->tlsFilesHash = hashTlsFiles(d->options);
         if (const auto error = d->budget.tls.load(d->options.tlsCertificate, d->options.tlsKey))
             return *error;
     }
@@ -352,12 +369,19 @@ void Node::setKeys(const ClusterKeys &keys)
 
 void Node::reloadCertificate()
 {
-    if (d->options.tlsCertificate.isEmpty())
+    d->tlsFilesHash = hashTlsFiles(d->options);
+    if (d->tlsFilesHash.isEmpty())
         return;
     if (const auto error = d->budget.tls.load(d->options.tlsCertificate, d->options.tlsKey))
         qCWarning(lcNode, "The previous certificate stays in use: %ls", qUtf16Printable(*error));
     else
         qCInfo(lcNode, "New connections use the certificate in %ls.", qUtf16Printable(d->options.tlsCertificate));
+}
+
+void Node::reloadChangedCertificate()
+{
+    if (hashTlsFiles(d->options) != d->tlsFilesHash)
+        reloadCertificate();
 }
 
 bool Node::checkWorkers()

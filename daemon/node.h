@@ -34,6 +34,8 @@ public:
     void setKeys(const ClusterKeys &keys);
     /// Reads the certificate for HTTPS again. If it is faulty, logs this and keeps the previous one.
     void reloadCertificate();
+    /// Calls reloadCertificate() if the certificate or its key has changed since the last attempt.
+    void reloadChangedCertificate();
 
     /// Returns whether the event loops of all HTTP workers have run since the last call. Never waits for them.
     [[nodiscard]] bool checkWorkers();

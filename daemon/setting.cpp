@@ -431,7 +431,8 @@ const std::vector<Setting> &settings()
 
         {"Other"_L1, "config"_L1, "FILE"_L1, u"Read settings from this INI file."_s, settingsFilePath(), Optional,
          Scope::NotInFile},
-        {"Other"_L1, "check"_L1, ""_L1, u"Check the settings and the data file, and report errors. Changes nothing."_s,
+        {"Other"_L1, "check"_L1, ""_L1,
+         u"Check the settings, keys, certificate and data file. Changes nothing; the node may be running."_s,
          actionSwitch(Action::Check), Optional, Scope::CommandLine},
         {"Other"_L1, "new-cluster-key"_L1, "FILE"_L1,
          u"Make a file with a new cluster key. An existing file is never overwritten."_s, newClusterKeyPath(), Optional,

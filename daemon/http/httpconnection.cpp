@@ -70,6 +70,13 @@ QByteArray clientAddress(int connection)
     return inet_ntop(ipv4 ? AF_INET : AF_INET6, ipv4 ? ipv4 : &ipv6, text.data(), text.size());
 }
 
+/// Returns whether a request is from another node, which encrypts it itself, or a health check, which has no secret.
+bool isAllowedWithoutTls(const RequestHead &head)
+{
+    return (head.method == "POST" && head.target.startsWith("/cluster/"))
+        || (head.method == "GET" && head.target == "/livez");
+}
+
 } // namespace
 
 HttpConnection::HttpConnection(HttpWorker &worker, int descriptor, quint64 id, std::atomic<int> &counter)
@@ -223,7 +230,7 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
     auto *head = std::get_if<RequestHead>(&parsed);
     if (!head)
         return false;
-    if (m_needsTls && !m_channel.isEncrypted() && !(head->method == "POST" && head->target.startsWith("/cluster/"))) {
+    if (m_needsTls && !m_channel.isEncrypted() && !isAllowedWithoutTls(*head)) {
         refuse({400, "https-required", "This node needs HTTPS: begin its address with https://."}, Refusal::Tls, rest);
         return false;
     }

@@ -118,7 +118,7 @@ private:
     std::atomic<int> &m_counter;
     Channel m_channel;
     const QByteArray m_client; ///< Its IP address.
-    const bool m_needsTls; ///< Plain HTTP is only for other nodes.
+    const bool m_needsTls; ///< Plain HTTP is only for other nodes and /livez.
     quint32 m_watched = 0;
     State m_state = State::Reading;
 

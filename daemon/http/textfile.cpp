@@ -6,6 +6,7 @@
 #include "config/encoding.h"
 
 #include <QFile>
+#include <QFileInfo>
 
 namespace nesoi
 {
@@ -24,6 +25,12 @@ Result<QByteArray, QString> readTextFile(const QString &path)
     text.replace("\r\n", "\n").replace('\r', '\n');
     text.replace("\n\xEF\xBB\xBF", "\n"); // If files were joined, each part can have a mark.
     return text;
+}
+
+bool isReadableOnlyOnce(const QString &path)
+{
+    const QFileInfo file(path);
+    return file.exists() && !file.isFile() && !file.isDir();
 }
 
 } // namespace nesoi

@@ -15,4 +15,7 @@ namespace nesoi
 /// ends to LF, and removes byte order marks. The error is a phrase such as "Permission denied".
 [[nodiscard]] Result<QByteArray, QString> readTextFile(const QString &path);
 
+/// Returns whether a file is a pipe or a device. Reading it a second time could block forever.
+[[nodiscard]] bool isReadableOnlyOnce(const QString &path);
+
 } // namespace nesoi

@@ -54,7 +54,9 @@ bool usePrivateKey(SSL_CTX *tls, BIO *pem)
 {
     const std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> key(
         PEM_read_bio_PrivateKey(pem, nullptr, noPassword, nullptr), EVP_PKEY_free);
-    return key && SSL_CTX_use_PrivateKey(tls, key.get()) == 1;
+    // SSL_CTX_use_PrivateKey() compares a key only with a certificate of the same type, such as RSA.
+    return key && X509_check_private_key(SSL_CTX_get0_certificate(tls), key.get()) == 1
+        && SSL_CTX_use_PrivateKey(tls, key.get()) == 1;
 }
 
 /// Passes the text of a PEM file to a function. Returns why this failed.
@@ -104,6 +106,7 @@ std::optional<QString> TlsServer::load(const QString &certificateFile, const QSt
     std::unique_ptr<SSL_CTX, TlsDeleter> context(SSL_CTX_new(TLS_server_method()));
     SSL_CTX *const tls = context.get();
     SSL_CTX_set_min_proto_version(tls, TLS1_2_VERSION);
+    SSL_CTX_set_cipher_list(tls, "ECDHE+AESGCM:ECDHE+CHACHA20"); // For TLS 1.2, which also has weaker ones.
     // Many clients close a connection without the closing message of TLS. HTTP says itself where a message ends.
     SSL_CTX_set_options(tls, SSL_OP_NO_RENEGOTIATION | SSL_OP_IGNORE_UNEXPECTED_EOF | SSL_OP_CIPHER_SERVER_PREFERENCE);
     SSL_CTX_set_mode(tls,
@@ -112,7 +115,8 @@ std::optional<QString> TlsServer::load(const QString &certificateFile, const QSt
     SSL_CTX_set_alpn_select_cb(tls, chooseProtocol, nullptr);
 
     if (const auto fault = loadPemFile(tls, certificateFile, useCertificates))
-        return u"Cannot use the certificate in %1 (%2). It must be a PEM file."_s.arg(certificateFile, *fault);
+        return u"Cannot use the certificate in %1 (%2). It must be a PEM file that this user may read."_s.arg(
+            certificateFile, *fault);
     if (const auto fault = loadPemFile(tls, keyFile, usePrivateKey))
         return u"Cannot use the private key in %1 (%2). It must be a PEM file without a password, and belong to %3."_s
             .arg(keyFile, *fault, certificateFile);

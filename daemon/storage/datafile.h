@@ -15,6 +15,7 @@ namespace nesoi
 /// The reason why reading or writing failed: one sentence that names the file and says what to do.
 struct StorageError {
     QString sentence;
+    bool isInUse = false; ///< Another nesoid has locked the file.
 };
 
 /// Functions that check or create the data file without SQLite.

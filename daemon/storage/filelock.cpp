@@ -28,7 +28,8 @@ StorageError inUse(const QString &dataFile, int descriptor)
     const ssize_t size = pread(descriptor, text, sizeof(text) - 1, 0);
     const qlonglong pid = QByteArray(text, size > 0 ? qsizetype(size) : 0).trimmed().toLongLong();
     const QString who = pid > 0 ? u"another nesoid (pid %1)"_s.arg(pid) : u"another nesoid"_s;
-    return {u"%1 is in use by %2: stop that one first, or name another data file."_s.arg(dataFile, who)};
+    return {.sentence = u"%1 is in use by %2: stop that one first, or name another data file."_s.arg(dataFile, who),
+            .isInUse = true};
 }
 
 /// Only for error messages of other processes. On a full disk it stays empty, and the lock works nevertheless.

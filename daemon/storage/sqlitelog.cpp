@@ -88,6 +88,12 @@ std::optional<StorageError> checkStructure(const QString &file, const QByteArray
     return finding == "ok" ? std::nullopt : std::optional(damaged(file, QString::fromUtf8(finding)));
 }
 
+/// The loader of a check, which has no store.
+Change countAsCreated(const RecordPointer &record)
+{
+    return {Change::Kind::Created, {}, record};
+}
+
 /// Passes the records of the file to another thread, in their order. That thread takes them in blocks, until an empty
 /// one.
 class LoadedRecords
@@ -225,9 +231,28 @@ Result<SqliteLog::CheckReport, StorageError> SqliteLog::check(const Settings &se
     d.lock = *std::move(lock);
     std::optional<StorageError> error = d.openExisting(settings.vfs);
     if (!error)
-        error = d.read(settings, [](const RecordPointer &record) { return Change{Change::Kind::Created, {}, record}; });
+        error = d.read(settings, countAsCreated);
     d.leaveNoTrace();
     if (error)
+        return *error;
+    return CheckReport{.exists = true, .records = d.counters.liveRows};
+}
+
+/// Reads only through SQLite: inspectWriteAheadLog() could mistake a log that is being written for a damaged one.
+Result<SqliteLog::CheckReport, StorageError> SqliteLog::checkWhileInUse(const Settings &settings)
+{
+    Private d;
+    d.file = resolvedFileName(settings.file);
+    auto opened = Database::open(d.file, SQLITE_OPEN_READONLY, settings.vfs);
+    if (!opened)
+        return opened.error();
+    Database &database = d.database.emplace(*std::move(opened));
+    if (!database.run("PRAGMA cell_size_check = ON; BEGIN"))
+        return database.readError();
+    const std::optional<qint64> version = database.integer("PRAGMA user_version");
+    if (const auto error = version ? schema::refuseVersion(d.file, *version) : database.readError())
+        return *error;
+    if (const auto error = d.read(settings, countAsCreated))
         return *error;
     return CheckReport{.exists = true, .records = d.counters.liveRows};
 }

@@ -61,6 +61,8 @@ public:
     };
     /// Checks whether open() would accept the file, and changes nothing (`nesoid --check`).
     [[nodiscard]] static Result<CheckReport, StorageError> check(const Settings &settings);
+    /// Checks a snapshot of the file of a running node. The writes of that node do not wait for it.
+    [[nodiscard]] static Result<CheckReport, StorageError> checkWhileInUse(const Settings &settings);
 
     ~SqliteLog();
 

@@ -6,10 +6,16 @@
 #include "restclient.h"
 #include "savedtexts.h"
 
+#include <QDir>
 #include <QFile>
 #include <QJsonArray>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <cstdlib>
+
+#include <fcntl.h>
+#include <unistd.h>
 
 namespace tst_keyfile
 {
@@ -82,11 +88,15 @@ private Q_SLOTS:
     void init();
 
     void aNewFileIsPrivateAndReplacesNone();
+    void aNewFileIsSynced();
+    void aNewFileThatCannotBeWrittenIsRemoved();
     void theTokenOfTheFirstKeyIsPrinted();
     void aFileIsReadAsPeopleSaveIt();
-    void aFileThatAllUsersCanReadIsRefused();
+    void aFileThatAllUsersCanReadOrWriteIsRefused();
     void aNodeThatHadAKeyDoesNotStartWithoutOne();
     void aChangedFileIsReadAfterSighup();
+    void aChangedFileIsReadWithoutASignal();
+    void inATerminalSighupReloadsAndClosingStops();
     void aMemberWithARemovedKeyIsShutOut();
     void secretsAreNeitherLoggedNorMeasured();
 
@@ -117,6 +127,35 @@ void TestKeyFile::aNewFileIsPrivateAndReplacesNone()
     QCOMPARE(contentOf(file), content);
 }
 
+void TestKeyFile::aNewFileIsSynced()
+{
+    QDir disk(m_folder->filePath(u"disk"_s));
+    QVERIFY(disk.mkpath(u"."_s));
+    QProcess program;
+    program.start(u"env"_s,
+                  {u"LD_PRELOAD="_s + QStringLiteral(HANGING_DISK_PATH), u"HANGING_DISK="_s + disk.path(),
+                   u"ASAN_OPTIONS=verify_asan_link_order=0"_s, QStringLiteral(NESOID_PATH), u"--new-cluster-key"_s,
+                   m_file + u".new"_s});
+    QTRY_VERIFY_WITH_TIMEOUT(disk.exists(u"waiting"_s), patienceMs);
+    QVERIFY(ClusterKeys::parse(contentOf(m_file + u".new"_s)).ok());
+    QVERIFY(disk.rename(disk.path(), m_folder->filePath(u"gone"_s)));
+    QVERIFY(program.waitForFinished(patienceMs));
+    QCOMPARE(program.exitCode(), 0);
+}
+
+void TestKeyFile::aNewFileThatCannotBeWrittenIsRemoved()
+{
+    const QString file = m_folder->filePath(u"new.key"_s);
+    QProcess program;
+    // ThreadSanitizer would exceed the limit with a temporary file of its own.
+    program.start(u"env"_s,
+                  {u"TMPDIR=/nonexistent"_s, u"prlimit"_s, u"--fsize=1"_s, QStringLiteral(NESOID_PATH),
+                   u"--new-cluster-key"_s, file});
+    QVERIFY(program.waitForFinished(patienceMs));
+    QVERIFY(program.readAllStandardError().contains("cannot be made"));
+    QVERIFY(!QFile::exists(file));
+}
+
 void TestKeyFile::theTokenOfTheFirstKeyIsPrinted()
 {
     write(m_file, ClusterKeys::newLine() + ClusterKeys::newLine());
@@ -143,13 +182,15 @@ void TestKeyFile::aFileIsReadAsPeopleSaveIt()
     QVERIFY(outputFor("# new\r\n" + key + "faulty\r\n").contains("Line 3 is no key"));
 }
 
-void TestKeyFile::aFileThatAllUsersCanReadIsRefused()
+void TestKeyFile::aFileThatAllUsersCanReadOrWriteIsRefused()
 {
-    QVERIFY(QFile::setPermissions(m_file, QFile::ReadOwner | QFile::ReadGroup | QFile::ReadOther));
     NodeProcess node;
-    QVERIFY(!node.start(withKey(m_file)));
-    QCOMPARE(node.waitForExit(), 1);
-    QVERIFY2(node.log().contains("chmod o="), node.log());
+    for (const QFile::Permission others : {QFile::ReadOther, QFile::WriteOther}) {
+        QVERIFY(QFile::setPermissions(m_file, QFile::ReadOwner | others));
+        QVERIFY(!node.start(withKey(m_file)));
+        QCOMPARE(node.waitForExit(), 1);
+        QVERIFY2(node.log().contains("chmod o=") && node.log().contains("defaultMode"), node.log());
+    }
     QVERIFY(!QFile::exists(node.dataFile()));
 
     QVERIFY(QFile::setPermissions(m_file, QFile::ReadOwner | QFile::ReadGroup));
@@ -195,6 +236,38 @@ void TestKeyFile::aChangedFileIsReadAfterSighup()
     QTRY_VERIFY_WITH_TIMEOUT(!hasOtherOldKey(a, token) && !hasOtherOldKey(b, token), patienceMs);
     RestClient(a.port()).put("/app/shop", applicationBody("shop"), token);
     QTRY_COMPARE_WITH_TIMEOUT(RestClient(b.port()).get("/app/shop", token).status, 200, patienceMs);
+}
+
+void TestKeyFile::aChangedFileIsReadWithoutASignal()
+{
+    NodeProcess node;
+    QVERIFY2(node.start(withKey(m_file)), node.log());
+    write(m_file, ClusterKeys::newLine());
+    QTRY_COMPARE_WITH_TIMEOUT(countOfMembers(node, tokenField(contentOf(m_file))), 1, patienceMs);
+}
+
+void TestKeyFile::inATerminalSighupReloadsAndClosingStops()
+{
+    const int terminal = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC);
+    QCOMPARE(unlockpt(terminal), 0);
+    const QString log = m_folder->filePath(u"log"_s);
+    QProcess node;
+    node.setStandardErrorFile(log);
+    node.start(u"setsid"_s,
+               QStringList{u"sh"_s, u"-c"_s, uR"(exec env --default-signal=HUP "$@" <"$0")"_s,
+                           QString::fromLatin1(ptsname(terminal)), QStringLiteral(NESOID_PATH),
+                           u"--address=127.0.0.1"_s, u"--port=0"_s, u"--data-file"_s, m_folder->filePath(u"nesoi.db"_s)}
+                   + withKey(m_file));
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(log).contains(" serves "), patienceMs);
+    write(m_file, ClusterKeys::newLine());
+    QVERIFY(node.processId() > 0);
+    kill(static_cast<pid_t>(node.processId()), SIGHUP);
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(log).contains("key file has changed"), patienceMs);
+    QVERIFY(!contentOf(log).contains("Stopping"));
+
+    close(terminal);
+    QVERIFY(node.waitForFinished(patienceMs));
+    QVERIFY2(contentOf(log).contains("Stopped."), contentOf(log));
 }
 
 void TestKeyFile::aMemberWithARemovedKeyIsShutOut()

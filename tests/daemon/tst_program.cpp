@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "nodeprocess.h"
+#include "restclient.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -9,6 +10,8 @@
 #include <QtTest>
 
 #include <algorithm>
+#include <atomic>
+#include <future>
 
 #include <sys/resource.h>
 
@@ -31,6 +34,8 @@ private Q_SLOTS:
     void checkOfAMissingDataFileIsFineAndMakesNone();
     void checkOfASoundDataFileIsFine();
     void checkOfAForeignDataFileIsCode1AndOneSentence();
+    void checkWorksBesideANodeThatWrites();
+    void checkBesideANodeFindsDamage();
     void takenPortIsCode1AndOneSentence();
 
     void otherUsersCannotReadTheDataFile();
@@ -100,6 +105,44 @@ void ProgramTest::checkOfAForeignDataFileIsCode1AndOneSentence()
     QCOMPARE(node.run(settings(node, {u"--check"_s})), 1);
     QVERIFY(node.log().startsWith("nesoid: "));
     QCOMPARE(node.log().count('\n'), 1);
+}
+
+void ProgramTest::checkWorksBesideANodeThatWrites()
+{
+    NodeProcess node;
+    QVERIFY2(node.start({u"--history-size"_s, u"0"_s}), node.log().constData()); // So it also deletes rows.
+    std::atomic<bool> isDone = false;
+    auto writes = std::async(std::launch::async, [&isDone, port = node.port()] {
+        RestClient client(port);
+        for (int i = 0; i == 0 || !isDone; ++i) {
+            if (client.put("/app/shop", applicationBody("shop", QByteArray::number(i))).status / 100 != 2)
+                return false;
+        }
+        return true;
+    });
+    NodeProcess check;
+    bool isFine = true;
+    for (int i = 0; i < 10 && isFine; ++i)
+        isFine = check.run(settings(node, {u"--check"_s})) == 0;
+    isDone = true;
+    QVERIFY2(isFine, check.log().constData());
+    QVERIFY2(writes.get(), node.log().constData());
+
+    const QByteArray last = RestClient(node.port()).get("/app/shop").body;
+    node.kill();
+    QVERIFY2(node.start(), node.log().constData());
+    QCOMPARE(RestClient(node.port()).get("/app/shop").body, last);
+}
+
+void ProgramTest::checkBesideANodeFindsDamage()
+{
+    NodeProcess node;
+    QVERIFY2(node.start(), node.log().constData());
+    QCOMPARE(RestClient(node.port()).put("/app/shop", applicationBody("shop")).status, 201);
+    QCOMPARE(QProcess::execute(u"sqlite3"_s, {node.dataFile(), u".timeout 60000"_s, u"UPDATE log SET time = 1"_s}), 0);
+    NodeProcess check;
+    QCOMPARE(check.run(settings(node, {u"--check"_s})), 1);
+    QVERIFY2(check.log().contains("is damaged"), check.log().constData());
 }
 
 void ProgramTest::takenPortIsCode1AndOneSentence()

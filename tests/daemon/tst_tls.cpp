@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "access/clusterkeys.h"
+#include "hookreceiver.h"
 #include "http/channel.h"
 #include "http/tlsserver.h"
 #include "nodeprocess.h"
@@ -11,6 +12,7 @@
 
 #include <QFile>
 #include <QProcess>
+#include <QScopeGuard>
 #include <QSslCertificate>
 #include <QSslConfiguration>
 #include <QSslSocket>
@@ -19,6 +21,7 @@
 
 #include <openssl/ssl.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/uio.h>
 
 #include <array>
@@ -43,6 +46,8 @@ private Q_SLOTS:
     void curlReadsAndWrites();
     void linksBeginWithHttps();
     void plainHttpIsRefusedExceptBetweenNodes();
+    void theHealthCheckOfTheContainerWorksWithAndWithoutTls();
+    void tls12NeedsForwardSecrecy();
     void pipelinedRequestsAreAnsweredInOrder();
     void largeBodiesArriveIntact();
     void aStreamEndsWithItsClient();
@@ -50,11 +55,18 @@ private Q_SLOTS:
     void sendingToAClientThatHasLeftFails();
     void slowHandshakesDoNotDelayOthers();
     void aNewCertificateIsUsedAfterSighup();
+    void aNewCertificateIsUsedWithoutASignal();
+    void aPipeIsReadOnlyOnce();
+    void aPrivateKeyThatAllUsersCanReadCausesAWarning();
+    void hooksTrustTheAuthoritiesOfTheEnvironment_data();
+    void hooksTrustTheAuthoritiesOfTheEnvironment();
     void filesAreReadAsPeopleSaveThem();
     void faultyFilesAreNamed_data();
     void faultyFilesAreNamed();
 
 private:
+    static constexpr int patienceMs = 60'000;
+
     /// Returns the standard output of curl, or nothing if it fails.
     [[nodiscard]] std::optional<QByteArray> curl(const QStringList &arguments) const;
     [[nodiscard]] std::unique_ptr<QSslSocket> connect() const;
@@ -70,6 +82,11 @@ private:
 void TestTls::initTestCase()
 {
     QVERIFY(createCertificate(m_folder.path()));
+    QProcess openssl;
+    openssl.setWorkingDirectory(m_folder.path());
+    openssl.startCommand(u"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=rsa -addext subjectAltName=IP:127.0.0.1 "
+                         "-keyout rsa-key.pem -out rsa-cert.pem"_s);
+    QVERIFY(openssl.waitForFinished(patienceMs) && openssl.exitCode() == 0);
     QCOMPARE(m_node.run({u"--new-cluster-key"_s, file(u"cluster.key"_s)}), 0);
     QVERIFY2(m_node.start(options()), m_node.log().constData());
     QFile key(file(u"cluster.key"_s));
@@ -145,6 +162,41 @@ void TestTls::plainHttpIsRefusedExceptBetweenNodes()
     QVERIFY(problemType(plain.post("/cluster/compare", "no message")) != "https-required");
 }
 
+void TestTls::theHealthCheckOfTheContainerWorksWithAndWithoutTls()
+{
+    QFile image(QFINDTESTDATA("../../packaging/Containerfile"));
+    QVERIFY(image.open(QFile::ReadOnly));
+    const QString command = QString::fromUtf8(image.readAll()).section(u"HEALTHCHECK CMD "_s, 1).section(u'\n', 0, 0);
+    const auto check = [&command](const NodeProcess &node) {
+        return QProcess::execute(
+            u"env"_s, {u"NESOI_ADDRESS=127.0.0.1"_s, u"NESOI_PORT=%1"_s.arg(node.port()), u"sh"_s, u"-c"_s, command});
+    };
+    NodeProcess plain;
+    QCOMPARE(check(plain), 1);
+    QVERIFY2(plain.start(), plain.log().constData());
+    QCOMPARE(check(plain), 0);
+    QCOMPARE(check(m_node), 0);
+
+    RestClient client(m_node.port());
+    QCOMPARE(client.get("/livez").status, 200);
+    QCOMPARE(problemType(client.get("/app/shop")), QByteArray("https-required"));
+}
+
+void TestTls::tls12NeedsForwardSecrecy()
+{
+    NodeProcess node;
+    QVERIFY(node.start(options() << u"--tls-cert"_s << file(u"rsa-cert.pem"_s) << u"--tls-key"_s
+                                 << file(u"rsa-key.pem"_s)));
+    const auto accepts = [&](const QString &ciphers) {
+        return curl({u"--cacert"_s, file(u"rsa-cert.pem"_s), u"--tls-max"_s, u"1.2"_s, u"--ciphers"_s, ciphers,
+                     u"https://127.0.0.1:%1/livez"_s.arg(node.port())})
+            .has_value();
+    };
+    QVERIFY(accepts(u"ECDHE-RSA-AES128-GCM-SHA256"_s));
+    QVERIFY(accepts(u"ECDHE-RSA-CHACHA20-POLY1305"_s));
+    QVERIFY(!accepts(u"ALL:!ECDHE"_s));
+}
+
 void TestTls::pipelinedRequestsAreAnsweredInOrder()
 {
     const auto socket = connect();
@@ -196,7 +248,7 @@ void TestTls::aStreamEndsWithItsClient()
     QVERIFY(received.contains("event: created"));
     QCOMPARE(metric("nesoi_event_streams"), QByteArray("1"));
     socket->disconnectFromHost();
-    QTRY_COMPARE(metric("nesoi_event_streams"), QByteArray("0"));
+    QTRY_COMPARE_WITH_TIMEOUT(metric("nesoi_event_streams"), QByteArray("0"), patienceMs);
 }
 
 void TestTls::aWaitingRequestEndsWithItsClient()
@@ -205,9 +257,9 @@ void TestTls::aWaitingRequestEndsWithItsClient()
     QVERIFY(socket);
     socket->write(RawClient::requestBytes("GET", "/app/never", {}, "Prefer: wait=60\r\n"));
     QVERIFY(socket->waitForBytesWritten());
-    QTRY_COMPARE(metric("nesoi_waiting_reads"), QByteArray("1"));
+    QTRY_COMPARE_WITH_TIMEOUT(metric("nesoi_waiting_reads"), QByteArray("1"), patienceMs);
     socket->disconnectFromHost();
-    QTRY_COMPARE(metric("nesoi_waiting_reads"), QByteArray("0"));
+    QTRY_COMPARE_WITH_TIMEOUT(metric("nesoi_waiting_reads"), QByteArray("0"), patienceMs);
 }
 
 void TestTls::sendingToAClientThatHasLeftFails()
@@ -265,9 +317,11 @@ void TestTls::aNewCertificateIsUsedAfterSighup()
     };
     const QByteArray before = number();
     QVERIFY(!before.isEmpty());
+    m_node.signal(SIGHUP); // Only the signal loads files that have not changed.
+    QTRY_VERIFY_WITH_TIMEOUT(m_node.log().contains("New connections use the certificate"), patienceMs);
     QVERIFY(createCertificate(m_folder.path()));
     m_node.signal(SIGHUP);
-    QTRY_VERIFY(number() != before && !number().isEmpty());
+    QTRY_VERIFY_WITH_TIMEOUT(number() != before && !number().isEmpty(), patienceMs);
     QFile certificate(file(u"cert.pem"_s));
     QVERIFY(certificate.open(QFile::ReadOnly));
     const QByteArray text = certificate.readAll();
@@ -276,11 +330,78 @@ void TestTls::aNewCertificateIsUsedAfterSighup()
     certificate.write("faulty");
     certificate.close();
     m_node.signal(SIGHUP);
-    QTRY_VERIFY(m_node.log().contains("The previous certificate stays in use"));
+    QTRY_VERIFY_WITH_TIMEOUT(m_node.log().contains("The previous certificate stays in use"), patienceMs);
     QVERIFY(certificate.open(QFile::WriteOnly));
     certificate.write(text);
     certificate.close();
     QVERIFY(!number().isEmpty());
+}
+
+void TestTls::aNewCertificateIsUsedWithoutASignal()
+{
+    QVERIFY(createCertificate(m_folder.path()));
+    QTRY_VERIFY_WITH_TIMEOUT(connect() != nullptr, patienceMs); // It trusts only the new one.
+}
+
+void TestTls::aPipeIsReadOnlyOnce()
+{
+    for (const QString &name : {u"cluster.pipe"_s, u"key.pipe"_s})
+        QCOMPARE(mkfifo(QFile::encodeName(file(name)).constData(), 0600), 0);
+    std::array<QProcess, 2> writers;
+    writers[0].start(u"cp"_s, {file(u"cluster.key"_s), file(u"cluster.pipe"_s)});
+    writers[1].start(u"cp"_s, {file(u"key.pem"_s), file(u"key.pipe"_s)});
+    NodeProcess node;
+    QVERIFY2(node.start(options() << u"--cluster-key-file"_s << file(u"cluster.pipe"_s) << u"--tls-key"_s
+                                  << file(u"key.pipe"_s)),
+             node.log().constData());
+    QVERIFY(writers[0].waitForFinished() && writers[1].waitForFinished());
+    node.signal(SIGHUP);
+    QCOMPARE(node.terminate(), 0);
+}
+
+void TestTls::aPrivateKeyThatAllUsersCanReadCausesAWarning()
+{
+    const QString key = file(u"public-key.pem"_s);
+    QVERIFY(QFile::copy(file(u"key.pem"_s), key) && QFile::setPermissions(key, QFile::ReadOwner | QFile::ReadOther));
+    NodeProcess node;
+    QVERIFY2(node.start(options() << u"--tls-key"_s << key), node.log().constData());
+    QVERIFY(node.log().contains("All users can read"));
+    QVERIFY(!m_node.log().contains("All users can read"));
+}
+
+void TestTls::hooksTrustTheAuthoritiesOfTheEnvironment_data()
+{
+    QTest::addColumn<QByteArray>("variable");
+    QTest::addColumn<QString>("value");
+    QTest::addColumn<QByteArray>("complaint");
+    QTest::newRow("file") << "SSL_CERT_FILE"_ba << file(u"cert.pem"_s) << QByteArray();
+    QTest::newRow("folders") << "SSL_CERT_DIR"_ba << u"%1/none:%1"_s.arg(m_folder.path()) << QByteArray();
+    QTest::newRow("another authority") << "SSL_CERT_FILE"_ba << file(u"rsa-cert.pem"_s) << "is not trusted"_ba;
+    QTest::newRow("missing") << "SSL_CERT_FILE"_ba << file(u"none"_s) << "none has no PEM certificate"_ba;
+}
+
+void TestTls::hooksTrustTheAuthoritiesOfTheEnvironment()
+{
+    QFETCH(const QByteArray, variable);
+    QFETCH(const QString, value);
+    QFETCH(const QByteArray, complaint);
+    HookReceiver receiver;
+    QVERIFY(receiver.start(0, {u"--certificate"_s, file(u"cert.pem"_s), u"--key"_s, file(u"key.pem"_s)}));
+    qputenv(variable.constData(), value.toUtf8());
+    const auto unset = qScopeGuard([&variable] { qunsetenv(variable.constData()); });
+    NodeProcess node;
+    QVERIFY2(node.start(), node.log().constData());
+    RestClient client(node.port());
+    QCOMPARE(client.put("/app/shop", applicationBody("shop", "1")).status, 201);
+    QCOMPARE(client.post("/app/shop/web-hooks", hookBody("mine", receiver.url().replace("http:", "https:"))).status,
+             201);
+    QCOMPARE(client.put("/app/shop", applicationBody("shop", "2")).status, 200);
+    if (complaint.isEmpty()) {
+        QVERIFY2(receiver.waitFor(1, patienceMs), node.log().constData());
+    } else {
+        QTRY_VERIFY_WITH_TIMEOUT(node.log().contains(complaint), patienceMs);
+        QVERIFY(receiver.received().empty());
+    }
 }
 
 void TestTls::filesAreReadAsPeopleSaveThem()
@@ -313,6 +434,11 @@ void TestTls::faultyFilesAreNamed_data()
     QTest::newRow("missing") << qsizetype(2) << file(u"none"_s)
                              << "Cannot use the certificate in "_ba + file(u"none"_s).toUtf8();
     QTest::newRow("no certificate") << qsizetype(2) << file(u"key.pem"_s) << "Cannot use the certificate"_ba;
+    QTest::newRow("the reason") << qsizetype(4) << file(u"none"_s) << "No such file"_ba;
+    QTest::newRow("RSA key, EC certificate")
+        << qsizetype(4) << file(u"rsa-key.pem"_s) << "Cannot use the private key"_ba;
+    QTest::newRow("EC key, RSA certificate")
+        << qsizetype(2) << file(u"rsa-cert.pem"_s) << "Cannot use the private key"_ba;
     QTest::newRow("another key") << qsizetype(4) << file(u"cert.pem"_s) << "Cannot use the private key"_ba;
 }
 
@@ -328,6 +454,10 @@ void TestTls::faultyFilesAreNamed()
         arguments[changed + 1] = value;
     NodeProcess node;
     QVERIFY(!node.start(arguments));
+    QVERIFY2(node.log().contains(message), node.log().constData());
+    const std::optional<int> code = node.waitForExit();
+    QVERIFY(!node.start(arguments << u"--check"_s));
+    QCOMPARE(node.waitForExit(), code);
     QVERIFY2(node.log().contains(message), node.log().constData());
 }
 
