@@ -3,9 +3,11 @@
 
 """How nesoi reaches a node: tokens, certificates and proxies."""
 
+import os
 import subprocess
 
-from processes import ClientTest, free_port
+from processes import LIMIT, ClientTest, clean_environment, free_port
+from running import needs_mounts
 
 
 class Connections(ClientTest):
@@ -31,6 +33,20 @@ class Connections(ClientTest):
                 authority.write_text(head + node.certificate.read_text(), encoding, newline=end)
                 result = self.call(node, "members", "--token-file", token, "--ca", authority)
                 self.assertEqual(result.returncode, 0, result.stderr)
+
+    @needs_mounts
+    def test_ca_replaces_the_authorities_of_the_system(self):
+        node = self.start_secure_node()
+        (self.folder / "token").write_text(node.token)
+        script = """mkdir system && cp cert.pem system/ca-certificates.crt && openssl rehash system
+            openssl req -x509 -newkey ed25519 -nodes -subj /CN=other -keyout other.key -out other.pem
+            mount --bind system /etc/ssl/certs
+            "$@" >&2; echo $?
+            "$@" --ca other.pem; echo $?"""
+        result = subprocess.run(["unshare", "-Urm", "sh", "-c", script, "sh", os.path.abspath(self.nesoi), "members",
+                                 "--node", node.url, "--token-file", "token"],
+                                cwd=self.folder, env=clean_environment(), capture_output=True, text=True, timeout=LIMIT)
+        self.assertEqual(result.stdout.split(), ["0", "3"], result.stderr)
 
     def test_a_token_can_come_from_a_pipe(self):
         node = self.start_secure_node()
