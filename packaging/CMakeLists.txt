@@ -78,7 +78,7 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
 set(CPACK_DEBIAN_NESOID_PACKAGE_NAME nesoid)
 set(CPACK_DEBIAN_NESOID_PACKAGE_SECTION net)
-set(CPACK_DEBIAN_NESOID_PACKAGE_DEPENDS passwd) # Has useradd.
+set(CPACK_DEBIAN_NESOID_PACKAGE_DEPENDS "ca-certificates, passwd") # For https web-hooks, and useradd.
 set(CPACK_DEBIAN_NESOID_PACKAGE_CONTROL_EXTRA
     ${CMAKE_CURRENT_SOURCE_DIR}/conffiles
     ${CMAKE_CURRENT_SOURCE_DIR}/debian/postinst
@@ -87,11 +87,14 @@ set(CPACK_DEBIAN_NESOID_PACKAGE_CONTROL_EXTRA
 
 set(CPACK_DEBIAN_NESOI-CLIENT_PACKAGE_NAME nesoi-client)
 set(CPACK_DEBIAN_NESOI-CLIENT_PACKAGE_SECTION net)
+set(CPACK_DEBIAN_NESOI-CLIENT_PACKAGE_DEPENDS ca-certificates)
 
 set(CPACK_DEBIAN_NESOI-ADMIN_PACKAGE_NAME nesoi-admin)
 set(CPACK_DEBIAN_NESOI-ADMIN_PACKAGE_SECTION net)
+set(CPACK_DEBIAN_NESOI-ADMIN_PACKAGE_DEPENDS ca-certificates)
 if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
-    set(CPACK_DEBIAN_NESOI-ADMIN_PACKAGE_DEPENDS qt6-svg-plugins) # Draws the icons. On Debian 12, the library has it.
+    # Draws the icons. On Debian 12, the library has it.
+    string(APPEND CPACK_DEBIAN_NESOI-ADMIN_PACKAGE_DEPENDS ", qt6-svg-plugins")
 endif()
 # Has Qt's own texts, such as those of fields' menus.
 set(CPACK_DEBIAN_NESOI-ADMIN_PACKAGE_RECOMMENDS qt6-translations-l10n)
