@@ -18,7 +18,7 @@ target_include_directories(nesoi-test-support PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}
 target_compile_definitions(nesoi-test-support
     PRIVATE HOOK_RECEIVER_PATH="${CMAKE_CURRENT_SOURCE_DIR}/hookreceiver.py"
     PUBLIC NESOID_PATH="$<TARGET_FILE:nesoid>")
-target_link_libraries(nesoi-test-support PUBLIC nesoi-core)
+target_link_libraries(nesoi-test-support PUBLIC nesoi-core Qt6::Test)
 add_dependencies(nesoi-test-support nesoid)
 
 add_library(nesoi-hanging-disk MODULE hangingdisk.cpp)
@@ -28,6 +28,12 @@ nesoi_tests(daemon-tests nesoi-daemon nesoi-test-support SQLite::SQLite3 ZLIB::Z
 target_sources(daemon-tests PRIVATE faultyvfs.cpp)
 target_compile_definitions(daemon-tests PRIVATE HANGING_DISK_PATH="$<TARGET_FILE:nesoi-hanging-disk>")
 add_dependencies(daemon-tests nesoi-hanging-disk)
+# Nodes keep sending to the port of a member that has ended. A node of another test may get that port and must not join.
+get_directory_property(tests TESTS)
+list(REMOVE_ITEM tests tst_options tst_program) # They test the defaults.
+foreach(test IN LISTS tests)
+    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT NESOI_CLUSTER=${test})
+endforeach()
 if(NOT NESOI_LIBSYSTEMD)
     set_tests_properties(tst_systemd PROPERTIES DISABLED ON)
 endif()

@@ -3,18 +3,22 @@
 
 #include "eventclient.h"
 
+#include <QDeadlineTimer>
+
 namespace nesoi
 {
 
 EventClient::EventClient(quint16 port, QByteArrayView target, QByteArrayView fields, int timeoutMs, int receiveBuffer)
     : m_connection(port, timeoutMs, receiveBuffer)
+    , m_timeoutMs(timeoutMs)
 {
     m_head = m_connection.request("GET", target, {}, fields).value_or(RawResponse{});
 }
 
 std::optional<StreamEvent> EventClient::next()
 {
-    while (readBlock()) {
+    const QDeadlineTimer deadline(m_timeoutMs); // A stream without events still has a `position` now and then.
+    while (!deadline.hasExpired() && readBlock()) {
         if (m_block.type != "position")
             return StreamEvent{m_id, m_block.type, m_block.data};
     }

@@ -31,7 +31,7 @@ class EventClient
 public:
     /// Requests a stream; head() is the response. fields: further header fields, each "Name: value\r\n".
     explicit EventClient(quint16 port, QByteArrayView target = "/events", QByteArrayView fields = {},
-                         int timeoutMs = 10'000, int receiveBuffer = 0);
+                         int timeoutMs = testPatienceMs, int receiveBuffer = 0);
 
     [[nodiscard]] const RawResponse &head() const { return m_head; }
 
@@ -52,6 +52,7 @@ private:
     void take(QByteArrayView line);
 
     RawClient m_connection;
+    int m_timeoutMs;
     RawResponse m_head;
     QByteArray m_text; ///< Received, not read yet.
     QByteArray m_id;

@@ -19,8 +19,6 @@ namespace nesoi
 namespace
 {
 
-constexpr int listensWithinMs = 30'000;
-
 ReceivedNotification readNotification(const QJsonObject &object)
 {
     ReceivedNotification notification{.atUs = static_cast<qint64>(object["at"_L1].toDouble() * 1e6),
@@ -62,7 +60,7 @@ bool HookReceiver::start(quint16 port, const QStringList &options)
     const QStringList arguments{QStringLiteral(HOOK_RECEIVER_PATH), u"--address"_s, m_address, u"--port"_s,
                                 QString::number(port)};
     m_process.start(u"python3"_s, arguments + options);
-    const QDeadlineTimer deadline(listensWithinMs);
+    const QDeadlineTimer deadline(testPatienceMs);
     while (!m_process.canReadLine() && m_process.state() != QProcess::NotRunning && !deadline.hasExpired())
         m_process.waitForReadyRead(static_cast<int>(deadline.remainingTime()));
     const QList<QByteArray> ports = m_process.readLine().trimmed().split(' ');
@@ -98,7 +96,7 @@ bool HookReceiver::waitFor(qsizetype count, int timeoutMs)
     // The last parameter decides whether there is a response.
     const QByteArray answer
         = ask("/received?count=1&after=" + QByteArray::number(count - 1) + "&wait=" + QByteArray::number(timeoutMs),
-              timeoutMs + 10'000);
+              timeoutMs + testPatienceMs);
     return count <= 0 || !QJsonDocument::fromJson(answer).array().isEmpty();
 }
 

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "../patience.h"
+
 #include <QByteArray>
 #include <QByteArrayView>
 #include <QProcess>
@@ -50,12 +52,13 @@ public:
     /// Returns the requests since it was started, without the first ones.
     [[nodiscard]] std::vector<ReceivedNotification> received(qsizetype after = 0);
     /// Waits until this many requests have arrived since it was started. Returns false after a timeout.
-    [[nodiscard]] bool waitFor(qsizetype count, int timeoutMs = 10'000);
+    [[nodiscard]] bool waitFor(qsizetype count, int timeoutMs = testPatienceMs);
     /// Makes it respond to requests for this target with this status, whatever the path says.
     [[nodiscard]] bool answer(QByteArrayView target, int status);
 
 private:
-    [[nodiscard]] QByteArray ask(QByteArrayView target, int timeoutMs = 10'000) const; ///< Returns null if it fails.
+    [[nodiscard]] QByteArray ask(QByteArrayView target,
+                                 int timeoutMs = testPatienceMs) const; ///< Returns null if it fails.
 
     QString m_address;
     QProcess m_process;

@@ -13,6 +13,7 @@ apart:
     /ok                       200; ?bytes=N: with a body of that many
     /status?code=503          that status, with the body "status 503"; ?body=TEXT: that body
     /slow?ms=100              200 after a while
+    /held                     200 after the first GET /answer
     /hang                     nothing, ever
     /close-at-once            closes without an answer
     /close-in-head            closes in the middle of the fields
@@ -74,6 +75,7 @@ class Receiver:
         self.received = []
         self.waiting = []  # (count, future)
         self.answers = {}
+        self.has_answer = asyncio.Event()
         self.connections = []  # Without a reference, Python would close one that hangs.
 
     def add(self, notification):
@@ -192,6 +194,7 @@ class Connection(asyncio.Protocol):
             answer = [printed(notification) for notification in self.receiver.received[after:]]
         elif path == "/answer":
             self.receiver.answers[query["path"]] = int(query["code"])
+            self.receiver.has_answer.set()
         self.transport.write(response(200, json.dumps(answer).encode()))
 
     async def write(self, data):
@@ -257,6 +260,10 @@ class Connection(asyncio.Protocol):
 
     async def run_slow(self, query):
         await asyncio.sleep(int(query["ms"]) / 1000)
+        self.transport.write(OK)
+
+    async def run_held(self, query):
+        await self.receiver.has_answer.wait()
         self.transport.write(OK)
 
     async def run_flood(self, query):

@@ -7,6 +7,7 @@
 #include <QFile>
 
 #include <signal.h>
+#include <sys/wait.h>
 
 using namespace Qt::StringLiterals;
 
@@ -25,7 +26,6 @@ namespace nesoi
 namespace
 {
 
-constexpr int startTimeoutMs = 30'000;
 constexpr int pollMs = 2;
 
 /// Returns the port that the node has logged; 0: not yet.
@@ -46,6 +46,11 @@ QStringList clusterOptions(std::initializer_list<const NodeProcess *> seeds, con
     for (const NodeProcess *seed : seeds)
         options << u"--seed"_s << u"127.0.0.1:%1"_s.arg(seed->port());
     return options + further;
+}
+
+QStringList patientClusterOptions(std::initializer_list<const NodeProcess *> seeds)
+{
+    return clusterOptions(seeds, {u"--gossip-interval"_s, u"1000"_s});
 }
 
 bool createCertificate(const QString &folder)
@@ -74,7 +79,7 @@ NodeProcess::~NodeProcess()
 bool NodeProcess::start(const QStringList &options)
 {
     launch(QStringList{u"--address"_s, u"127.0.0.1"_s, u"--port"_s, u"0"_s, u"--data-file"_s, m_dataFile} + options);
-    const QDeadlineTimer deadline(startTimeoutMs);
+    const QDeadlineTimer deadline(testPatienceMs);
     m_port = portInLog(log());
     while (m_port == 0 && isRunning() && !deadline.hasExpired()) {
         m_process.waitForFinished(pollMs);
@@ -123,6 +128,13 @@ void NodeProcess::signal(int number)
 {
     if (pid() > 0)
         ::kill(static_cast<pid_t>(pid()), number);
+}
+
+void NodeProcess::suspend()
+{
+    signal(SIGSTOP);
+    siginfo_t state{};
+    waitid(P_PID, static_cast<id_t>(pid()), &state, WSTOPPED | WEXITED | WNOWAIT | __WALL);
 }
 
 std::optional<int> NodeProcess::waitForExit(int timeoutMs)

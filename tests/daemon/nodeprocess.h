@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "../patience.h"
+
 #include <QByteArray>
 #include <QProcess>
 #include <QString>
@@ -29,6 +31,9 @@ class NodeProcess;
 /// need not wait long for failure detection.
 [[nodiscard]] QStringList clusterOptions(std::initializer_list<const NodeProcess *> seeds = {},
                                          const QStringList &further = {});
+
+/// The same with slow gossip, for tests in which a member that stalls for some seconds must not count as dead.
+[[nodiscard]] QStringList patientClusterOptions(std::initializer_list<const NodeProcess *> seeds = {});
 
 /// Creates cert.pem and key.pem in a folder: a certificate for 127.0.0.1 that nothing else has signed.
 [[nodiscard]] bool createCertificate(const QString &folder);
@@ -59,8 +64,9 @@ public:
 
     void kill(); ///< Kills it with SIGKILL and waits for its end.
     void signal(int number); ///< The same without waiting.
+    void suspend(); ///< Sends SIGSTOP and waits until it has stopped. SIGCONT resumes it.
     /// Waits for its end. Returns its exit code, or nothing after a timeout or a crash.
-    [[nodiscard]] std::optional<int> waitForExit(int timeoutMs = 20'000);
+    [[nodiscard]] std::optional<int> waitForExit(int timeoutMs = testPatienceMs);
     /// Sends SIGTERM and waits for its end.
     [[nodiscard]] std::optional<int> terminate();
 

@@ -30,7 +30,7 @@ public:
         sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
         std::strncpy(address.sun_path, path.constData(), sizeof address.sun_path - 1);
         ::bind(m_socket, reinterpret_cast<const sockaddr *>(&address), sizeof address);
-        const timeval timeout{.tv_sec = 20, .tv_usec = 0};
+        const timeval timeout{.tv_sec = testPatienceMs / 1000, .tv_usec = 0};
         ::setsockopt(m_socket, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
         qputenv("NOTIFY_SOCKET", path);
         qputenv("WATCHDOG_USEC", "300000");

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "../patience.h"
+
 #include <QByteArray>
 #include <QByteArrayView>
 
@@ -32,7 +34,7 @@ class RawClient
 public:
     /// Connects; isOpen() returns whether that succeeded. timeoutMs: of each later call. receiveBuffer: approximate
     /// size of the kernel's receive buffer in bytes; 0: the default.
-    explicit RawClient(quint16 port, int timeoutMs = 10'000, int receiveBuffer = 0);
+    explicit RawClient(quint16 port, int timeoutMs = testPatienceMs, int receiveBuffer = 0);
     /// Changes the size of the kernel's receive buffer. With a small one, the rest of a stream can take minutes.
     void setReceiveBuffer(int bytes);
     ~RawClient();

@@ -34,7 +34,6 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int patienceMs = 20'000;
 const QByteArray key = QByteArray(32, 'k').toBase64() + '\n';
 
 QByteArray adminTokenOf(const QByteArray &clusterKey)
@@ -291,7 +290,7 @@ bool TestAccess::awaitWaitingReads(int count) const
 {
     const QByteArray metric = "\nnesoi_waiting_reads " + QByteArray::number(count) + '\n';
     return QTest::qWaitFor([&] { return m_node->client().get("/metrics", bearer(admin)).body.contains(metric); },
-                           patienceMs);
+                           testPatienceMs);
 }
 
 void TestAccess::everyRequestNeedsItsRight_data()
@@ -466,12 +465,12 @@ void TestAccess::administratorsCanChangeWhileTheNodeRuns()
     const QByteArray nextKey = QByteArray(32, 'n').toBase64() + '\n';
     const auto status = [&](const QByteArray &token) { return m_node->client().get("/tokens", bearer(token)).status; };
     m_node->setKeys(nextKey + key);
-    QTRY_COMPARE_WITH_TIMEOUT(status(adminTokenOf(nextKey)), 200, patienceMs);
+    QTRY_COMPARE(status(adminTokenOf(nextKey)), 200);
     QCOMPARE(status(admin), 200);
     m_node->setKeys(nextKey);
-    QTRY_COMPARE_WITH_TIMEOUT(status(admin), 401, patienceMs);
+    QTRY_COMPARE(status(admin), 401);
     m_node->setKeys(key);
-    QTRY_COMPARE_WITH_TIMEOUT(status(admin), 200, patienceMs);
+    QTRY_COMPARE(status(admin), 200);
     QCOMPARE(status(adminTokenOf(nextKey)), 401);
 }
 
@@ -481,10 +480,10 @@ void TestAccess::allNodesKnowATokenAndItsEnd()
     QVERIFY2(other.startWithKey(clusterOptions({m_node.get()})), other.log());
     const QByteArray token = m_node->createToken("ci", R"({"/app": "read"})");
     const auto status = [&] { return other.client().get("/app", bearer(token)).status; };
-    QTRY_COMPARE_WITH_TIMEOUT(status(), 200, patienceMs);
+    QTRY_COMPARE(status(), 200);
     QCOMPARE(other.client().remove("/tokens/ci", bearer(admin)).status, 204);
     QCOMPARE(status(), 401);
-    QTRY_COMPARE_WITH_TIMEOUT(m_node->client().get("/app", bearer(token)).status, 401, patienceMs);
+    QTRY_COMPARE(m_node->client().get("/app", bearer(token)).status, 401);
 }
 
 void TestAccess::secretsAppearNowhere()
@@ -648,18 +647,18 @@ void TestAccess::aLongPollIgnoresWhatMayNotBeRead()
     const QByteArray token = m_node->createToken("partial", R"({"/app/seen": "read"})");
     const QByteArray tag = client.get("/app", bearer(token)).field("ETag");
     RawClient waiting(m_node->port());
-    waiting.send("GET /app HTTP/1.1\r\nHost: node\r\nPrefer: wait=60\r\nIf-None-Match: " + tag + "\r\n" + bearer(token)
+    waiting.send("GET /app HTTP/1.1\r\nHost: node\r\nPrefer: wait=300\r\nIf-None-Match: " + tag + "\r\n" + bearer(token)
                  + "\r\n");
     QVERIFY(awaitWaitingReads(1));
     client.put("/app/unseen", applicationBody("unseen", "1"), bearer(admin));
     client.put("/app/unseen", applicationBody("unseen", "2"), bearer(admin));
     client.get("/app", bearer(admin)); // By now the node has looked at the waiting requests.
-    QTest::qWait(100);
     QVERIFY(!waiting.hasInput());
     client.put("/app/seen", applicationBody("seen", "2"), bearer(admin));
     const auto response = waiting.readResponse();
     QVERIFY(response);
     QCOMPARE(namesIn(*response), QByteArrayList{"seen"});
+    QCOMPARE(response->field("ETag"), client.get("/app", bearer(token)).field("ETag")); // No earlier change ended it.
 }
 
 void TestAccess::theHistoryOfOthersIsLeftOut()
@@ -763,15 +762,15 @@ void TestAccess::streamsAndWaitingRequestsEndWithTheToken_data()
 void TestAccess::streamsAndWaitingRequestsEndWithTheToken()
 {
     QFETCH(const QByteArray, method);
-    const qint64 inTwoSeconds = (QDateTime::currentMSecsSinceEpoch() + 2999) * 1000;
-    const QByteArray time = HybridTime::fromMicroseconds(inTwoSeconds).toUpdatedAt().first(19);
+    const qint64 soon = (QDateTime::currentMSecsSinceEpoch() + 8999) * 1000;
+    const QByteArray time = HybridTime::fromMicroseconds(soon).toUpdatedAt().first(19);
     const QByteArray expires = method.isEmpty() ? R"(, "expires": ")" + time + '"' : QByteArray();
     const QByteArray token = m_node->createToken("brief", R"({"/app": "read"})", expires);
     const QByteArray other = m_node->createToken("other", R"({"/app": "read"})");
     EventClient events(m_node->port(), "/events", bearer(token));
     EventClient others(m_node->port(), "/events", bearer(other));
     RawClient waiting(m_node->port());
-    waiting.send("GET /app/nothing HTTP/1.1\r\nHost: node\r\nPrefer: wait=60\r\n" + bearer(token) + "\r\n");
+    waiting.send("GET /app/nothing HTTP/1.1\r\nHost: node\r\nPrefer: wait=300\r\n" + bearer(token) + "\r\n");
     QVERIFY(awaitWaitingReads(1));
     if (!method.isEmpty())
         QCOMPARE(
@@ -823,16 +822,17 @@ void TestAccess::aRequestIsRefusedBeforeItsBody()
 
 void TestAccess::refusedRequestsAreLoggedTenASecond()
 {
-    const QByteArray token = m_node->createToken("ci", R"({"/app": "read"})");
-    QTest::qWait(1100); // Earlier refusals count, too.
-    const qsizetype before = m_node->log().size();
-    RestClient client = m_node->client();
+    KeyedNode node; // Earlier refusals would count, too.
+    QVERIFY2(node.startWithKey(), node.log());
+    const QByteArray token = node.createToken("ci", R"({"/app": "read"})");
+    const qsizetype before = node.log().size();
+    RestClient client = node.client();
     QElapsedTimer timer;
     timer.start();
     QCOMPARE(client.put("/srv/s/h", hostBody("h"), bearer(token)).status, 403);
     for (int i = 0; i < 100; ++i)
         QCOMPARE(client.get("/app").status, 401);
-    const QStringList refused = QString::fromUtf8(m_node->log().sliced(before)).split(u'\n').filter(u"nesoi.access"_s);
+    const QStringList refused = QString::fromUtf8(node.log().sliced(before)).split(u'\n').filter(u"nesoi.access"_s);
     const qint64 seconds = timer.elapsed() / 1000 + 2; // That have begun.
     QVERIFY2(refused.size() >= 10 && refused.size() <= 10 * seconds, qPrintable(QString::number(refused.size())));
     QCOMPARE(refused.first().section(u": "_s, 1),

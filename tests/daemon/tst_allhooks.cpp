@@ -21,7 +21,6 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int patienceMs = isSanitized ? 90'000 : 30'000;
 constexpr const char *nobodysEndpoint = "http://127.0.0.1:1/"; ///< Nothing listens there.
 
 /// "-" comes before "/": the order is that of bytes.
@@ -106,7 +105,7 @@ bool TestAllHooks::tell(const QByteArray &application)
         const RawResponse hooks = m_client->get("/app/" + application + "/web-hooks");
         return hooks.body.count("\"last_status\": \"unreachable\"") == namesIn(hooks).size();
     };
-    return QTest::qWaitFor(areAllNotified, patienceMs);
+    return QTest::qWaitFor(areAllNotified, testPatienceMs);
 }
 
 void TestAllHooks::withoutHooksItIsEmpty()
@@ -261,8 +260,8 @@ void TestAllHooks::aChangeOfAnyHookIsNewsToWhoWaits()
     registerAll();
     const auto waitFor = [this](const QByteArray &target) {
         const QByteArray tag = m_client->get(target).field("ETag");
-        auto client = std::make_unique<RawClient>(m_node->port(), patienceMs);
-        client->send(RawClient::requestBytes("GET", target, {}, "Prefer: wait=60\r\n" + ifNoneMatch(tag)));
+        auto client = std::make_unique<RawClient>(m_node->port());
+        client->send(RawClient::requestBytes("GET", target, {}, "Prefer: wait=300\r\n" + ifNoneMatch(tag)));
         return client;
     };
     const auto all = waitFor("/web-hooks");
@@ -308,12 +307,12 @@ void TestAllHooks::aFollowerShowsWhatTheLeaderKnowsOfThousands()
     RestClient client(follower.port());
     const auto leader = [](RestClient &asked) { return jsonOf(asked.get("/cluster"))["leader"_L1].toString(); };
     const QString self = jsonOf(m_client->get("/cluster"))["self"_L1].toObject()["id"_L1].toString();
-    QTRY_COMPARE_WITH_TIMEOUT(leader(client), self, patienceMs);
+    QTRY_COMPARE(leader(client), self);
     // On a busy machine, the leader may respond too late. Then the states are missing.
     RawResponse response;
     const auto showsDeliveries = [&](const QByteArray &target, int count) {
         const auto isShown = [&] { return (response = client.get(target)).body.count("last_delivery") == count; };
-        return QTest::qWaitFor(isShown, patienceMs);
+        return QTest::qWaitFor(isShown, testPatienceMs);
     };
     QVERIFY(showsDeliveries("/web-hooks", hooks + 1));
     QCOMPARE(namesIn(response).size(), hooks + 1);

@@ -5,7 +5,6 @@
 #include "nodeprocess.h"
 #include "restclient.h"
 
-#include <QElapsedTimer>
 #include <QProcess>
 #include <QStandardPaths>
 #include <QTest>
@@ -140,10 +139,12 @@ int TestBodies::curl(const QStringList &arguments, const QByteArray &input)
 {
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
-    process.start(u"curl"_s, QStringList{u"-sS"_s, u"--noproxy"_s, u"*"_s, u"--max-time"_s, u"10"_s} + arguments);
+    process.start(u"curl"_s,
+                  QStringList{u"-sS"_s, u"--noproxy"_s, u"*"_s, u"--max-time"_s, QString::number(testPatienceMs / 1000)}
+                      + arguments);
     process.write(input);
     process.closeWriteChannel();
-    const bool hasEnded = process.waitForFinished();
+    const bool hasEnded = process.waitForFinished(testPatienceMs);
     m_output = process.readAll();
     return hasEnded ? process.exitCode() : -1;
 }
@@ -252,16 +253,18 @@ void TestBodies::boundsChunkedBodies()
 
 void TestBodies::tinyChunksTakeLinearTime()
 {
-    constexpr qint64 size = 4 * 1024 * 1024;
+    constexpr qint64 size = 64 * 1024;
     ChunkedBody body(size, maxExtra);
-    QElapsedTimer timer;
-    timer.start();
+    qint64 copied = 0;
+    const auto buffer = [&body] { return std::pair(quintptr(body.bytes().constData()), body.bytes().capacity()); };
     for (qint64 i = 0; i < size; ++i) {
+        const auto before = buffer();
         QByteArrayView chunk("1\r\nx\r\n");
         QVERIFY(body.decode(chunk));
+        copied += buffer() == before ? 0 : i;
     }
     QCOMPARE(body.bytes().size(), size);
-    QVERIFY2(timer.elapsed() < 20'000, QByteArray::number(timer.elapsed())); // Copying all each time takes 10 minutes.
+    QCOMPARE_LT(copied, 4 * size);
 }
 
 // ---- gzip

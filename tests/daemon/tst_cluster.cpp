@@ -6,6 +6,7 @@
 #include "rawclient.h"
 #include "restclient.h"
 
+#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QJsonArray>
 #include <QTcpSocket>
@@ -27,7 +28,6 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int patienceMs = isSanitized ? 120'000 : 30'000;
 constexpr int manyResources = isSanitized ? 1200 : 4000; ///< More than gossip alone brings to a new node.
 
 QByteArray putApplication(const NodeProcess &node, QByteArrayView name, QByteArrayView config = "{}")
@@ -131,7 +131,7 @@ void TestCluster::aWriteIsReadOnEveryNode()
         const QByteArray written = putApplication(*writer, "shop");
         QVERIFY(!written.isNull());
         for (const NodeProcess *reader : {&a, &b, &c})
-            QTRY_COMPARE_WITH_TIMEOUT(application(*reader, "shop"), written, patienceMs);
+            QTRY_COMPARE(application(*reader, "shop"), written);
     }
 }
 
@@ -142,7 +142,7 @@ void TestCluster::aResourceLargerThanAnyDatagramIsReadOnEveryNode()
     QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})));
     const QByteArray written = putApplication(a, "large", '"' + QByteArray(300'000, 'x') + '"');
     QVERIFY(!written.isNull());
-    QTRY_COMPARE_WITH_TIMEOUT(application(b, "large"), written, patienceMs);
+    QTRY_COMPARE(application(b, "large"), written);
 }
 
 void TestCluster::aDeleteReachesEveryNode()
@@ -152,29 +152,35 @@ void TestCluster::aDeleteReachesEveryNode()
     NodeProcess c;
     QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})) && c.start(clusterOptions({&a})));
     QVERIFY(!putApplication(a, "shop").isNull());
-    QTRY_VERIFY_WITH_TIMEOUT(!application(c, "shop").isNull(), patienceMs);
+    QTRY_VERIFY(!application(c, "shop").isNull());
     QCOMPARE(RestClient(c.port()).remove("/app/shop").status, 204);
     for (const NodeProcess *reader : {&a, &b, &c})
-        QTRY_VERIFY_WITH_TIMEOUT(application(*reader, "shop").isNull(), patienceMs);
+        QTRY_VERIFY(application(*reader, "shop").isNull());
 }
 
 void TestCluster::aClientReadsItsOwnWritesOnAnyNode()
 {
     NodeProcess a;
     NodeProcess b;
-    QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})));
-    QTRY_COMPARE_WITH_TIMEOUT(members(b).size(), 2, patienceMs);
+    QVERIFY(a.start(patientClusterOptions()) && b.start(patientClusterOptions({&a})));
+    QTRY_COMPARE(members(b).size(), 2);
     RestClient writer(a.port());
     RestClient reader(b.port());
+    int reads = 0;
     for (int i = 0; i < 100; ++i) {
         const RawResponse written = writer.put("/app/shop", applicationBody("shop", QByteArray::number(i)));
         const QByteArray tag = written.field("ETag");
+        const QDeadlineTimer maxUnseen(999);
         const RawResponse read = reader.get("/app/shop?seen=" + (i % 2 == 0 ? tag : tag.chopped(1).sliced(1)));
+        if (maxUnseen.hasExpired() && problemType(read) == "not-yet-seen")
+            continue; // The right response of a node that has stalled.
+        ++reads;
         QCOMPARE(read.status, 200);
         QCOMPARE(read.body, written.body);
     }
+    QCOMPARE_GT(reads, 50);
     const QByteArray tag = writer.put("/app/shop", applicationBody("shop")).field("ETag");
-    QCOMPARE(reader.get("/app/shop?seen=" + tag).status, 200);
+    QTRY_COMPARE(reader.get("/app/shop?seen=" + tag).status, 200);
     QCOMPARE(reader.remove("/app/shop").status, 204);
     QCOMPARE(reader.get("/app/shop?seen=" + tag).status, 404); // The deletion is later.
 }
@@ -217,8 +223,8 @@ void TestCluster::concurrentWritesConverge()
     }
     std::ranges::for_each(writers, &std::thread::join);
     const auto areEqual = [&] { return applications(a) == applications(b) && applications(a) == applications(c); };
-    QVERIFY(
-        QTest::qWaitFor(areEqual, patienceMs)); // Not QTRY_VERIFY: nodes can be equal and differ again a moment later.
+    QVERIFY(QTest::qWaitFor(areEqual,
+                            testPatienceMs)); // Not QTRY_VERIFY: nodes can be equal and differ again a moment later.
     QVERIFY(applications(a).contains("shared"));
 }
 
@@ -226,9 +232,9 @@ void TestCluster::whatWasAcknowledgedBeforeANodeStoppedIsOnTheOthers()
 {
     NodeProcess a;
     NodeProcess b;
-    QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})));
+    QVERIFY(a.start(patientClusterOptions()) && b.start(patientClusterOptions({&a})));
     QVERIFY(!putApplication(b, "first").isNull());
-    QTRY_VERIFY_WITH_TIMEOUT(!application(a, "first").isNull(), patienceMs);
+    QTRY_VERIFY(!application(a, "first").isNull());
     QByteArray last;
     std::atomic<int> written = 0;
     std::thread writer([&] {
@@ -244,7 +250,7 @@ void TestCluster::whatWasAcknowledgedBeforeANodeStoppedIsOnTheOthers()
             }
         }
     });
-    const bool isBusy = QTest::qWaitFor([&] { return written > 200; }, patienceMs);
+    const bool isBusy = QTest::qWaitFor([&] { return written > 200; }, testPatienceMs);
     const std::optional<int> code = b.terminate();
     writer.join();
     QVERIFY(isBusy);
@@ -259,13 +265,13 @@ void TestCluster::aNodeThatWasKilledCatchesUp()
     NodeProcess b;
     QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})));
     QVERIFY(!putApplication(b, "own").isNull());
-    QTRY_VERIFY_WITH_TIMEOUT(!application(a, "own").isNull(), patienceMs);
+    QTRY_VERIFY(!application(a, "own").isNull());
     b.kill();
     const QByteArray missed = putApplication(a, "missed");
     QCOMPARE(RestClient(a.port()).remove("/app/own").status, 204);
     QVERIFY(b.start(clusterOptions({&a})));
-    QTRY_COMPARE_WITH_TIMEOUT(application(b, "missed"), missed, patienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(application(b, "own").isNull(), patienceMs);
+    QTRY_COMPARE(application(b, "missed"), missed);
+    QTRY_VERIFY(application(b, "own").isNull());
 }
 
 void TestCluster::aNodeFindsTheOthersAgainWithoutASeed()
@@ -273,11 +279,11 @@ void TestCluster::aNodeFindsTheOthersAgainWithoutASeed()
     NodeProcess a;
     NodeProcess b;
     QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})));
-    QTRY_COMPARE_WITH_TIMEOUT(members(b).size(), 2, patienceMs);
+    QTRY_COMPARE(members(b).size(), 2);
     QCOMPARE(b.terminate(), 0);
     const QByteArray missed = putApplication(a, "missed");
     QVERIFY(b.start(clusterOptions()));
-    QTRY_COMPARE_WITH_TIMEOUT(application(b, "missed"), missed, patienceMs);
+    QTRY_COMPARE(application(b, "missed"), missed);
 }
 
 void TestCluster::aNewNodeFetchesEverythingInBulk()
@@ -291,8 +297,8 @@ void TestCluster::aNewNodeFetchesEverythingInBulk()
     }
     NodeProcess b;
     QVERIFY(b.start(clusterOptions({&a})));
-    QTRY_VERIFY_WITH_TIMEOUT(applications(b) == applications(a), patienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(metric(b, "nesoi_comparisons_total", {{"result", "ok"}}) >= 1, patienceMs);
+    QTRY_VERIFY(applications(b) == applications(a));
+    QTRY_VERIFY(metric(b, "nesoi_comparisons_total", {{"result", "ok"}}) >= 1);
 }
 
 void TestCluster::aNodeThatLeavesHasLeft()
@@ -301,9 +307,9 @@ void TestCluster::aNodeThatLeavesHasLeft()
     NodeProcess b;
     QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})));
     const QString id = idOf(b);
-    QTRY_COMPARE_WITH_TIMEOUT(stateOf(a, id), u"alive"_s, patienceMs);
+    QTRY_COMPARE(stateOf(a, id), u"alive"_s);
     QCOMPARE(b.terminate(), 0);
-    QTRY_COMPARE_WITH_TIMEOUT(stateOf(a, id), u"left"_s, patienceMs);
+    QTRY_COMPARE(stateOf(a, id), u"left"_s);
 }
 
 void TestCluster::aNodeThatWasKilledIsDead()
@@ -312,9 +318,9 @@ void TestCluster::aNodeThatWasKilledIsDead()
     NodeProcess b;
     QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})));
     const QString id = idOf(b);
-    QTRY_COMPARE_WITH_TIMEOUT(stateOf(a, id), u"alive"_s, patienceMs);
+    QTRY_COMPARE(stateOf(a, id), u"alive"_s);
     b.kill();
-    QTRY_COMPARE_WITH_TIMEOUT(stateOf(a, id), u"dead"_s, patienceMs);
+    QTRY_COMPARE(stateOf(a, id), u"dead"_s);
 }
 
 void TestCluster::anotherClusterIsIgnored()
@@ -323,7 +329,7 @@ void TestCluster::anotherClusterIsIgnored()
     NodeProcess b;
     QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a}, {u"--cluster"_s, u"other"_s})));
     QVERIFY(!putApplication(a, "shop").isNull());
-    QTRY_VERIFY_WITH_TIMEOUT(metric(a, "nesoi_gossip_refused_total", {{"reason", "cluster"}}) >= 5, patienceMs);
+    QTRY_VERIFY(metric(a, "nesoi_gossip_refused_total", {{"reason", "cluster"}}) >= 5);
     QCOMPARE(members(a).size(), 1);
     QCOMPARE(members(b).size(), 1);
     QVERIFY(application(b, "shop").isNull());
@@ -335,7 +341,7 @@ void TestCluster::aSeedMayBeAHostName()
     NodeProcess b;
     QVERIFY(a.start(clusterOptions()));
     QVERIFY(b.start(clusterOptions({}, {u"--seed"_s, u"localhost:%1"_s.arg(a.port())})));
-    QTRY_COMPARE_WITH_TIMEOUT(members(a).size(), 2, patienceMs);
+    QTRY_COMPARE(members(a).size(), 2);
 }
 
 void TestCluster::nodesMeetOverIPv6()
@@ -345,20 +351,25 @@ void TestCluster::nodesMeetOverIPv6()
     QUdpSocket finder;
     if (!finder.bind(QHostAddress::LocalHostIPv6))
         QSKIP("This machine has no IPv6.");
-    const auto start = [&folder](QProcess &node, const QString &name, const QString &port, const QStringList &further) {
+    const auto start = [&folder](QProcess &node, const QString &name, const QStringList &further) {
         node.setStandardErrorFile(folder.filePath(name + u".log"_s));
         node.start(QStringLiteral(NESOID_PATH),
-                   QStringList{u"--address"_s, u"::1"_s, u"--port"_s, port, u"--data-file"_s, folder.filePath(name)}
+                   QStringList{u"--address"_s, u"::1"_s, u"--port"_s, u"0"_s, u"--data-file"_s, folder.filePath(name)}
                        + clusterOptions({}, further));
         return node.waitForStarted();
     };
-    const quint16 port = finder.localPort();
-    finder.close();
     QProcess a;
-    QVERIFY(start(a, u"a"_s, QString::number(port), {}));
+    QVERIFY(start(a, u"a"_s, {}));
+    const auto loggedPort = [&folder] {
+        QFile log(folder.filePath(u"a.log"_s));
+        const QString text = log.open(QFile::ReadOnly) ? QString::fromUtf8(log.readAll()) : QString();
+        return text.section(u"serves http://[::1]:"_s, 1).section(u',', 0, 0).toUShort();
+    };
+    QTRY_VERIFY(loggedPort() != 0);
+    const quint16 port = loggedPort();
     QProcess b;
-    QVERIFY(start(b, u"b"_s, u"0"_s, {u"--seed"_s, u"[::1]:%1"_s.arg(port)}));
-    QTRY_COMPARE_WITH_TIMEOUT(getFromLoopback6(port, "/cluster").count("\"address\": \"[::1]:"), 3, patienceMs);
+    QVERIFY(start(b, u"b"_s, {u"--seed"_s, u"[::1]:%1"_s.arg(port)}));
+    QTRY_COMPARE(getFromLoopback6(port, "/cluster").count("\"address\": \"[::1]:"), 3);
     for (QProcess *node : {&a, &b}) {
         node->kill();
         node->waitForFinished();
@@ -379,11 +390,11 @@ void TestCluster::theYoungerOfTwoNodesWithOneDataFileTakesAnotherId()
     NodeProcess b(copy);
     QVERIFY(b.start(clusterOptions({&a})));
     const QString id = idOf(a);
-    QTRY_VERIFY_WITH_TIMEOUT(idOf(b) != id, patienceMs);
+    QTRY_VERIFY(idOf(b) != id);
     QCOMPARE(idOf(a), id);
-    QTRY_COMPARE_WITH_TIMEOUT(stateOf(a, idOf(b)), u"alive"_s, patienceMs);
+    QTRY_COMPARE(stateOf(a, idOf(b)), u"alive"_s);
     const QByteArray written = putApplication(b, "shop", "2");
-    QTRY_COMPARE_WITH_TIMEOUT(application(a, "shop"), written, patienceMs);
+    QTRY_COMPARE(application(a, "shop"), written);
 }
 
 void TestCluster::aRestoredBackupLosesAndOverwritesNothing()
@@ -400,7 +411,7 @@ void TestCluster::aRestoredBackupLosesAndOverwritesNothing()
     QVERIFY(a.start(clusterOptions({&b})));
     const QByteArray changed = putApplication(a, "old", "2");
     const QByteArray forgotten = putApplication(a, "forgotten");
-    QTRY_COMPARE_WITH_TIMEOUT(application(b, "forgotten"), forgotten, patienceMs);
+    QTRY_COMPARE(application(b, "forgotten"), forgotten);
     a.kill();
     QVERIFY(replaceDataFile(backup, a.dataFile()));
 
@@ -410,11 +421,11 @@ void TestCluster::aRestoredBackupLosesAndOverwritesNothing()
     QCOMPARE(a.terminate(), 0);
     QVERIFY(a.start(clusterOptions({&b})));
     for (const NodeProcess *node : {&a, &b}) {
-        QTRY_COMPARE_WITH_TIMEOUT(application(*node, "forgotten"), forgotten, patienceMs);
-        QTRY_COMPARE_WITH_TIMEOUT(application(*node, "old"), changed, patienceMs);
-        QTRY_VERIFY_WITH_TIMEOUT(!application(*node, "new").isNull(), patienceMs);
+        QTRY_COMPARE(application(*node, "forgotten"), forgotten);
+        QTRY_COMPARE(application(*node, "old"), changed);
+        QTRY_VERIFY(!application(*node, "new").isNull());
     }
-    QTRY_COMPARE_WITH_TIMEOUT(applications(a), applications(b), patienceMs);
+    QTRY_COMPARE(applications(a), applications(b));
 }
 
 void TestCluster::aTakenUdpPortLeavesNoDataFile()

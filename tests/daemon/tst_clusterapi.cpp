@@ -74,7 +74,7 @@ void TestClusterApi::theNodesOfAClusterTellTheSame()
             return countOf(cluster, u"alive"_s) == 3 && cluster["leader"_L1].toString() == leader;
         });
     };
-    QVERIFY(QTest::qWaitFor(agree, 20'000));
+    QVERIFY(QTest::qWaitFor(agree, testPatienceMs));
     const QJsonObject cluster = clusterOf(nodes[0]);
     QStringList ids;
     for (const QJsonValue &member : cluster["members"_L1].toArray())
@@ -98,7 +98,7 @@ void TestClusterApi::theNodesOfAClusterTellTheSame()
     };
     // A view is up to 0.1 s old, so this may be true, false and true again. QTRY_VERIFY would evaluate it twice and
     // could fail.
-    QVERIFY(QTest::qWaitFor(allHaveCompared, 20'000));
+    QVERIFY(QTest::qWaitFor(allHaveCompared, testPatienceMs));
 }
 
 void TestClusterApi::whatIsNoComparisonIsRefused_data()

@@ -118,7 +118,8 @@ void TestConfigFiles::otherMembersSurviveConcurrentWrites()
         const QByteArray tag
             = m_client->put("/app/shop", applicationBody("shop", "0, \"owner\": " + QByteArray::number(i)))
                   .field("ETag");
-        const QJsonObject next = jsonOf(m_client->get("/app/shop", "Prefer: wait=9\r\nIf-None-Match: " + tag + "\r\n"));
+        const QJsonObject next
+            = jsonOf(m_client->get("/app/shop", "Prefer: wait=300\r\nIf-None-Match: " + tag + "\r\n"));
         QVERIFY(next.contains("config_file"_L1));
         QCOMPARE(next["owner"_L1].toInt(), i);
     }
@@ -154,7 +155,7 @@ void TestConfigFiles::conditionsPollsAndHistoryWork()
     QCOMPARE(m_client->get("/app/shop/config", "If-None-Match: " + tag + "\r\n").status, 304);
     RawClient poll(m_node->port());
     poll.send(
-        RawClient::requestBytes("GET", "/app/shop/config", {}, "Prefer: wait=60\r\nIf-None-Match: " + tag + "\r\n"));
+        RawClient::requestBytes("GET", "/app/shop/config", {}, "Prefer: wait=300\r\nIf-None-Match: " + tag + "\r\n"));
     QCOMPARE(putYaml("a: 1 # why", "If-Match: " + tag + "\r\n").status, 200);
     QCOMPARE(poll.readResponse().value().body, "a: 1 # why");
     QCOMPARE(putYaml("a: 3", "If-Match: " + tag + "\r\n").status, 412);
@@ -249,7 +250,7 @@ void TestConfigFiles::aLargeFileReachesOtherNodesAndSurvivesARestart()
     RestClient client(first.port());
     QCOMPARE(client.put("/app/shop/config?format=text", file).status, 201);
     QVERIFY(client.put("/app/shop/config?format=text", file.repeated(3)).body.contains("16 MiB"));
-    QTRY_COMPARE_WITH_TIMEOUT(RestClient(second.port()).get("/app/shop").status, 200, 60'000);
+    QTRY_COMPARE(RestClient(second.port()).get("/app/shop").status, 200);
     first.kill();
     second.kill();
     QVERIFY(second.start());

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "mountnamespace.h"
 #include "nodeprocess.h"
 #include "rawclient.h"
 
@@ -25,8 +26,6 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int recoveryMs = 10'000; ///< The node tests the disk every second.
-
 int statusOf(const std::optional<RawResponse> &response)
 {
     return response ? response->status : 0;
@@ -38,6 +37,9 @@ int statusOf(const std::optional<RawResponse> &response)
 class TestDiskFull : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { enterMountNamespace(); }
 
 private Q_SLOTS:
     void initTestCase();
@@ -71,11 +73,9 @@ private:
 
 void TestDiskFull::initTestCase()
 {
-    if (geteuid() != 0)
-        QSKIP("Only root may mount the small file system that this is about.");
     const QByteArray folder = QFile::encodeName(m_folder.path());
     if (mount("tmpfs", folder.constData(), "tmpfs", 0, "size=2m") != 0)
-        QSKIP("Mounting a tmpfs is not allowed here.");
+        QSKIP("Mounting a small tmpfs needs root or user namespaces.");
     m_isMounted = true;
 }
 
@@ -181,7 +181,7 @@ void TestDiskFull::recoversByItself()
     fillDisk();
     QCOMPARE(statusOf(putUntilRefused()), 503);
     freeDisk();
-    QTRY_COMPARE_WITH_TIMEOUT(statusOf(request("GET", "/readyz")), 200, recoveryMs);
+    QTRY_COMPARE(statusOf(request("GET", "/readyz")), 200);
     QCOMPARE(statusOf(put("after")), 201);
     QVERIFY(request("GET", "/metrics")->body.contains("\nnesoi_storage_ready 1\n"));
 }
@@ -191,7 +191,7 @@ void TestDiskFull::keepsWhatItAcknowledged()
     fillDisk();
     QCOMPARE(statusOf(putUntilRefused()), 503);
     freeDisk();
-    QTRY_COMPARE_WITH_TIMEOUT(statusOf(request("GET", "/readyz")), 200, recoveryMs);
+    QTRY_COMPARE(statusOf(request("GET", "/readyz")), 200);
     QCOMPARE(statusOf(put("after")), 201);
     m_acknowledged.push_back("after");
     QCOMPARE(m_node->terminate(), 0);

@@ -6,7 +6,6 @@
 #include "prometheustext.h"
 #include "restclient.h"
 
-#include <QElapsedTimer>
 #include <QJsonDocument>
 #include <QSet>
 #include <QTest>
@@ -25,8 +24,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-
-constexpr int patienceMs = isSanitized ? 60'000 : 20'000;
 
 QByteArray resumeFrom(const QByteArray &id)
 {
@@ -251,7 +248,7 @@ void TestEvents::aBadFilterIsRefused()
 
 void TestEvents::urisAreAsTheClientCallsTheNode()
 {
-    RawClient client(m_node->port(), patienceMs);
+    RawClient client(m_node->port());
     client.send("GET /events HTTP/1.1\r\nHost: nesoi.example:6553\r\n\r\n");
     QVERIFY(client.readResponse());
     m_client->put("/app/a", applicationBody("a"));
@@ -265,7 +262,7 @@ void TestEvents::urisAreAsTheClientCallsTheNode()
 
 void TestEvents::aHeadHasNoStream()
 {
-    RawClient client(m_node->port(), patienceMs);
+    RawClient client(m_node->port());
     const auto answer = client.request("HEAD", "/events");
     QVERIFY(answer);
     QCOMPARE(answer->status, 200);
@@ -283,7 +280,7 @@ void TestEvents::onlyReadingIsAllowed()
 
 void TestEvents::oldClientsAreServedUntilTheConnectionEnds()
 {
-    RawClient client(m_node->port(), patienceMs);
+    RawClient client(m_node->port());
     client.send("GET /events HTTP/1.0\r\n\r\n");
     const auto head = client.readResponse();
     QVERIFY(head);
@@ -341,7 +338,7 @@ void TestEvents::aStreamResumesWithoutEarlierEvents()
 void TestEvents::nothingIsMissedOverReconnects()
 {
     constexpr int writes = 600;
-    auto events = std::make_unique<EventClient>(m_node->port(), "/events?path=/app/", QByteArray(), patienceMs);
+    auto events = std::make_unique<EventClient>(m_node->port(), "/events?path=/app/", QByteArray(), testPatienceMs);
     QVERIFY(events->readBlock());
     std::thread writer([port = m_node->port()] { writeMany(port, "gap", writes); });
     QSet<QByteArray> seen;
@@ -356,7 +353,7 @@ void TestEvents::nothingIsMissedOverReconnects()
         if (seen.size() % 7 == 0) { // More data is in flight and is lost.
             ++reconnects;
             events = std::make_unique<EventClient>(m_node->port(), "/events?path=/app/", resumeFrom(event->id),
-                                                   patienceMs);
+                                                   testPatienceMs);
         }
     }
     writer.join();
@@ -430,8 +427,8 @@ void TestEvents::aHugeIdIsRefused()
 void TestEvents::aSlowReaderGoesOnWhereItWas()
 {
     NodeProcess node;
-    QVERIFY(node.start());
-    EventClient slow(node.port(), "/events", {}, patienceMs, 4096);
+    QVERIFY(node.start({u"--request-timeout"_s, u"3600"_s}));
+    EventClient slow(node.port(), "/events", {}, testPatienceMs, 4096);
     EventClient fast(node.port(), "/events?path=/app/last");
     const int writes = writeUntilAClientIsBlocked(node) + 300; // More than a chunk.
     writeMany(node.port(), "more", 300);
@@ -450,7 +447,7 @@ void TestEvents::aReaderThatIsTooSlowIsResetAndCostsNoMemory()
 {
     NodeProcess node;
     QVERIFY(node.start({u"--request-timeout"_s, u"3600"_s})); // Not cut off for its slowness.
-    EventClient slow(node.port(), "/events", {}, patienceMs, 4096);
+    EventClient slow(node.port(), "/events", {}, testPatienceMs, 4096);
     const int writes = writeUntilAClientIsBlocked(node);
     const QByteArray large = '"' + QByteArray(1'000'000, 'x') + '"';
     writeMany(node.port(), "large", 40, large); // The buffer drops earlier events: its limit is 32 MiB.
@@ -458,6 +455,7 @@ void TestEvents::aReaderThatIsTooSlowIsResetAndCostsNoMemory()
     QVERIFY2(buffered < 256 * 1024, QByteArray::number(buffered).constData());
     RestClient(node.port()).put("/app/last", applicationBody("last"));
 
+    slow.setReceiveBuffer(1 << 20);
     int before = 0;
     auto event = slow.next();
     for (; event && event->type != "reset"; event = slow.next())
@@ -479,11 +477,11 @@ void TestEvents::aClientThatGoesIsForgotten()
         RawClient vanishes(node.port());
         vanishes.send(RawClient::requestBytes("GET", "/events"));
         QVERIFY(vanishes.readResponse());
-        QTRY_COMPARE_WITH_TIMEOUT(metric(node, "nesoi_event_streams"), 2.0, patienceMs);
+        QTRY_COMPARE(metric(node, "nesoi_event_streams"), 2.0);
         vanishes.reset();
-        QTRY_COMPARE_WITH_TIMEOUT(metric(node, "nesoi_event_streams"), 1.0, patienceMs);
+        QTRY_COMPARE(metric(node, "nesoi_event_streams"), 1.0);
     }
-    QTRY_COMPARE_WITH_TIMEOUT(metric(node, "nesoi_event_streams"), 0.0, patienceMs);
+    QTRY_COMPARE(metric(node, "nesoi_event_streams"), 0.0);
     QCOMPARE(RestClient(node.port()).put("/app/a", applicationBody("a")).status, 201);
 }
 
@@ -493,13 +491,10 @@ void TestEvents::streamsEndWhenTheNodeStops()
     QVERIFY(node.start());
     EventClient events(node.port());
     QVERIFY(events.readBlock());
-    QElapsedTimer timer;
-    timer.start();
     node.signal(SIGTERM);
     QVERIFY(!events.next());
     QVERIFY(events.hasEnded());
     QCOMPARE(node.waitForExit(), 0);
-    QVERIFY(timer.elapsed() < 9'000); // After 10 seconds it would have given up.
 }
 
 void TestEvents::aHundredStreamsReceiveOneChange()

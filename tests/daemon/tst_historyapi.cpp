@@ -20,8 +20,6 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int patienceMs = isSanitized ? 120'000 : 30'000;
-
 QJsonArray versionsAt(const NodeProcess &node, const QByteArray &target)
 {
     return QJsonDocument::fromJson(RestClient(node.port()).get(target).body).array();
@@ -192,7 +190,7 @@ void TestHistoryApi::theDeletionOfAnExpiredHostIsThatOfNesoi()
 {
     RestClient client(m_node->port());
     client.put("/srv/brief/host", hostBody("host", R"(, "ttl": 0.1, "reap": 0.1)"));
-    QTRY_COMPARE_WITH_TIMEOUT(client.get("/srv/brief/host").status, 404, patienceMs);
+    QTRY_COMPARE(client.get("/srv/brief/host").status, 404);
     const QJsonArray versions = versionsAt(*m_node, "/srv/brief/host/history");
     QCOMPARE(attributes(versions, "event"_L1), "deleted created"_ba);
     QCOMPARE(attributes(versions, "by"_L1), "nesoi 127.0.0.1"_ba);
@@ -281,23 +279,22 @@ void TestHistoryApi::everyNodeUndoesAChangeThatItHasMissed()
 {
     NodeProcess a;
     NodeProcess b;
-    QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})));
+    QVERIFY(a.start(patientClusterOptions()) && b.start(patientClusterOptions({&a})));
     putConfig(a, "1");
-    QTRY_COMPARE_WITH_TIMEOUT(config(b), "1"_ba, patienceMs);
+    QTRY_COMPARE(config(b), "1"_ba);
     b.kill();
     putConfig(a, "2");
     putConfig(a, "3");
     RestClient(a.port()).remove("/app/shop");
-    QVERIFY(b.start(clusterOptions({&a})));
-    QTRY_COMPARE_WITH_TIMEOUT(RestClient(b.port()).get("/app/shop").status, 404, patienceMs);
+    QVERIFY(b.start(patientClusterOptions({&a})));
+    QTRY_COMPARE(RestClient(b.port()).get("/app/shop").status, 404);
 
-    QTRY_COMPARE_WITH_TIMEOUT(attributes(versionsAt(b, "/app/shop/history"), "event"_L1),
-                              "deleted replaced replaced created"_ba, patienceMs);
-    QCOMPARE(attributes(versionsAt(b, "/app/shop/history"), "etag"_L1),
-             attributes(versionsAt(a, "/app/shop/history"), "etag"_L1));
+    QTRY_COMPARE(attributes(versionsAt(b, "/app/shop/history"), "event"_L1), "deleted replaced replaced created"_ba);
+    QTRY_COMPARE(attributes(versionsAt(b, "/app/shop/history"), "etag"_L1),
+                 attributes(versionsAt(a, "/app/shop/history"), "etag"_L1));
     QCOMPARE(undo(b, "/app/shop"), 201);
     QCOMPARE(config(b), "3"_ba);
-    QTRY_COMPARE_WITH_TIMEOUT(config(a), "3"_ba, patienceMs);
+    QTRY_COMPARE(config(a), "3"_ba);
 }
 
 /// The nodes get new ports at each start, so they cannot find each other without a seed.
@@ -305,28 +302,28 @@ void TestHistoryApi::nodesThatWereCutOffMarkOnlyTheLoser()
 {
     NodeProcess a;
     NodeProcess b;
-    QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})));
+    QVERIFY(a.start(patientClusterOptions()) && b.start(patientClusterOptions({&a})));
     putConfig(a, "0");
-    QTRY_COMPARE_WITH_TIMEOUT(config(b), "0"_ba, patienceMs);
+    QTRY_COMPARE(config(b), "0"_ba);
     a.kill();
     b.kill();
-    QVERIFY(a.start(clusterOptions()));
+    QVERIFY(a.start(patientClusterOptions()));
     putConfig(a, "1");
     a.kill();
-    QVERIFY(b.start(clusterOptions()));
+    QVERIFY(b.start(patientClusterOptions()));
     putConfig(b, "2");
-    QVERIFY(a.start(clusterOptions({&b})));
-    QTRY_COMPARE_WITH_TIMEOUT(config(a), "2"_ba, patienceMs);
+    QVERIFY(a.start(patientClusterOptions({&b})));
+    QTRY_COMPARE(config(a), "2"_ba);
     for (const NodeProcess *node : {&a, &b}) {
-        QTRY_COMPARE_WITH_TIMEOUT(versionsAt(*node, "/app/shop/history").size(), 3, patienceMs);
-        const QJsonArray versions = versionsAt(*node, "/app/shop/history");
+        QJsonArray versions;
+        const auto areComplete = [&] { return (versions = versionsAt(*node, "/app/shop/history")).size() == 3; };
+        QVERIFY(QTest::qWaitFor(areComplete, testPatienceMs));
         QCOMPARE(attributes(versions, "overwritten"_L1), " true "_ba);
         QCOMPARE(versions[0]["replaces"_L1], versions[2]["etag"_L1]);
         QCOMPARE(versions[1]["replaces"_L1], versions[2]["etag"_L1]);
     }
     b.kill(); // It had accepted the winner.
-    QTRY_COMPARE_WITH_TIMEOUT(attributes(versionsAt(a, "/app/shop/history"), "overwritten"_L1), " true "_ba,
-                              patienceMs);
+    QTRY_COMPARE(attributes(versionsAt(a, "/app/shop/history"), "overwritten"_L1), " true "_ba);
 }
 
 QTEST_GUILESS_MAIN(TestHistoryApi)

@@ -23,7 +23,6 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int patienceMs = 20'000;
 constexpr const char *nobodysEndpoint = "http://127.0.0.1:1/"; ///< Nothing listens there.
 
 /// Receives notifications and responds while the test's event loop is running.
@@ -132,6 +131,8 @@ private:
 
 void TestHookApi::init()
 {
+    qputenv("NESOI_HOOK_TIMEOUT", "60");
+    qputenv("NESOI_HOOK_CONNECT_TIMEOUT", "60");
     m_node = std::make_unique<NodeProcess>();
     if (!m_node->start({u"--log-level"_s, u"debug"_s}))
         qFatal("%s", m_node->log().constData());
@@ -153,7 +154,7 @@ RawResponse TestHookApi::tell(const QByteArray &application, const QByteArray &e
         shown = m_client->get(hook);
         return !jsonOf(shown)["last_delivery"_L1].toString().isEmpty();
     };
-    return QTest::qWaitFor(isNotified, patienceMs) ? shown : RawResponse();
+    return QTest::qWaitFor(isNotified, testPatienceMs) ? shown : RawResponse();
 }
 
 void TestHookApi::aHookThatWasNeverNotifiedShowsOnlyItsRegistration()
@@ -200,7 +201,7 @@ void TestHookApi::whatGetShowsCanBePutBack()
     RawResponse shown;
     const auto isNotified
         = [&] { return (shown = m_client->get("/app/a/web-hooks/h")).body.contains("last_delivery"); };
-    QVERIFY(QTest::qWaitFor(isNotified, patienceMs));
+    QVERIFY(QTest::qWaitFor(isNotified, testPatienceMs));
     const RawResponse put = m_client->put("/app/a/web-hooks/h", shown.body, ifMatch(shown.field("ETag")));
     QCOMPARE(put.status, 200);
     QCOMPARE(put.body,
@@ -216,9 +217,9 @@ void TestHookApi::theStateIsPartOfTheTagOfAHook()
     QByteArray shown;
     const auto hasState
         = [&] { return (shown = m_client->get("/app/a/web-hooks/h").field("ETag")) != stored && !shown.isEmpty(); };
-    QVERIFY(QTest::qWaitFor(hasState, patienceMs));
+    QVERIFY(QTest::qWaitFor(hasState, testPatienceMs));
     const auto isDone = [&] { return m_client->get("/app/a/web-hooks/h").body.contains("\"last_status\": 200"); };
-    QVERIFY(QTest::qWaitFor(isDone, patienceMs));
+    QVERIFY(QTest::qWaitFor(isDone, testPatienceMs));
     shown = m_client->get("/app/a/web-hooks/h").field("ETag");
     QVERIFY(shown.startsWith(stored.chopped(1) + '+'));
     QCOMPARE(shown.size(), stored.size() + 17);
@@ -300,7 +301,7 @@ void TestHookApi::aSecretIsNeverShown()
     add(400, m_client->put(hook, body.chopped(1)));
     change("a");
     const auto isNotified = [&] { return m_client->get(hook).body.contains("last_delivery"); };
-    QVERIFY(QTest::qWaitFor(isNotified, patienceMs));
+    QVERIFY(QTest::qWaitFor(isNotified, testPatienceMs));
     add(200, m_client->get(hook));
     add(200, m_client->get("/app/a/web-hooks"));
     add(200, m_client->get("/app/a/web-hooks?prefix=h"));
@@ -325,7 +326,7 @@ void TestHookApi::aSecretIsNotShownByOtherNodes()
     RestClient client(other.port());
     RawResponse hook;
     const auto isThere = [&] { return (hook = client.get("/app/a/web-hooks/h")).status == 200; };
-    QVERIFY(QTest::qWaitFor(isThere, patienceMs));
+    QVERIFY(QTest::qWaitFor(isThere, testPatienceMs));
     QCOMPARE(hook.body, m_client->get("/app/a/web-hooks/h").body);
     QVERIFY(hook.body.contains("\"secret\": true"));
     QVERIFY(!client.get("/app/a/web-hooks").body.contains("abracadabra"));
@@ -388,7 +389,7 @@ void TestHookApi::deliveriesAreListedNewestFirst()
         attempts = arrayOf(m_client->get("/app/a/web-hooks/h/deliveries/"));
         return attempts.size() >= 2 && attempts.first().toObject()["outcome"_L1] == u"received"_s;
     };
-    QVERIFY(QTest::qWaitFor(bothAreThere, patienceMs));
+    QVERIFY(QTest::qWaitFor(bothAreThere, testPatienceMs));
     for (qsizetype i = 1; i < attempts.size(); ++i)
         QVERIFY(attempts[i - 1].toObject()["at"_L1].toString() >= attempts[i].toObject()["at"_L1].toString());
     const QJsonObject received = attempts.first().toObject();
@@ -426,21 +427,21 @@ void TestHookApi::aReceivedTestEndsTheWaitForTheNextTry()
     QJsonObject hook = jsonOf(tell("a", receiver.endpoint()));
     const auto waitsForSeconds = [&] {
         hook = jsonOf(m_client->get("/app/a/web-hooks/h"));
-        return hook["failures"_L1].toInt() >= 3;
+        return hook["failures"_L1].toInt() >= 4; // The next try is some eight seconds away.
     };
-    QVERIFY(QTest::qWaitFor(waitsForSeconds, patienceMs));
+    QVERIFY(QTest::qWaitFor(waitsForSeconds, testPatienceMs));
 
     receiver.status = 200;
     const auto test = [port = m_node->port()] { return RestClient(port).post("/app/a/web-hooks/h/test", ""); };
     auto answer = std::async(std::launch::async, test);
-    QTRY_VERIFY_WITH_TIMEOUT(answer.wait_for(std::chrono::seconds(0)) == std::future_status::ready, patienceMs);
+    QTRY_VERIFY(answer.wait_for(std::chrono::seconds(0)) == std::future_status::ready);
     QCOMPARE(jsonOf(answer.get())["outcome"_L1].toString(), u"received"_s);
     QJsonObject last;
     const auto isDelivered = [&] {
         last = arrayOf(m_client->get("/app/a/web-hooks/h/deliveries")).first().toObject();
         return !last.contains("test"_L1);
     };
-    QVERIFY(QTest::qWaitFor(isDelivered, patienceMs));
+    QVERIFY(QTest::qWaitFor(isDelivered, testPatienceMs));
     QCOMPARE(last["outcome"_L1].toString(), u"received"_s);
     QVERIFY(last["at"_L1].toString() < hook["next_try"_L1].toString());
 }
@@ -455,10 +456,10 @@ void TestHookApi::everyNodeKnowsHowAHookIsDoing()
     client.put("/srv/s/one", hostBody("one"));
     for (RestClient *asked : {&client, m_client.get()}) {
         const auto isNotified = [&] { return asked->get("/srv/s/web-hooks/h").body.contains("\"last_status\": 200"); };
-        QVERIFY(QTest::qWaitFor(isNotified, patienceMs));
+        QVERIFY(QTest::qWaitFor(isNotified, testPatienceMs));
         QVERIFY(!arrayOf(asked->get("/srv/s/web-hooks/h/deliveries")).isEmpty());
     }
-    QCOMPARE(client.get("/srv/s/web-hooks/h").field("ETag"), m_client->get("/srv/s/web-hooks/h").field("ETag"));
+    QTRY_COMPARE(client.get("/srv/s/web-hooks/h").field("ETag"), m_client->get("/srv/s/web-hooks/h").field("ETag"));
 }
 
 void TestHookApi::thePartsOfAHookThatIsNotThereAreNotFound_data()

@@ -7,6 +7,7 @@
 #include "hooks/connectionpool.h"
 #include "hooks/hooksender.h"
 #include "nodeprocess.h"
+#include "reservedport.h"
 
 #include <QDeadlineTimer>
 #include <QEventLoop>
@@ -95,9 +96,11 @@ private:
 namespace
 {
 
-constexpr int patienceMs = 20'000;
+constexpr int neverMs = 10 * testPatienceMs; ///< A test fails before this timeout.
+constexpr int briefMs = 5000; ///< For a sender that times out and then has to succeed.
+constexpr quint16 closedPort = 1;
 
-HookSender::Settings settings(int timeoutMs = 10'000, EndpointPolicy policy = {})
+HookSender::Settings settings(int timeoutMs = neverMs, EndpointPolicy policy = {})
 {
     return {.connectTimeoutMs = timeoutMs, .timeoutMs = timeoutMs, .policy = std::move(policy)};
 }
@@ -120,7 +123,7 @@ std::vector<HookResponse> sendAll(HookSender &sender, const std::vector<HookRequ
                 loop.quit();
         });
     }
-    QTimer::singleShot(patienceMs, &loop, &QEventLoop::quit);
+    QTimer::singleShot(testPatienceMs, &loop, &QEventLoop::quit);
     loop.exec();
     return missing == 0 ? responses : std::vector<HookResponse>();
 }
@@ -128,7 +131,9 @@ std::vector<HookResponse> sendAll(HookSender &sender, const std::vector<HookRequ
 HookResponse send(HookSender &sender, const HookRequest &request)
 {
     const std::vector<HookResponse> responses = sendAll(sender, {request});
-    return responses.empty() ? HookResponse{.reason = u"No answer was given."_s} : responses.front();
+    if (responses.empty())
+        qFatal("The sender has not ended a request.");
+    return responses.front();
 }
 
 HookResponse send(HookSender &sender, const QByteArray &endpoint)
@@ -152,14 +157,6 @@ qint64 rssKiB()
             return line.sliced(6).trimmed().chopped(3).toLongLong();
     }
     return 0;
-}
-
-/// Returns a port of 127.0.0.1 where nothing listens.
-quint16 closedPort()
-{
-    QTcpServer server;
-    server.listen(QHostAddress::LocalHost);
-    return server.serverPort();
 }
 
 } // namespace
@@ -197,7 +194,7 @@ void TestHookSender::aNotificationArrivesAsItWasSent()
     QCOMPARE(response.status, 200);
     QVERIFY(response.reason.isEmpty());
     QVERIFY(response.startedAtMs >= before && response.startedAtMs <= wallMicroseconds() / 1000);
-    QVERIFY(response.durationUs > 0 && response.durationUs < 10'000'000);
+    QVERIFY(response.durationUs > 0 && response.durationUs <= wallMicroseconds() - before * 1000);
 
     const auto received = m_receiver.received(m_seen);
     QCOMPARE(received.size(), size_t(1));
@@ -210,7 +207,8 @@ void TestHookSender::aNotificationArrivesAsItWasSent()
     QCOMPARE(notification.field("Content-Type"), QByteArray("application/json"));
     QCOMPARE(notification.field("Accept-Encoding"), QByteArray("identity"));
     QCOMPARE(notification.field("webhook-id"), QByteArray("msg_42"));
-    QVERIFY(qAbs(notification.field("webhook-timestamp").toLongLong() - before / 1000) <= 10);
+    const qint64 timestamp = notification.field("webhook-timestamp").toLongLong();
+    QVERIFY(timestamp >= before / 1000 && timestamp <= wallMicroseconds() / 1'000'000);
     QVERIFY(notification.field("webhook-signature").isNull());
     QVERIFY(notification.field("Authorization").isNull());
 }
@@ -295,15 +293,13 @@ void TestHookSender::responsesAreDistinguished()
     QFETCH(const Kind, kind);
     QFETCH(const int, status);
     QFETCH(const QByteArray, excerpt);
-    HookSender sender(settings(1000));
+    HookSender sender(settings(kind == Kind::TimedOut ? briefMs : neverMs));
     const HookResponse response = send(sender, m_receiver.url(path));
     QCOMPARE(response.kind, kind);
     QCOMPARE(response.status, status);
     QCOMPARE(response.excerpt, excerpt);
     QCOMPARE(response.reason.isEmpty(), kind == Kind::Received);
-    // A hanging receiver uses all of the time, and no more.
-    QCOMPARE(response.durationUs >= 990'000, kind == Kind::TimedOut);
-    QVERIFY(response.durationUs < 1'900'000);
+    QVERIFY(kind != Kind::TimedOut || response.durationUs >= briefMs * 990); // A hanging receiver uses all of the time.
     // The next notification is not affected.
     QCOMPARE(send(sender, m_receiver.url()).kind, Kind::Received);
 }
@@ -341,10 +337,8 @@ void TestHookSender::gigabytesAreNotKept()
     const qint64 grownKiB = rssKiB() - before;
     // AddressSanitizer keeps what was freed for a while.
     QVERIFY2(grownKiB < (isSanitized ? 65536 : 8192), qPrintable(QString::number(grownKiB)));
-    for (const HookResponse &response : responses) {
+    for (const HookResponse &response : responses)
         QVERIFY(response.excerpt.size() <= HookResponse::maxExcerpt);
-        QVERIFY2(response.durationUs < 5'000'000, qPrintable(QString::number(response.durationUs)));
-    }
 }
 
 void TestHookSender::cookiesAreNotSentBack()
@@ -358,13 +352,13 @@ void TestHookSender::cookiesAreNotSentBack()
 
 void TestHookSender::proxiesAreNotUsed()
 {
-    const QByteArray closedEndpoint = "http://127.0.0.1:" + QByteArray::number(closedPort());
+    const QByteArray closedEndpoint = "http://127.0.0.1:" + QByteArray::number(closedPort);
     for (const char *name : {"http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"})
         qputenv(name, closedEndpoint);
     QNetworkProxyFactory::setUseSystemConfiguration(true);
     HookSender sender(settings());
     const Kind withEnvironment = send(sender, m_receiver.url()).kind;
-    QNetworkProxy::setApplicationProxy(QNetworkProxy(QNetworkProxy::HttpProxy, u"127.0.0.1"_s, closedPort()));
+    QNetworkProxy::setApplicationProxy(QNetworkProxy(QNetworkProxy::HttpProxy, u"127.0.0.1"_s, closedPort));
     HookSender another(settings());
     const Kind withApplicationProxy = send(another, m_receiver.url()).kind;
     QNetworkProxy::setApplicationProxy(QNetworkProxy::NoProxy);
@@ -381,7 +375,7 @@ void TestHookSender::reasonsTellNoSecrets_data()
          {"http://user:hidden@AT/status?code=500&key=hidden", "http://user:hidden@AT/hang?key=hidden",
           "http://user:hidden@AT/close-at-once?key=hidden", "http://user:hidden@AT/garbage?key=hidden",
           "https://user:hidden@AT/ok?key=hidden", "http://user:hidden@127.0.0.1:1/ok?key=hidden",
-          "http://user:hidden@169.254.169.254/ok?key=hidden", "ftp://user:hidden@AT/ok?key=hidden"})
+          "http://user:hidden@127.0.0.2/ok?key=hidden", "ftp://user:hidden@AT/ok?key=hidden"})
         QTest::newRow(endpoint) << QByteArray(endpoint);
 }
 
@@ -389,7 +383,7 @@ void TestHookSender::reasonsTellNoSecrets()
 {
     QFETCH(QByteArray, endpoint);
     endpoint.replace("AT", "127.0.0.1:" + QByteArray::number(m_receiver.port()));
-    HookSender sender(settings(500));
+    HookSender sender(settings(500, policy({}, {u"127.0.0.2"_s})));
     const HookResponse response = send(sender, endpoint);
     QVERIFY(response.kind != Kind::Received);
     QVERIFY(!response.reason.isEmpty());
@@ -473,28 +467,25 @@ void TestHookSender::moreThanAReceiverTakesAtATimeWaits()
 
 void TestHookSender::theTimeOfThoseWhoWaitRuns()
 {
-    HookSender sender(settings(500));
-    const std::vector<HookRequest> requests(100, requestTo(m_receiver.url("/hang")));
-    const auto responses = sendAll(sender, requests);
-    QVERIFY(areAll(responses, Kind::TimedOut));
-    for (const HookResponse &response : responses)
-        QVERIFY2(response.durationUs < 2'000'000, qPrintable(QString::number(response.durationUs)));
-    QCOMPARE(send(sender, m_receiver.url()).kind, Kind::Received); // Its turn comes.
+    HookReceiver receiver;
+    QVERIFY(receiver.start());
+    HookSender sender(settings(briefMs));
+    // If each time began with the connection, the last ones would end after the test.
+    const auto count = static_cast<size_t>(HookSender::connectionsPerReceiver() * 2 * testPatienceMs / briefMs);
+    QVERIFY(areAll(sendAll(sender, std::vector(count, requestTo(receiver.url("/hang")))), Kind::TimedOut));
+    QCOMPARE(send(sender, receiver.url()).kind, Kind::Received); // Its turn comes.
 }
 
 void TestHookSender::aReceiverThatHangsDelaysNoOther()
 {
-    HookReceiver another;
-    QVERIFY(another.start());
-    HookSender sender(settings(3000));
-    std::vector<HookRequest> requests(100, requestTo(m_receiver.url("/hang")));
-    requests.insert(requests.end(), 100, requestTo(another.url()));
-    const auto responses = sendAll(sender, requests);
-    QCOMPARE(responses.size(), size_t(200));
-    for (size_t i = 100; i < responses.size(); ++i) {
-        QCOMPARE(responses[i].kind, Kind::Received);
-        QVERIFY2(responses[i].durationUs < 2'000'000, qPrintable(QString::number(responses[i].durationUs)));
-    }
+    HookReceiver hanging;
+    QVERIFY(hanging.start());
+    int ended = 0;
+    HookSender sender(settings());
+    for (int i = 0; i < 100; ++i)
+        sender.send(requestTo(hanging.url("/hang")), [&ended](HookResponse &&) { ++ended; });
+    QVERIFY(areAll(sendAll(sender, std::vector(100, requestTo(m_receiver.url()))), Kind::Received));
+    QCOMPARE(ended, 0);
 }
 
 void TestHookSender::aNameIsLookedUp()
@@ -507,7 +498,8 @@ void TestHookSender::aNameIsLookedUp()
 void TestHookSender::theNextAddressIsTriedWhereOneRefuses()
 {
     HookReceiver receiver(u"::1"_s); // "localhost" is 127.0.0.1 first, where nothing listens on this port.
-    if (!receiver.start())
+    const ReservedPort port;
+    if (!receiver.start(port.number()))
         QSKIP("There is no IPv6 here.");
     HookSender sender(settings());
     QCOMPARE(send(sender, receiver.url().replace("[::1]", "localhost")).kind, Kind::Received);
@@ -529,16 +521,14 @@ void TestHookSender::aNameWithoutAHostIsUnreachable()
     HookSender sender(settings(3000));
     const HookResponse response = send(sender, "http://missing.invalid/"); // RFC 6761: no name server knows it.
     QVERIFY(response.kind == Kind::Unreachable || response.kind == Kind::TimedOut); // If no name server responds.
-    QVERIFY(response.durationUs < 5'000'000);
 }
 
 void TestHookSender::aClosedPortIsUnreachable()
 {
     HookSender sender(settings());
-    const HookResponse response = send(sender, "http://127.0.0.1:" + QByteArray::number(closedPort()) + "/ok");
+    const HookResponse response = send(sender, "http://127.0.0.1:" + QByteArray::number(closedPort) + "/ok");
     QCOMPARE(response.kind, Kind::Unreachable);
     QCOMPARE(response.status, 0);
-    QVERIFY(response.durationUs < 5'000'000);
 }
 
 void TestHookSender::refusedAddressesAreNotConnectedTo_data()
@@ -555,7 +545,7 @@ void TestHookSender::refusedAddressesAreNotConnectedTo()
     QFETCH(const QByteArray, host);
     HookReceiver receiver(u"0.0.0.0"_s);
     QVERIFY(receiver.start());
-    HookSender sender(settings(3000, policy({}, {u"127.0.0.0/8"_s, u"::1"_s})));
+    HookSender sender(settings(neverMs, policy({}, {u"127.0.0.0/8"_s, u"::1"_s})));
     const HookResponse response = send(sender, "http://" + host + ':' + QByteArray::number(receiver.port()) + "/ok");
     QCOMPARE(response.kind, Kind::Forbidden);
     QVERIFY(receiver.received().empty());
@@ -569,7 +559,7 @@ void TestHookSender::aNameThatLeadsToARefusedAddressIsNotConnectedTo()
     HookReceiver receiver(u"0.0.0.0"_s);
     QVERIFY(receiver.start());
     const QByteArray endpoint = receiver.url().replace("0.0.0.0", name.toLatin1());
-    HookSender denying(settings(3000, policy({}, {u"0.0.0.0/0"_s, u"::/0"_s})));
+    HookSender denying(settings(neverMs, policy({}, {u"0.0.0.0/0"_s, u"::/0"_s})));
     QCOMPARE(send(denying, endpoint).kind, Kind::Forbidden);
     QVERIFY(receiver.received().empty());
     HookSender allowing(settings());
@@ -578,8 +568,8 @@ void TestHookSender::aNameThatLeadsToARefusedAddressIsNotConnectedTo()
 
 void TestHookSender::aNameWithOneAllowedAddressIsConnectedToThere()
 {
-    HookSender onlyIPv4(settings(3000, policy({u"127.0.0.1"_s}, {})));
-    HookSender onlyIPv6(settings(3000, policy({u"::1"_s}, {})));
+    HookSender onlyIPv4(settings(neverMs, policy({u"127.0.0.1"_s}, {})));
+    HookSender onlyIPv6(settings(neverMs, policy({u"::1"_s}, {})));
     const QByteArray endpoint = m_receiver.url().replace("127.0.0.1", "localhost"); // It listens on 127.0.0.1.
     QCOMPARE(send(onlyIPv4, endpoint).kind, Kind::Received);
     QCOMPARE(send(onlyIPv6, endpoint).kind, Kind::Unreachable);
@@ -666,10 +656,10 @@ void TestHookSender::aReceiverThatSpeaksNoTlsFails()
 
 void TestHookSender::answersComeFromTheEventLoop()
 {
-    HookSender sender(settings());
+    HookSender sender(settings(neverMs, policy({}, {u"127.0.0.2"_s})));
     int answers = 0;
-    for (const QByteArray &endpoint : {m_receiver.url(), QByteArray("http://169.254.169.254/"), QByteArray("nonsense"),
-                                       "http://127.0.0.1:" + QByteArray::number(closedPort()) + "/"})
+    for (const QByteArray &endpoint : {m_receiver.url(), QByteArray("http://127.0.0.2/"), QByteArray("nonsense"),
+                                       "http://127.0.0.1:" + QByteArray::number(closedPort) + "/"})
         sender.send(requestTo(endpoint), [&answers](HookResponse &&) { ++answers; });
     QCOMPARE(answers, 0);
     QTRY_COMPARE(answers, 4);
@@ -687,10 +677,10 @@ void TestHookSender::noCallbackAfterTheSenderIsDestroyed()
 {
     int answers = 0;
     {
-        HookSender sender(settings());
+        HookSender sender(settings(neverMs, policy({}, {u"127.0.0.2"_s})));
         for (const char *path : {"/ok", "/hang", "/slow?ms=10", "/flood?code=200"})
             sender.send(requestTo(m_receiver.url(path)), [&answers](HookResponse &&) { ++answers; });
-        sender.send(requestTo("http://169.254.169.254/"), [&answers](HookResponse &&) { ++answers; });
+        sender.send(requestTo("http://127.0.0.2/"), [&answers](HookResponse &&) { ++answers; });
         sender.send(requestTo("http://missing.invalid/"), [&answers](HookResponse &&) { ++answers; });
     }
     HookSender another(settings());

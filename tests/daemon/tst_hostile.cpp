@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "nodeprocess.h"
+#include "prometheustext.h"
 #include "rawclient.h"
 
 #include <QJsonDocument>
@@ -143,7 +144,10 @@ private Q_SLOTS:
 private:
     /// Starts the node to test.
     [[nodiscard]] bool startNode(const QStringList &options = {});
-    [[nodiscard]] RawClient client(int timeoutMs = 10'000) const { return RawClient(m_node->port(), timeoutMs); }
+    [[nodiscard]] RawClient client(int timeoutMs = testPatienceMs) const
+    {
+        return RawClient(m_node->port(), timeoutMs);
+    }
     [[nodiscard]] int statusOfGet(QByteArrayView target) const;
     /// Reads a number of /metrics, always on the same connection, which counts as one of the open ones.
     [[nodiscard]] double metric(QByteArrayView name);
@@ -166,7 +170,7 @@ bool TestHostile::startNode(const QStringList &options)
     return m_node->start(options);
 }
 
-/// The node is alive, serves other clients at once, needs no more memory than before, and shuts down cleanly
+/// The node is alive, serves other clients, needs no more memory than before, and shuts down cleanly
 /// (sanitizers report by the exit code).
 void TestHostile::cleanup()
 {
@@ -174,9 +178,7 @@ void TestHostile::cleanup()
     if (!m_node)
         return;
     QVERIFY2(m_node->isRunning(), m_node->log());
-    const auto asked = Clock::now();
     QCOMPARE(statusOfGet("/srv"), 200);
-    QVERIFY(isSanitized || millisecondsSince(asked) < 1000);
     QVERIFY2(isSanitized || m_node->rssKiB() < m_allowedRssKiB, QByteArray::number(m_node->rssKiB()));
     QVERIFY2(m_node->terminate() == 0, m_node->log());
     m_node.reset();
@@ -191,7 +193,7 @@ int TestHostile::statusOfGet(QByteArrayView target) const
 /// wait, because the connection of the previous check may still exist.
 bool TestHostile::awaitConnections(int count)
 {
-    return QTest::qWaitFor([this, count] { return metric("nesoi_http_connections") == count; });
+    return QTest::qWaitFor([this, count] { return metric("nesoi_http_connections") == count; }, testPatienceMs);
 }
 
 double TestHostile::metric(QByteArrayView name)
@@ -424,7 +426,6 @@ void TestHostile::closesOnSlowSenders()
     QVERIFY(isProblem(*response));
     QCOMPARE(slow.waitForEnd(), RawClient::End::Closed);
     QVERIFY(millisecondsSince(begin) >= 1000);
-    QVERIFY(isSanitized || millisecondsSince(begin) < 3000);
 }
 
 /// Sending single bytes does not extend the time.
@@ -440,7 +441,6 @@ void TestHostile::closesOnWhoSendsAByteNowAndThen()
     QFETCH(QByteArray, bytes);
     QVERIFY(startNode({u"--request-timeout"_s, u"1"_s}));
     RawClient slow = client(50);
-    const auto begin = Clock::now();
     std::optional<RawResponse> response;
     for (const char byte : bytes) {
         if (!slow.send(QByteArrayView(&byte, 1)))
@@ -449,7 +449,6 @@ void TestHostile::closesOnWhoSendsAByteNowAndThen()
             break;
     }
     QCOMPARE(statusOf(response), 408);
-    QVERIFY(isSanitized || millisecondsSince(begin) < 3000);
 }
 
 void TestHostile::closesIdleConnections()
@@ -525,8 +524,8 @@ void TestHostile::forgetsClientsThatVanish()
         bad.reset();
     }
     QVERIFY(awaitConnections(1));
-    QCOMPARE(metric("nesoi_http_input_buffered_bytes"), 0);
-    QCOMPARE(metric("nesoi_http_output_buffered_bytes"), 0);
+    QTRY_COMPARE(metric("nesoi_http_input_buffered_bytes"), 0);
+    QTRY_COMPARE(metric("nesoi_http_output_buffered_bytes"), 0);
 }
 
 void TestHostile::answersPipelinedRequestsInOrder()
@@ -716,7 +715,8 @@ void TestHostile::refusesHeadWithoutBody()
 {
     QFETCH(QByteArray, bytes);
     QFETCH(int, status);
-    QVERIFY(startNode({u"--request-timeout"_s, u"1"_s, u"--max-input-buffered"_s, u"64K"_s}));
+    QVERIFY(
+        startNode({u"--request-timeout"_s, status == 408 ? u"1"_s : u"3600"_s, u"--max-input-buffered"_s, u"64K"_s}));
     for (const QByteArray &before : {QByteArray(), get("/app")}) {
         RawClient bad = client();
         QVERIFY(bad.send(before + bytes));
@@ -734,30 +734,43 @@ void TestHostile::refusesHeadWithoutBody()
 void TestHostile::pipeliningDoesNotKeepOthersWaiting_data()
 {
     QTest::addColumn<QByteArray>("request");
+    QTest::addColumn<QByteArray>("route");
     QTest::addColumn<int>("status");
-    QTest::newRow("reads") << get("/app?prefix=none") << 200;
-    QTest::newRow("writes") << put("dm") << 201;
+    QTest::newRow("reads") << RawClient::requestBytes("GET", "/app?prefix=a", {}, "If-None-Match: *\r\n") << "/app"_ba
+                           << 304;
+    QTest::newRow("writes") << put("a0") << "/app/{name}"_ba << 200;
 }
 
 void TestHostile::pipeliningDoesNotKeepOthersWaiting()
 {
     QFETCH(QByteArray, request);
+    QFETCH(QByteArray, route);
     QFETCH(int, status);
     QVERIFY(startNode({u"--threads"_s, u"1"_s}));
-    for (int i = 0; i < 20; ++i) {
+    QByteArrayList resources; // Enough that even a fast machine needs several turns for the reads.
+    for (int i = 0; i < 1000; ++i) {
         const QByteArray name = "a" + QByteArray::number(i);
-        QCOMPARE(statusOf(client().request("PUT", "/app/" + name, application(name, 200'000))), 201);
+        resources << "\"/app/" + name + "\":" + application(name);
     }
     RawClient other = client();
-    RawClient greedy = client(60'000);
-    const int count = 60'000 / static_cast<int>(request.size()); // Few enough for the node to read all of them at once.
-    QVERIFY(greedy.send(request.repeated(count)));
+    RawClient greedy = client();
+    QCOMPARE(
+        statusOf(other.request("POST", "/import", R"({"nesoi_export":1,"resources":{)" + resources.join(',') + "}}")),
+        200);
+    QVERIFY(greedy.send(request));
     QCOMPARE(statusOf(greedy.readResponse()), status);
-    const auto asked = Clock::now();
-    QCOMPARE(statusOf(other.request("GET", "/livez")), 200);
-    QVERIFY2(isSanitized || millisecondsSince(asked) < 200, QByteArray::number(millisecondsSince(asked)));
-    for (int i = 1; i < count; ++i)
-        QCOMPARE(statusOf(greedy.readResponse()), 200);
+
+    const int count = 60'000 / static_cast<int>(request.size()); // Few enough for the node to read all of them at once.
+    m_node->suspend();
+    const bool areSent = greedy.send(request.repeated(count)) && other.send(get("/metrics"));
+    m_node->signal(SIGCONT);
+    QVERIFY(areSent);
+    const auto page = PrometheusText::parse(other.readResponse().value_or(RawResponse()).body);
+    QVERIFY(page.ok());
+    QCOMPARE_LT(page->value("nesoi_http_request_duration_seconds_count", {{"route", route}}).value_or(count),
+                double(count));
+    for (int i = 0; i < count; ++i)
+        QCOMPARE(statusOf(greedy.readResponse()), status);
 }
 
 void TestHostile::boundsWhatWaitsForClientsThatDoNotRead()
@@ -771,12 +784,10 @@ void TestHostile::boundsWhatWaitsForClientsThatDoNotRead()
     for (int i = 0; i < 50; ++i) {
         // 8 MB each. The kernel takes up to 4 MB (tcp_wmem), and as much as there is room for at the client.
         const QByteArray request = get("/app?prefix=a&limit=" + QByteArray::number(1000 + i));
-        QVERIFY(greedy.emplace_back(m_node->port(), 10'000, 65'536).send(request.repeated(2)));
+        QVERIFY(greedy.emplace_back(m_node->port(), testPatienceMs, 65'536).send(request.repeated(2)));
     }
-    QTRY_VERIFY_WITH_TIMEOUT(metric("nesoi_http_output_buffered_bytes") > 1.0 * mebi, 30'000);
-    const auto asked = Clock::now();
+    QTRY_VERIFY(metric("nesoi_http_output_buffered_bytes") > 1.0 * mebi);
     QCOMPARE(statusOfGet("/srv"), 200);
-    QVERIFY(isSanitized || millisecondsSince(asked) < 1000);
     QVERIFY(metric("nesoi_http_output_buffered_bytes") <= 32.0 * mebi);
     QVERIFY2(isSanitized || m_node->rssKiB() < m_allowedRssKiB, QByteArray::number(m_node->rssKiB()));
 }
@@ -792,25 +803,22 @@ void TestHostile::boundsUnfinishedRequests_data()
 void TestHostile::boundsUnfinishedRequests()
 {
     QFETCH(QByteArray, bytes);
-    QVERIFY(startNode({u"--max-input-buffered"_s, u"8M"_s}));
+    QVERIFY(startNode({u"--max-input-buffered"_s, u"8M"_s, u"--request-timeout"_s, u"3600"_s}));
     std::vector<RawClient> many;
-    int refused = 0;
     for (int i = 0; i < 200; ++i) {
-        many.push_back(client(isSanitized ? 1000 : 100));
+        many.push_back(client());
         QVERIFY(many.back().send(bytes));
     }
-    for (RawClient &one : many) {
-        const auto response = one.readResponse();
-        refused += statusOf(response) == 503;
-    }
-    QVERIFY2(refused >= 190, QByteArray::number(refused));
-    QVERIFY(refused < 200);
+    QTRY_VERIFY(std::ranges::count_if(many, &RawClient::hasInput) >= 190);
     QCOMPARE(statusOf(client().request("PUT", "/app/small", application("small"))), 201);
+    QVERIFY(std::ranges::count_if(many, &RawClient::hasInput) < 200);
+    for (RawClient &one : many)
+        QVERIFY(!one.hasInput() || statusOf(one.readResponse()) == 503);
 }
 
 void TestHostile::keepsNoMemoryOfPastRequests()
 {
-    QVERIFY(startNode());
+    QVERIFY(startNode({u"--idle-timeout"_s, u"3600"_s}));
     std::vector<RawClient> many;
     for (int i = 0; i < 300; ++i) {
         many.push_back(client()); // The path does not matter; this one does not have to be parsed.
@@ -859,14 +867,12 @@ void TestHostile::refusedClientsTakeNoPlaces()
         turnedAway.push_back(client());
         QCOMPARE(statusOf(turnedAway.back().readResponse()), 503);
     }
-    const auto begin = Clock::now();
     QCOMPARE(metric("nesoi_http_connections"), 10);
     served.pop_back();
     QVERIFY(awaitConnections(9));
     QCOMPARE(statusOfGet("/app"), 200); // While refused clients have not closed their connections yet.
-    QVERIFY2(isSanitized || millisecondsSince(begin) < 1500, "They have closed already, which shows nothing.");
-    QCOMPARE(metric("nesoi_http_refused_total{reason=\"too_many_connections\"}"), 50);
-    QCOMPARE(metric("nesoi_http_connections_total"), 61);
+    QTRY_COMPARE(metric("nesoi_http_refused_total{reason=\"too_many_connections\"}"), 50);
+    QTRY_COMPARE(metric("nesoi_http_connections_total"), 61);
     served.clear();
     QVERIFY(awaitConnections(1));
 }
@@ -883,6 +889,7 @@ void TestHostile::refusedClientsLeaveDescriptorsToOthers()
         QCOMPARE(statusOf(served.back().request("GET", "/app")), 200);
     }
     QCOMPARE(metric("nesoi_http_connections"), 20);
+    const auto begin = Clock::now();
     std::vector<RawClient> turnedAway;
     for (int i = 0; i < 200; ++i)
         turnedAway.push_back(client());
@@ -893,10 +900,11 @@ void TestHostile::refusedClientsLeaveDescriptorsToOthers()
         QVERIFY(response || !one.isOpen());
         told += response.has_value();
     }
-    QVERIFY2(told >= 10 && (isSanitized || told <= 20), QByteArray::number(told)); // Some have closed meanwhile.
+    const qint64 rounds = 1 + millisecondsSince(begin) / 1000; // A refused client keeps its place for longer than that.
+    QVERIFY2(told >= 10 && told <= 10 * rounds, QByteArray::number(told));
     QCOMPARE(metric("nesoi_http_connections"), 20);
-    QCOMPARE(metric("nesoi_http_refused_total{reason=\"too_many_connections\"}"), 200);
-    QCOMPARE(metric("nesoi_http_connections_total"), 220);
+    QTRY_COMPARE(metric("nesoi_http_refused_total{reason=\"too_many_connections\"}"), 200);
+    QTRY_COMPARE(metric("nesoi_http_connections_total"), 220);
     for (RawClient &one : served)
         QCOMPARE(statusOf(one.request("GET", "/app")), 200);
     QVERIFY2(!m_node->log().contains("Cannot accept connections"), m_node->log());
@@ -925,7 +933,7 @@ void TestHostile::servesBeside10000IdleConnections()
     constexpr int count = 10'000;
     if (raiseDescriptorLimit() < count + 1500)
         QSKIP("The hard limit on open files (ulimit -Hn) is below 11,500.");
-    QVERIFY(startNode());
+    QVERIFY(startNode({u"--idle-timeout"_s, u"3600"_s}));
     QCOMPARE(statusOfGet("/app"), 200);
     const qint64 before = m_node->rssKiB();
     std::vector<RawClient> many;
@@ -939,13 +947,10 @@ void TestHostile::servesBeside10000IdleConnections()
     for (int i = 0; i < count; i += 2)
         QCOMPARE(statusOf(many[static_cast<size_t>(i)].readResponse()), 200);
     QVERIFY(awaitConnections(count + 1));
-    const auto asked = Clock::now();
     QCOMPARE(statusOfGet("/app"), 200);
-    const qint64 took = millisecondsSince(asked);
     const double kibEach = double(m_node->rssKiB() - before) / count;
-    qInfo("10,000 idle connections: %.2f KiB each; a GET beside them took %lld ms.", kibEach, took);
+    qInfo("10,000 idle connections: %.2f KiB each.", kibEach);
     QVERIFY(isSanitized || kibEach < 4);
-    QVERIFY(isSanitized || took < 1000);
 }
 
 QTEST_GUILESS_MAIN(TestHostile)

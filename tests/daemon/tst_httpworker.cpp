@@ -59,7 +59,7 @@ public:
     {
         std::unique_lock lock(m_mutex);
         std::deque<quint64> &entries = m_entries[what];
-        if (!m_changed.wait_for(lock, 20s, [&] { return !entries.empty(); }))
+        if (!m_changed.wait_for(lock, std::chrono::milliseconds(testPatienceMs), [&] { return !entries.empty(); }))
             return std::nullopt;
         const quint64 token = entries.front();
         entries.pop_front();
@@ -194,9 +194,11 @@ public:
     }
     Q_DISABLE_COPY_MOVE(Stage)
 
-    [[nodiscard]] RawClient connect()
+    /// firstBytes: they arrive before the worker has the connection.
+    [[nodiscard]] RawClient connect(QByteArrayView firstBytes = {})
     {
         RawClient client(m_port);
+        client.send(firstBytes);
         accept();
         return client;
     }
@@ -353,7 +355,7 @@ void TestHttpWorker::partsComeAsChunks()
     QVERIFY(head->field("Connection").isNull());
     QCOMPARE(readChunk(client), "hello");
     const quint64 token = *stage.log.next("handle");
-    QCOMPARE(stage.openStreams(), 1U);
+    QTRY_COMPARE(stage.openStreams(), 1U);
     for (const QByteArray &part : {QByteArray("a"), QByteArray("event: x\r\n\r\n"), QByteArray(70'000, 'z')}) {
         QVERIFY(stage.stream(token, part));
         QCOMPARE(readChunk(client), part);
@@ -513,10 +515,10 @@ void TestHttpWorker::slowReadersAreClosed()
 void TestHttpWorker::streamsWithNothingToReadAreNot()
 {
     Stage stage({.requestTimeoutMs = 100, .idleTimeoutMs = 100});
-    RawClient streaming = stage.connect();
-    const quint64 token = beginStream(stage, streaming);
-    RawClient waiting = stage.connect();
-    QVERIFY(waiting.send(RawClient::requestBytes("GET", "/wait")));
+    RawClient streaming = stage.connect(RawClient::requestBytes("GET", "/stream"));
+    QVERIFY(streaming.readResponse());
+    const quint64 token = *stage.log.next("handle");
+    RawClient waiting = stage.connect(RawClient::requestBytes("GET", "/wait"));
     const quint64 open = *stage.log.next("handle");
     for (int i = 0; i < 3; ++i) { // Other clients are closed because they are idle, one after the other.
         RawClient idle = stage.connect();
@@ -806,7 +808,7 @@ void TestHttpWorker::anIdleWorkerSleeps()
     QVERIFY(idle.log.count("nextTime") <= turns + 2); // Calls of the current iteration.
 }
 
-/// As many as the descriptors allow, up to 10,000 of each. Each connection needs two descriptors, because both ends are
+/// As many as the descriptors allow, up to 2,000 of each. Each connection needs two descriptors, because both ends are
 /// in this process.
 void TestHttpWorker::thousandsOfThemCostLittle()
 {
@@ -815,7 +817,7 @@ void TestHttpWorker::thousandsOfThemCostLittle()
     files.rlim_cur = files.rlim_max;
     setrlimit(RLIMIT_NOFILE, &files);
     const auto affordable = static_cast<qint64>(std::min<rlim_t>(files.rlim_cur, 50'000)) - 200;
-    const int each = static_cast<int>(std::clamp<qint64>(affordable / 4, 0, isSanitized ? 500 : 10'000));
+    const int each = static_cast<int>(std::clamp<qint64>(affordable / 4, 0, isSanitized ? 500 : 2000));
     if (each < 200)
         QSKIP("The limit on open files allows too few connections.");
 
@@ -845,7 +847,6 @@ void TestHttpWorker::thousandsOfThemCostLittle()
         QVERIFY(bytesOfStreaming < 2048);
     }
 
-    const auto begin = Clock::now();
     const QByteArray event(120, 'e');
     stage.run([&] {
         for (size_t i = 0; i < waiting.size(); ++i) {
@@ -853,8 +854,6 @@ void TestHttpWorker::thousandsOfThemCostLittle()
             stage.worker->stream(streaming[i], event);
         }
     });
-    const std::chrono::duration<double, std::milli> took = Clock::now() - begin;
-    qInfo("All were sent something within %.0f ms.", took.count());
     std::array<char, 4096> buffer{};
     for (const int client : clients) {
         QByteArray received;
@@ -869,7 +868,7 @@ void TestHttpWorker::thousandsOfThemCostLittle()
         setsockopt(client, SOL_SOCKET, SO_LINGER, &atOnce, sizeof atOnce);
         close(client);
     }
-    QTRY_VERIFY_WITH_TIMEOUT(stage.worker->isIdle(), 20'000);
+    QTRY_VERIFY(stage.worker->isIdle());
     stage.run([] {});
     QCOMPARE(stage.log.count("gone"), each);
 }

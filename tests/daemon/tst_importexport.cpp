@@ -119,7 +119,7 @@ void TestImportExport::anExportIsReadableAndHasNoSecret()
   }
 }
 )"_ba);
-    QCOMPARE(jsonOf(file)["cluster"_L1].toString(), u"nesoi"_s);
+    QCOMPARE(jsonOf(file)["cluster"_L1].toString(), qEnvironmentVariable("NESOI_CLUSTER", u"nesoi"_s));
 }
 
 void TestImportExport::anImportRestoresWhatWasExported()

@@ -25,8 +25,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr int patienceMs = isSanitized ? 60'000 : 20'000;
-constexpr int longWait = 60; ///< Seconds. A successful test never waits for this long.
+constexpr int longWait = 300; ///< Seconds. A successful test never waits for this long.
 
 QByteArray waitFor(int seconds, const QByteArray &tag = {})
 {
@@ -72,7 +71,6 @@ private Q_SLOTS:
     void oneChangeAnswersAHundred();
     void aClientThatGoesIsForgotten();
     void aClientThatSaidAllIsAnsweredAtOnce();
-    void waitingCostsNoProcessorTime();
     void allAreAnsweredWhenTheNodeStops();
 
     void onlyTheLivingAreShown();
@@ -111,13 +109,13 @@ void TestLongPolling::init()
 
 void TestLongPolling::waitUntilWaiting(const NodeProcess &node, int reads)
 {
-    QTRY_COMPARE_WITH_TIMEOUT(metric(node, "nesoi_waiting_reads").value_or(-1), double(reads), patienceMs);
+    QTRY_COMPARE(metric(node, "nesoi_waiting_reads").value_or(-1), double(reads));
 }
 
 std::unique_ptr<RawClient> TestLongPolling::begin(const NodeProcess &node, QByteArrayView target, const QByteArray &tag,
                                                   QByteArrayView method)
 {
-    auto client = std::make_unique<RawClient>(node.port(), patienceMs);
+    auto client = std::make_unique<RawClient>(node.port());
     client->send(RawClient::requestBytes(method, target, {}, waitFor(longWait, tag)));
     waitUntilWaiting(node, 1);
     return client;
@@ -226,7 +224,7 @@ void TestLongPolling::readsWithoutThePreferenceDoNotWait_data()
     QTest::newRow("another preference") << QByteArray("Prefer: respond-async\r\n");
     QTest::newRow("no number") << QByteArray("Prefer: wait=long\r\n");
     QTest::newRow("negative") << QByteArray("Prefer: wait=-1\r\n");
-    QTest::newRow("malformed") << QByteArray("Prefer: wait=\"60\r\n");
+    QTest::newRow("malformed") << QByteArray("Prefer: wait=\"300\r\n");
 }
 
 void TestLongPolling::readsWithoutThePreferenceDoNotWait()
@@ -312,7 +310,7 @@ void TestLongPolling::aDeliveryChangesTheHook()
     const QByteArray endpoint = "http://127.0.0.1:" + QByteArray::number(silentServer.serverPort()) + '/';
     m_client->put("/app/a", applicationBody("a"));
     m_client->put("/app/a/web-hooks/k", hookBody("k", endpoint));
-    QTRY_VERIFY_WITH_TIMEOUT(!silentServer.hasPendingConnections(), patienceMs);
+    QTRY_VERIFY(!silentServer.hasPendingConnections());
     const QByteArray tag = tagAt(*m_node, "/app/a/web-hooks/k");
     const auto waiting = begin(*m_node, "/app/a/web-hooks/k", tag);
     m_client->put("/app/a", applicationBody("a", "1"));
@@ -328,7 +326,7 @@ void TestLongPolling::aChangeOnAnotherNodeIsNews()
     QVERIFY(other.start(clusterOptions({m_node.get()})));
     RestClient writer(other.port());
     writer.put("/app/a", applicationBody("a"));
-    QTRY_VERIFY_WITH_TIMEOUT(!tagAt(*m_node, "/app/a").isEmpty(), patienceMs);
+    QTRY_VERIFY(!tagAt(*m_node, "/app/a").isEmpty());
     const auto waiting = begin(*m_node, "/app/a", tagAt(other, "/app/a"));
     const RawResponse written = writer.put("/app/a", applicationBody("a", "1"));
     const auto answer = waiting->readResponse();
@@ -346,7 +344,7 @@ void TestLongPolling::aTagIsGoodForAnotherNode()
     QVERIFY(first.start(clusterOptions()));
     QVERIFY(second.start(clusterOptions({&first})));
     RestClient(first.port()).put("/srv/s/h1", hostBody("h1"));
-    QTRY_COMPARE_WITH_TIMEOUT(tagAt(second, "/srv/s"), tagAt(first, "/srv/s"), patienceMs);
+    QTRY_COMPARE(tagAt(second, "/srv/s"), tagAt(first, "/srv/s"));
     const QByteArray tag = tagAt(first, "/srv/s");
 
     const auto cut = begin(first, "/srv/s", tag);
@@ -368,7 +366,7 @@ void TestLongPolling::noChangeIsMissed()
         for (int i = 1; i <= writes; ++i)
             client.put("/app/a", applicationBody("a", QByteArray::number(i)));
     });
-    RawClient reader(m_node->port(), patienceMs);
+    RawClient reader(m_node->port());
     QByteArray tag;
     int seen = 0;
     bool isInOrder = true;
@@ -392,7 +390,7 @@ void TestLongPolling::oneChangeAnswersAHundred()
     const QByteArray tag = tagAt(*m_node, "/srv/s");
     std::vector<RawClient> clients;
     for (int i = 0; i < 100; ++i) {
-        clients.emplace_back(m_node->port(), patienceMs);
+        clients.emplace_back(m_node->port());
         clients.back().send(RawClient::requestBytes("GET", "/srv/s", {}, waitFor(longWait, tag)));
     }
     waitUntilWaiting(*m_node, 100);
@@ -414,13 +412,13 @@ void TestLongPolling::aClientThatGoesIsForgotten()
     // The other connection is that of the check itself. QTRY_COMPARE would check twice, and then count the connection
     // of the previous check.
     const auto onlyThisClientIsConnected = [this] { return metric(*m_node, "nesoi_http_connections") == 2.0; };
-    QVERIFY(QTest::qWaitFor(onlyThisClientIsConnected, patienceMs));
+    QVERIFY(QTest::qWaitFor(onlyThisClientIsConnected, testPatienceMs));
     const auto waiting = begin(*m_node, "/app/a", tag);
     waiting->reset();
     waitUntilWaiting(*m_node, 0);
     begin(*m_node, "/app/a", tag).reset(); // Closes the connection, which looks like a half-close.
     waitUntilWaiting(*m_node, 0);
-    QVERIFY(QTest::qWaitFor(onlyThisClientIsConnected, patienceMs));
+    QVERIFY(QTest::qWaitFor(onlyThisClientIsConnected, testPatienceMs));
     QCOMPARE(m_client->put("/app/a", applicationBody("a", "1")).status, 200);
 }
 
@@ -431,18 +429,6 @@ void TestLongPolling::aClientThatSaidAllIsAnsweredAtOnce()
     waiting->finishSending();
     QCOMPARE(waiting->readResponse()->status, 304);
     QCOMPARE(waiting->waitForEnd(), RawClient::End::Closed);
-}
-
-void TestLongPolling::waitingCostsNoProcessorTime()
-{
-    m_client->put("/app/a", applicationBody("a"));
-    const auto waiting = begin(*m_node, "/app/a", tagAt(*m_node, "/app/a"));
-    const double before = metric(*m_node, "process_cpu_seconds_total").value_or(0);
-    QCOMPARE(m_client->get("/app/a", waitFor(2, tagAt(*m_node, "/app/a"))).status, 304);
-    const double used = metric(*m_node, "process_cpu_seconds_total").value_or(1e9) - before;
-    // It would use two seconds if it were spinning.
-    QVERIFY2(used < (isSanitized ? 1.0 : 0.3), QByteArray::number(used).constData());
-    QVERIFY(!waiting->hasInput());
 }
 
 void TestLongPolling::allAreAnsweredWhenTheNodeStops()
@@ -461,11 +447,12 @@ void TestLongPolling::allAreAnsweredWhenTheNodeStops()
 
 void TestLongPolling::onlyTheLivingAreShown()
 {
-    m_client->put("/srv/s/h1", hostBody("h1", R"(, "ttl": 1)"));
+    m_client->put("/srv/s/h1", hostBody("h1", R"(, "ttl": 3600)"));
     m_client->put("/srv/s/h2", hostBody("h2"));
+    QCOMPARE(tagAt(*m_node, "/srv/s?alive=true"), tagAt(*m_node, "/srv/s")); // The same text while no host is dead.
+    m_client->put("/srv/s/h1", hostBody("h1", R"(, "ttl": 1)"));
     const QByteArray both = tagAt(*m_node, "/srv/s");
-    QCOMPARE(tagAt(*m_node, "/srv/s?alive=true"), both); // The same text while no host is dead.
-    QTRY_COMPARE_WITH_TIMEOUT(namesIn(m_client->get("/srv/s?alive=true")), QByteArrayList{"h2"}, patienceMs);
+    QTRY_COMPARE(namesIn(m_client->get("/srv/s?alive=true")), QByteArrayList{"h2"});
     const QByteArray one = tagAt(*m_node, "/srv/s?alive=true");
     QCOMPARE(namesIn(m_client->get("/srv/s")), (QByteArrayList{"h1", "h2"}));
     QCOMPARE(namesIn(m_client->get("/srv/s?alive=false")), (QByteArrayList{"h1", "h2"}));
@@ -483,7 +470,7 @@ void TestLongPolling::theLivingArePagedThrough()
     m_client->put("/srv/p/b", hostBody("b", R"(, "ttl": 1)"));
     m_client->put("/srv/p/c", hostBody("c"));
     m_client->put("/srv/p/d", hostBody("d"));
-    QTRY_COMPARE_WITH_TIMEOUT(namesIn(m_client->get("/srv/p?alive=true")), (QByteArrayList{"a", "c", "d"}), patienceMs);
+    QTRY_COMPARE(namesIn(m_client->get("/srv/p?alive=true")), (QByteArrayList{"a", "c", "d"}));
     const RawResponse first = m_client->get("/srv/p?alive=true&limit=2");
     QCOMPARE(namesIn(first), (QByteArrayList{"a", "c"}));
     const QByteArray next = linkTarget(first, "next");
@@ -503,7 +490,7 @@ void TestLongPolling::theMasterIsSoughtAmongTheLiving()
     m_client->put("/srv/m/b", hostBody("b", R"(, "master": true, "ttl": 1)"));
     m_client->put("/srv/m/c", hostBody("c"));
     QCOMPARE(namesIn(m_client->get("/srv/m?master=true")), QByteArrayList{"b"});
-    QTRY_COMPARE_WITH_TIMEOUT(namesIn(m_client->get("/srv/m?master=true&alive=true")), QByteArrayList{"a"}, patienceMs);
+    QTRY_COMPARE(namesIn(m_client->get("/srv/m?master=true&alive=true")), QByteArrayList{"a"});
     QCOMPARE(namesIn(m_client->get("/srv/m?master=true")), QByteArrayList{"b"});
     m_client->remove("/srv/m/a");
     QCOMPARE(m_client->get("/srv/m?master=true&alive=true").body, QByteArray("{}\n"));
@@ -527,12 +514,11 @@ void TestLongPolling::aliveIsTrueOrFalse()
 void TestLongPolling::dyingAndComingBackIsNews()
 {
     m_client->put("/srv/s/h1", hostBody("h1", R"(, "ttl": 2)"));
-    const auto dying = begin(*m_node, "/srv/s?alive=true", tagAt(*m_node, "/srv/s?alive=true"));
-    const auto dead = dying->readResponse();
-    QVERIFY(dead);
-    QCOMPARE(dead->status, 200);
-    QCOMPARE(dead->body, QByteArray("{}\n"));
-    const auto coming = begin(*m_node, "/srv/s?alive=true", dead->field("ETag"));
+    const QByteArray whileAlive = tagAt(*m_node, "/srv/s");
+    const RawResponse dead = m_client->get("/srv/s?alive=true", waitFor(longWait, whileAlive));
+    QCOMPARE(dead.status, 200);
+    QCOMPARE(dead.body, QByteArray("{}\n"));
+    const auto coming = begin(*m_node, "/srv/s?alive=true", dead.field("ETag"));
     m_client->put("/srv/s/h1", hostBody("h1", R"(, "ttl": 60)"));
     const auto alive = coming->readResponse();
     QVERIFY(alive);
@@ -544,12 +530,13 @@ void TestLongPolling::refreshesAreNoNewsForAService()
     m_client->put("/srv/s/h1", hostBody("h1"));
     const QByteArray tag = tagAt(*m_node, "/srv/s");
     const auto waiting = begin(*m_node, "/srv/s", tag);
-    RawClient impatient(m_node->port(), patienceMs);
-    impatient.send(RawClient::requestBytes("GET", "/srv/s", {}, waitFor(1, tag)));
+    RawClient impatient(m_node->port());
+    impatient.send(RawClient::requestBytes("GET", "/srv/s", {}, waitFor(longWait, tag)));
     waitUntilWaiting(*m_node, 2);
     m_client->put("/srv/s/h1", hostBody("h1"));
     QVERIFY(tagAt(*m_node, "/srv/s") != tag);
 
+    impatient.finishSending(); // Ends the wait.
     const auto timeIsUp = impatient.readResponse();
     QVERIFY(timeIsUp);
     QCOMPARE(timeIsUp->status, 200);

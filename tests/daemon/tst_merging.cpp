@@ -45,7 +45,7 @@ std::optional<bool> merge(Writer &writer, std::vector<RecordPointer> records)
 {
     std::atomic<int> outcome = -1;
     writer.merge(std::move(records), [&outcome](bool isOnDisk) { outcome = isOnDisk; });
-    if (!QTest::qWaitFor([&outcome] { return outcome >= 0; }, 20'000))
+    if (!QTest::qWaitFor([&outcome] { return outcome >= 0; }, testPatienceMs))
         return std::nullopt;
     return outcome == 1;
 }
@@ -219,6 +219,17 @@ private Q_SLOTS:
         QVERIFY(droppableTombstones(tombstones, grace, now, {}).empty()); // The node has just been started.
     }
 
+    void shortLivedTombstonesAreDroppedFirst()
+    {
+        Fixture node(m_log, {}, {.periodUs = 50'000, .grace = 10'000, .shortGrace = 2});
+        node.writer->start();
+        QCOMPARE(merge(*node.writer,
+                       {tombstone("/app/gone", 1), tombstone("/srv/s/gone", 1, Record::Kind::ShortLivedTombstone)}),
+                 true);
+        QTRY_COMPARE(node.store.size().tombstones, 1);
+        QVERIFY(node.store.findIncludingTombstone(path("/app/gone")));
+    }
+
     void tombstonesAreDroppedAfterTheGraceOfRunningTime()
     {
         const TombstoneGrace grace{.periodUs = 50'000, .grace = 6, .shortGrace = 2};
@@ -234,9 +245,8 @@ private Q_SLOTS:
                       {tombstone("/app/gone", 1), tombstone("/srv/s/gone", -86400, Record::Kind::ShortLivedTombstone)}),
                 true);
             setTime(june2026 + 3'600'000'000);
-            QTRY_COMPARE(node.store.size().tombstones, 1);
+            QTRY_VERIFY(!node.store.findIncludingTombstone(path("/srv/s/gone")));
             QVERIFY(running.elapsed() >= 100);
-            QVERIFY(!node.store.findIncludingTombstone(path("/srv/s/gone")));
             QTRY_COMPARE(node.store.size().tombstones, 0);
             QVERIFY(running.elapsed() >= 300);
             QTRY_COMPARE(node.writer->statistics().collected, quint64(2));

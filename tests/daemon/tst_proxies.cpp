@@ -3,12 +3,12 @@
 
 #include "eventclient.h"
 #include "nodeprocess.h"
+#include "reservedport.h"
 #include "restclient.h"
 
 #include <QFile>
 #include <QProcess>
 #include <QStandardPaths>
-#include <QTcpServer>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -30,14 +30,6 @@ struct Proxy {
     QProcess process{};
     quint16 port = 0;
 };
-
-/// Returns a port that was free a moment ago: neither program can choose one by itself.
-quint16 freePort()
-{
-    QTcpServer server;
-    server.listen(QHostAddress::LocalHost);
-    return server.serverPort();
-}
 
 /// Returns the configuration that docs/proxies.md shows for a program.
 QByteArray documentedConfiguration(const QByteArray &program)
@@ -135,7 +127,8 @@ void TestProxies::start(Proxy &proxy, const QString &program, const QStringList 
     for (size_t i = 0; i < m_nodes.size(); ++i)
         configuration.replace("10.0.0." + QByteArray::number(i + 1) + ":6553",
                               "127.0.0.1:" + QByteArray::number(m_nodes[i].port()));
-    const quint16 port = freePort();
+    const ReservedPort reserved; // Neither program can choose a port by itself.
+    const quint16 port = reserved.number();
     configuration.replace("PORT", QByteArray::number(port));
     QFile file(proxy.folder.filePath(u"configuration"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
@@ -143,7 +136,7 @@ void TestProxies::start(Proxy &proxy, const QString &program, const QStringList 
     file.close();
     proxy.process.setProcessChannelMode(QProcess::ForwardedChannels);
     proxy.process.start(path, arguments + QStringList{file.fileName()});
-    QTRY_COMPARE_WITH_TIMEOUT(RestClient(port).get("/config/livez").status, 200, 20'000);
+    QTRY_COMPARE(RestClient(port).get("/config/livez").status, 200);
     proxy.port = port;
 }
 
@@ -152,7 +145,7 @@ void TestProxies::init()
     QFETCH_GLOBAL(Proxy *, proxy);
     m_port = proxy->port;
     if (m_port == 0)
-        QSKIP("This program is not installed.");
+        QSKIP("This proxy is not installed: install nginx-light and haproxy.");
 }
 
 void TestProxies::linksLeadThroughTheProxy()
@@ -189,7 +182,7 @@ void TestProxies::aWaitingReadArrivesWithTheChange()
     const QByteArray tag = client.put("/config/app/waited", applicationBody("waited", "1")).field("ETag");
     RawClient waiting(m_port);
     waiting.send(
-        RawClient::requestBytes("GET", "/config/app/waited", {}, "Prefer: wait=60\r\nIf-None-Match: " + tag + "\r\n"));
+        RawClient::requestBytes("GET", "/config/app/waited", {}, "Prefer: wait=300\r\nIf-None-Match: " + tag + "\r\n"));
     const RawResponse changed = client.put("/config/app/waited", applicationBody("waited", "2"));
     const auto answer = waiting.readResponse();
     QVERIFY(answer);

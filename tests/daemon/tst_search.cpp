@@ -223,12 +223,13 @@ void TestSearch::othersAreServedDuringASearch()
     RestClient other(m_node->port());
     const auto isServedFirst = [&] {
         RawClient searching(m_node->port());
-        searching.send(RawClient::requestBytes("GET", "/search?q=xy"));
-        QTest::qWait(1); // The search has begun.
-        const bool isServed = other.get("/livez").status == 200 && !searching.hasInput();
+        bool isServed
+            = searching.request("GET", "/livez") && searching.send(RawClient::requestBytes("GET", "/search?q=xy"));
+        for (int i = 0; i < 3; ++i) // The worker needs one turn to read the search, and one to begin it.
+            isServed = isServed && other.get("/livez").status == 200 && !searching.hasInput();
         return searching.readResponse() && isServed;
     };
-    QVERIFY(QTest::qWaitFor(isServedFirst, 30'000)); // This process may be slow, too.
+    QVERIFY(QTest::qWaitFor(isServedFirst, testPatienceMs)); // This process may be slow, too.
 }
 
 void TestSearch::aSearchThatTakesTooLongSaysWhereToContinue()
@@ -245,8 +246,10 @@ void TestSearch::aSearchThatTakesTooLongSaysWhereToContinue()
     QCOMPARE(foundIn(*last), QByteArrayList());
     QVERIFY(nextOf(*last).startsWith("/app/large"));
     clients.clear();
-    QCOMPARE(foundIn(RestClient(m_node->port()).get("/search?q=web1&after=" + nextOf(*last))),
-             (QByteArrayList{"/srv/shop/web1:1", "/srv/shop-eu/web1:1"}));
+    QByteArrayList found;
+    for (RawResponse page = *last; !nextOf(page).isEmpty(); found += foundIn(page))
+        page = RestClient(m_node->port()).get("/search?q=web1&after=" + nextOf(page));
+    QCOMPARE(found, (QByteArrayList{"/srv/shop/web1:1", "/srv/shop-eu/web1:1"}));
 }
 
 QTEST_GUILESS_MAIN(TestSearch)

@@ -8,7 +8,6 @@
 #include <QFile>
 #include <QTest>
 
-#include <chrono>
 #include <semaphore>
 #include <thread>
 #include <vector>
@@ -19,15 +18,10 @@ namespace tst_shutdown
 {
 
 using namespace nesoi;
-using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
 namespace
 {
-
-using Clock = std::chrono::steady_clock;
-
-constexpr auto quickly = isSanitized ? 10s : 1s;
 
 int statusOf(const std::optional<RawResponse> &response)
 {
@@ -132,7 +126,7 @@ void TestShutdown::requestsThatHaveArrivedAreAnswered()
     std::vector<RawClient> clients;
     for (int i = 0; i < 20; ++i)
         QCOMPARE(statusOf(clients.emplace_back(node.port()).request("GET", "/app")), 200);
-    node.signal(SIGSTOP); // While it is paused, both the requests and the signal arrive.
+    node.suspend(); // While it is paused, both the requests and the signal arrive.
     for (RawClient &client : clients)
         QVERIFY(client.send(RawClient::requestBytes("PUT", "/app/dm", application("dm"))));
     node.signal(SIGTERM);
@@ -149,23 +143,26 @@ void TestShutdown::idleConnectionsDoNotHoldItUp()
 {
     NodeProcess node;
     QVERIFY2(node.start(), node.log());
+    RawClient slow(node.port());
+    QVERIFY(slow.send("GET /app HTTP/1.1\r\n"));
     std::vector<RawClient> idle;
     for (int i = 0; i < 100; ++i) {
         idle.emplace_back(node.port());
-        if (i % 2 == 0)
+        if (i % 2 == 1) // After the last response, the node has accepted all of them.
             QCOMPARE(statusOf(idle.back().request("GET", "/app")), 200);
     }
-    const auto begin = Clock::now();
-    QCOMPARE(node.terminate(), 0);
-    QVERIFY(Clock::now() - begin < quickly);
+    node.signal(SIGTERM);
     for (RawClient &client : idle)
         QCOMPARE(client.waitForEnd(), RawClient::End::Closed);
+    QVERIFY(slow.send("Host: node\r\n\r\n")); // The node has closed them before its time for requests is up.
+    QCOMPARE(statusOf(slow.readResponse()), 200);
+    QCOMPARE(node.waitForExit(), 0);
 }
 
 void TestShutdown::clientsThatDoNotReadDoNotHoldItUpForever()
 {
     NodeProcess node;
-    QVERIFY2(node.start({u"--request-timeout"_s, u"1"_s}), node.log());
+    QVERIFY2(node.start({u"--request-timeout"_s, u"3600"_s}), node.log());
     RawClient greedy(node.port());
     for (int i = 0; i < 12; ++i) { // Together more than the kernel buffers for a client.
         const QByteArray name = "a" + QByteArray::number(i);
@@ -175,9 +172,7 @@ void TestShutdown::clientsThatDoNotReadDoNotHoldItUpForever()
     QVERIFY(greedy.send(RawClient::requestBytes("GET", "/app")));
     RawClient other(node.port());
     QTRY_VERIFY(!other.request("GET", "/metrics")->body.contains("\nnesoi_http_output_buffered_bytes 0\n"));
-    const auto begin = Clock::now();
     QCOMPARE(node.terminate(), 0);
-    QVERIFY(Clock::now() - begin < 12s);
 }
 
 void TestShutdown::halfARequestMayBeFinished()

@@ -7,6 +7,7 @@
 #include "rawclient.h"
 #include "restclient.h"
 
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QFile>
 #include <QTemporaryDir>
@@ -23,9 +24,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-
-constexpr int stuckMs = 15'000;
-constexpr int soonMs = 2000; ///< For requests that do not need the disk. The disk hangs for as long as a test wants.
 
 int statusOf(const std::optional<RawResponse> &response)
 {
@@ -57,7 +55,7 @@ private Q_SLOTS:
 private:
     /// Waits until it is ready.
     [[nodiscard]] bool startNode(int threads, const QStringList &further = {});
-    [[nodiscard]] RawClient client() const { return RawClient(m_node->port(), soonMs); }
+    [[nodiscard]] RawClient client() const { return RawClient(m_node->port()); }
     /// Makes the disk hang with a write of this client.
     [[nodiscard]] bool hang(RawClient &writer);
     void letGo() { QDir(m_switch).removeRecursively(); }
@@ -70,8 +68,7 @@ private:
 
 void TestSlowDisk::initTestCase()
 {
-    if (isSanitized)
-        QSKIP("Sanitizers want to be the first library of a process.");
+    qputenv("ASAN_OPTIONS", qgetenv("ASAN_OPTIONS") + ":verify_asan_link_order=0"); // The disk is loaded first.
     qputenv("HANGING_DISK", m_switch.toLocal8Bit());
 }
 
@@ -93,7 +90,7 @@ bool TestSlowDisk::startNode(int threads, const QStringList &further)
     const bool started = m_node->start(QStringList{u"--threads"_s, QString::number(threads)} + further);
     qunsetenv("LD_PRELOAD");
     const auto isReady = [this] { return statusOf(client().request("GET", "/readyz")) == 200; };
-    return started && QTest::qWaitFor(isReady, soonMs);
+    return started && QTest::qWaitFor(isReady, testPatienceMs);
 }
 
 bool TestSlowDisk::write(RawClient &client, const QByteArray &name)
@@ -109,7 +106,7 @@ bool TestSlowDisk::hang(RawClient &writer)
     }
     const QString waiting = m_switch + u"/waiting"_s;
     return QDir().mkpath(m_switch) && write(writer, "slow")
-        && QTest::qWaitFor([&] { return QFile::exists(waiting); }, soonMs);
+        && QTest::qWaitFor([&] { return QFile::exists(waiting); }, testPatienceMs);
 }
 
 void TestSlowDisk::othersAreServedMeanwhile_data()
@@ -206,15 +203,15 @@ void TestSlowDisk::afterFiveSecondsTheNodeSaysSo()
     RawClient writer = client();
     QVERIFY(hang(writer));
     QCOMPARE(statusOf(client().request("GET", "/readyz")), 200);
-    QTRY_COMPARE_WITH_TIMEOUT(statusOf(client().request("GET", "/readyz")), 503, stuckMs);
+    QTRY_COMPARE(statusOf(client().request("GET", "/readyz")), 503);
     const auto refused = client().request("PUT", "/app/another", R"({"name":"another","config":{}})");
     QCOMPARE(statusOf(refused), 503);
     QVERIFY2(refused->body.contains("has not finished a write for"), refused->body);
-    QTRY_VERIFY_WITH_TIMEOUT(m_node->log().contains("has not finished a write for"), soonMs);
+    QTRY_VERIFY(m_node->log().contains("has not finished a write for"));
     QVERIFY(!writer.hasInput());
     letGo();
     QCOMPARE(statusOf(writer.readResponse()), 201);
-    QTRY_COMPARE_WITH_TIMEOUT(statusOf(client().request("GET", "/readyz")), 200, stuckMs);
+    QTRY_COMPARE(statusOf(client().request("GET", "/readyz")), 200);
     QCOMPARE(statusOf(client().request("GET", "/app/another")), 404);
 }
 
@@ -223,30 +220,30 @@ void TestSlowDisk::aLeaderWithAStuckDiskIsReplacedAndDeletesNoLivingHost()
 {
     const auto put = [](const NodeProcess &node) {
         const QByteArray host = hostBody("h1", R"(, "ttl": 3, "reap": 1)");
-        return statusOf(RawClient(node.port(), soonMs).request("PUT", "/srv/s/h1", host));
+        return statusOf(RawClient(node.port()).request("PUT", "/srv/s/h1", host));
     };
     const auto leads = [](const NodeProcess &node) { return metric(node, "nesoi_cluster_is_leader") == 1; };
     QVERIFY(startNode(2, clusterOptions({}, {u"--priority"_s, u"1"_s})));
     NodeProcess other;
     QVERIFY2(other.start(clusterOptions({m_node.get()})), other.log());
-    QTRY_VERIFY_WITH_TIMEOUT(leads(*m_node) && !leads(other), stuckMs);
+    QTRY_VERIFY(leads(*m_node) && !leads(other));
     QCOMPARE(put(other), 201);
-    QTRY_COMPARE_WITH_TIMEOUT(statusOf(client().request("GET", "/srv/s/h1")), 200, stuckMs);
+    QTRY_COMPARE(statusOf(client().request("GET", "/srv/s/h1")), 200);
 
     RawClient writer = client();
     QVERIFY(hang(writer));
-    const auto refreshFor = [&](int seconds) {
-        for (int i = 0; i < 2 * seconds; ++i) {
-            QTest::qWait(500);
+    const auto refreshUntilLeads = [&](const NodeProcess &node, int minRefreshes) {
+        const QDeadlineTimer deadline(testPatienceMs);
+        for (int i = 0; i < minRefreshes || !leads(node); ++i) {
+            QVERIFY(!deadline.hasExpired());
             QCOMPARE(put(other), 200); // 201 would mean that the host had been deleted.
+            QTest::qWait(250); // The host's heartbeat.
         }
     };
-    refreshFor(12);
-    QVERIFY(leads(other));
+    refreshUntilLeads(other, 48);
     letGo();
     QCOMPARE(statusOf(writer.readResponse()), 201);
-    refreshFor(4);
-    QTRY_VERIFY_WITH_TIMEOUT(leads(*m_node), stuckMs);
+    refreshUntilLeads(*m_node, 16);
 }
 
 QTEST_GUILESS_MAIN(TestSlowDisk)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "faultyvfs.h"
+#include "mountnamespace.h"
 #include "storage/schema.h"
 #include "storage/sqlitelog.h"
 #include "store/store.h"
@@ -178,6 +179,9 @@ QByteArray versionStatement(int version)
 class TestSqliteLog : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { enterMountNamespace(); }
 
 private Q_SLOTS:
     void init()
@@ -1024,7 +1028,7 @@ private Q_SLOTS:
         const QTemporaryDir mountPoint(scratch());
         const QByteArray folder = QFile::encodeName(mountPoint.path());
         if (mount("tmpfs", folder.constData(), "tmpfs", 0, "size=1536k") != 0)
-            QSKIP("Mounting a small tmpfs needs root.");
+            QSKIP("Mounting a small tmpfs needs root or user namespaces.");
         const QString file = mountPoint.filePath(u"nesoi.db"_s);
         const QString ballast = mountPoint.filePath(u"ballast"_s);
         size_t written = 0;
@@ -1058,7 +1062,7 @@ private Q_SLOTS:
         const QTemporaryDir mountPoint(scratch());
         const QByteArray folder = QFile::encodeName(mountPoint.path());
         if (mount("tmpfs", folder.constData(), "tmpfs", 0, "size=16k") != 0)
-            QSKIP("Mounting a small tmpfs needs root.");
+            QSKIP("Mounting a small tmpfs needs root or user namespaces.");
         writeBytes(mountPoint.filePath(u"ballast"_s), QByteArray(8 * 1024, 'b'));
         const QString sentence = OpenLog({.file = mountPoint.filePath(u"nesoi.db"_s)}).sentence();
         const auto files = snapshot(mountPoint.path());

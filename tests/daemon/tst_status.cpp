@@ -124,7 +124,7 @@ void TestStatus::aNodeIsReadyOnceItHasSoughtOtherMembers()
     QCOMPARE(problemType(response), QByteArray("starting"));
     QCOMPARE(client.get("/livez").status, 200);
     QCOMPARE(client.put("/app/early", applicationBody("early")).status, 201);
-    QTRY_COMPARE_WITH_TIMEOUT(client.get("/readyz").status, 200, 20'000);
+    QTRY_COMPARE(client.get("/readyz").status, 200);
 }
 
 // ---- The cluster
@@ -135,7 +135,7 @@ void TestStatus::theClusterHasANameAMemberAndALeader()
     QCOMPARE(response.status, 200);
     QCOMPARE(response.field("Content-Type"), QByteArray("application/json"));
     const QJsonObject cluster = jsonOf(response);
-    QCOMPARE(cluster["cluster"_L1].toString(), u"nesoi"_s);
+    QCOMPARE(cluster["cluster"_L1].toString(), qEnvironmentVariable("NESOI_CLUSTER", u"nesoi"_s));
     QCOMPARE(cluster["members"_L1].toArray().size(), 1);
     QVERIFY(cluster["leader"_L1].isString() || cluster["leader"_L1].isNull());
     QVERIFY(response.body.startsWith("{\n  \"cluster\": ") && response.body.endsWith("\n}\n"));

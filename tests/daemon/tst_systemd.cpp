@@ -6,6 +6,7 @@
 #include "rawclient.h"
 
 #include <QDir>
+#include <QElapsedTimer>
 #include <QFile>
 #include <QTest>
 
@@ -94,10 +95,11 @@ void SystemdTest::isReadyOnceTheNodeHasSoughtOtherMembers()
 {
     const NotifySocket systemd;
     NodeProcess node;
+    QElapsedTimer timer;
+    timer.start();
     QVERIFY2(node.start({u"--seed"_s, u"127.0.0.1:1"_s}), node.log()); // Nothing is there.
-    QTest::qWait(1000);
-    QCOMPARE(statusOf(node, "/readyz"), 503);
     QCOMPARE(receiveNews(systemd), QByteArray("READY=1"));
+    QCOMPARE_GE(timer.elapsed(), 4900); // It seeks them for five seconds.
     QCOMPARE(statusOf(node, "/readyz"), 200);
 }
 

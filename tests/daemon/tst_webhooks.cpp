@@ -3,16 +3,20 @@
 
 #include "hookreceiver.h"
 #include "nodeprocess.h"
+#include "prometheustext.h"
 #include "restclient.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QMessageAuthenticationCode>
+#include <QRegularExpression>
 #include <QTest>
 
 #include <algorithm>
 #include <array>
 #include <set>
+
+#include <sqlite3.h>
 
 namespace tst_webhooks
 {
@@ -22,8 +26,6 @@ using namespace nesoi;
 
 namespace
 {
-
-constexpr int patienceMs = isSanitized ? 60'000 : 20'000;
 
 QJsonArray arrayOf(const RawResponse &response)
 {
@@ -39,6 +41,30 @@ bool leads(const NodeProcess &node)
 {
     const QJsonObject cluster = jsonOf(RestClient(node.port()).get("/cluster"));
     return cluster["leader"_L1] == cluster["self"_L1]["id"_L1];
+}
+
+/// Waits for the second retry of a new hook. First retries of earlier notifications are due before that.
+bool awaitLaterRetry(const NodeProcess &node)
+{
+    RestClient client(node.port());
+    client.put("/app/later/web-hooks/h", hookBody("h", "http://127.0.0.1:1/"));
+    client.put("/app/later", applicationBody("later"));
+    const auto isRetried = [&] { return jsonOf(client.get("/app/later/web-hooks/h"))["failures"_L1].toInt() >= 3; };
+    return QTest::qWaitFor(isRetried, testPatienceMs);
+}
+
+/// Returns whether the data file says that this hook has accepted a notification.
+bool hasStoredDelivery(const NodeProcess &node, const QByteArray &hook)
+{
+    const QByteArray query = "SELECT 1 FROM checkpoint WHERE accepted AND state <> 0 AND hook = '" + hook + '\'';
+    sqlite3 *file = nullptr;
+    sqlite3_stmt *statement = nullptr;
+    const bool isFound = sqlite3_open_v2(qPrintable(node.dataFile()), &file, SQLITE_OPEN_READONLY, nullptr) == SQLITE_OK
+        && sqlite3_prepare_v2(file, query.constData(), -1, &statement, nullptr) == SQLITE_OK
+        && sqlite3_step(statement) == SQLITE_ROW;
+    sqlite3_finalize(statement);
+    sqlite3_close(file);
+    return isFound;
 }
 
 bool know(const std::array<NodeProcess, 2> &nodes, QByteArrayView path)
@@ -68,6 +94,7 @@ private Q_SLOTS:
 
     void aReceiverThatFailsIsTriedAgain();
     void aHangingReceiverDelaysNoOthers();
+    void aHangingReceiverTimesOut();
     void aCorrectedHookIsNotifiedAtOnce();
     void aHookThatPointsAtNesoiChangesNothing_data();
     void aHookThatPointsAtNesoiChangesNothing();
@@ -91,6 +118,8 @@ private:
 
 void TestWebHooks::initTestCase()
 {
+    qputenv("NESOI_HOOK_TIMEOUT", "60");
+    qputenv("NESOI_HOOK_CONNECT_TIMEOUT", "60");
     QVERIFY(m_receiver.start());
 }
 
@@ -103,7 +132,7 @@ void TestWebHooks::startOne(NodeProcess &node, QByteArrayView path, const QStrin
     RestClient client(node.port());
     client.post("/app/warm/web-hooks", hookBody("warm", m_receiver.url()));
     client.put("/app/warm", applicationBody("warm"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
+    QVERIFY(m_receiver.waitFor(1));
     client.remove("/app/warm/web-hooks/warm");
     m_receiver.kill();
     QVERIFY(m_receiver.start());
@@ -114,16 +143,16 @@ void TestWebHooks::startTwo(std::array<NodeProcess, 2> &nodes, QByteArrayView pa
 {
     m_receiver.kill();
     QVERIFY(m_receiver.start());
-    QVERIFY2(nodes[0].start(clusterOptions()), nodes[0].log());
-    QVERIFY2(nodes[1].start(clusterOptions({&nodes[0]})), nodes[1].log());
+    QVERIFY2(nodes[0].start(patientClusterOptions()), nodes[0].log());
+    QVERIFY2(nodes[1].start(patientClusterOptions({&nodes[0]})), nodes[1].log());
     const auto agree = [&nodes] {
         return leads(nodes[0]) != leads(nodes[1])
             && jsonOf(RestClient(nodes[0].port()).get("/cluster"))["members"_L1].toArray().size() == 2;
     };
-    QVERIFY(QTest::qWaitFor(agree, patienceMs));
+    QVERIFY(QTest::qWaitFor(agree, testPatienceMs));
     QCOMPARE(RestClient(nodes[0].port()).post("/app/shop/web-hooks", hookBody("mine", m_receiver.url(path))).status,
              201);
-    QVERIFY(QTest::qWaitFor([&nodes] { return know(nodes, "/app/shop/web-hooks/mine"); }, patienceMs));
+    QVERIFY(QTest::qWaitFor([&nodes] { return know(nodes, "/app/shop/web-hooks/mine"); }, testPatienceMs));
 }
 
 // ---- What is told
@@ -134,11 +163,11 @@ void TestWebHooks::everyKindOfChangeIsReported()
     startOne(node);
     RestClient client(node.port());
     const QString created = jsonOf(client.put("/app/shop", applicationBody("shop")))["updated_at"_L1].toString();
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
+    QVERIFY(m_receiver.waitFor(1));
     client.put("/app/shop", applicationBody("shop", "1"));
-    QVERIFY(m_receiver.waitFor(2, patienceMs));
+    QVERIFY(m_receiver.waitFor(2));
     client.remove("/app/shop");
-    QVERIFY(m_receiver.waitFor(3, patienceMs));
+    QVERIFY(m_receiver.waitFor(3));
 
     const auto received = m_receiver.received();
     QCOMPARE(received.size(), size_t(3));
@@ -164,7 +193,7 @@ void TestWebHooks::notificationsOfAServiceNameTheChangedHosts()
     RestClient client(node.port());
     client.post("/srv/shop/web-hooks", hookBody("hosts", m_receiver.url()));
     client.put("/srv/shop/web1", hostBody("web1"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
+    QVERIFY(m_receiver.waitFor(1));
     const QJsonObject body = bodyOf(m_receiver.received().front());
     QCOMPARE(body["changes"_L1].toArray(), QJsonArray{u"/srv/shop/web1"_s});
     QCOMPARE(body["event"_L1].toString(), u"created"_s);
@@ -180,12 +209,12 @@ void TestWebHooks::aHostThatIsOnlyRefreshedIsNoNewsUnlessOneAsks()
     client.post("/srv/shop/web-hooks",
                 R"({"name": "keen", "refreshes": true, "endpoint": ")" + m_receiver.url("/ok/keen") + "\"}");
     client.put("/srv/shop/web1", hostBody("web1"));
-    QVERIFY(m_receiver.waitFor(2, patienceMs)); // From now on both are served.
+    QVERIFY(m_receiver.waitFor(2)); // From now on both are served.
     client.put("/srv/shop/web1", hostBody("web1"));
-    QVERIFY(m_receiver.waitFor(3, patienceMs));
+    QVERIFY(m_receiver.waitFor(3));
     QCOMPARE(m_receiver.received().back().target, "/ok/keen"_ba);
     client.put("/srv/shop/web1", hostBody("web1", R"(, "zone": "b")"));
-    QVERIFY(m_receiver.waitFor(5, patienceMs));
+    QVERIFY(m_receiver.waitFor(5));
     QByteArrayList targets;
     for (const ReceivedNotification &one : m_receiver.received())
         targets << one.target;
@@ -199,32 +228,41 @@ void TestWebHooks::aHostsDeathReturnAndDeletionAreDelivered()
     startOne(node);
     RestClient client(node.port());
     client.post("/srv/shop/web-hooks", hookBody("hosts", m_receiver.url()));
-    const QByteArray host = hostBody("web1", R"(, "ttl": 1, "reap": 1)");
-    client.put("/srv/shop/web1", host);
-    QVERIFY(m_receiver.waitFor(2, patienceMs)); // Created, expired.
-    client.put("/srv/shop/web1", host);
-    QVERIFY(m_receiver.waitFor(5, patienceMs)); // Revived, expired, deleted.
+    const auto lastEvent = [this] {
+        const auto received = m_receiver.received();
+        return received.empty() ? QString() : bodyOf(received.back())["event"_L1].toString();
+    };
+    for (const auto &[life, event] : {std::pair{R"(, "ttl": 3600)", u"created"_s},
+                                      {R"(, "ttl": 5)", u"expired"_s},
+                                      {R"(, "ttl": 3600)", u"revived"_s},
+                                      {R"(, "ttl": 1, "reap": 1)", u"deleted"_s}}) {
+        client.put("/srv/shop/web1", hostBody("web1", life));
+        QTRY_COMPARE(lastEvent(), event);
+    }
     QStringList events;
     for (const ReceivedNotification &one : m_receiver.received()) {
         QCOMPARE(bodyOf(one)["changes"_L1].toArray(), QJsonArray{u"/srv/shop/web1"_s});
         events << bodyOf(one)["event"_L1].toString();
     }
-    QCOMPARE(events, QStringList({u"created"_s, u"expired"_s, u"revived"_s, u"expired"_s, u"deleted"_s}));
+    // A slow node folds an event into the next one, unless the test has waited for it.
+    const QRegularExpression expected(u"^created (replaced )?expired revived (replaced )?(expired )?deleted$"_s);
+    QVERIFY2(events.join(u' ').contains(expected), qPrintable(events.join(u' ')));
 }
 
 void TestWebHooks::changesDuringADeliveryAreFoldedIntoOne()
 {
     NodeProcess node;
-    startOne(node, "/slow?ms=500");
+    startOne(node, "/held");
     RestClient client(node.port());
     for (int i = 0; i < 20; ++i)
         client.put("/app/shop", applicationBody("shop", QByteArray::number(i)));
     const QString last = jsonOf(client.get("/app/shop"))["updated_at"_L1].toString();
+    QVERIFY(m_receiver.answer("/held", 200));
     const auto isNotifiedOfTheLast = [&] {
         const auto received = m_receiver.received();
         return !received.empty() && bodyOf(received.back())["updated_at"_L1].toString() == last;
     };
-    QVERIFY(QTest::qWaitFor(isNotifiedOfTheLast, patienceMs));
+    QVERIFY(QTest::qWaitFor(isNotifiedOfTheLast, testPatienceMs));
     QVERIFY(m_receiver.received().size() <= 3);
 }
 
@@ -237,7 +275,7 @@ void TestWebHooks::notificationsAreSignedWithTheSecret()
                R"({"name": "mine", "secret": "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "endpoint": ")"
                    + m_receiver.url() + "\"}");
     client.put("/app/shop", applicationBody("shop"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
+    QVERIFY(m_receiver.waitFor(1));
     const ReceivedNotification got = m_receiver.received().front();
     const QByteArray signedText = got.field("webhook-id") + '.' + got.field("webhook-timestamp") + '.' + got.body;
     const QByteArray expected
@@ -253,7 +291,7 @@ void TestWebHooks::whatPublicUrlSaysIsWhatNotificationsPointTo()
     NodeProcess node;
     startOne(node, "/ok", {u"--public-url"_s, u"https://config.example.org/nesoi/"_s});
     RestClient(node.port()).put("/app/shop", applicationBody("shop"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
+    QVERIFY(m_receiver.waitFor(1));
     QCOMPARE(bodyOf(m_receiver.received().front())["uri"_L1].toString(),
              u"https://config.example.org/nesoi/app/shop"_s);
 }
@@ -266,17 +304,19 @@ void TestWebHooks::aReceiverThatFailsIsTriedAgain()
     startOne(node, "/status?code=503");
     RestClient client(node.port());
     client.put("/app/shop", applicationBody("shop"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
-    const auto fails = [&] { return jsonOf(client.get("/app/shop/web-hooks/mine"))["failures"_L1].toInt() > 0; };
-    QVERIFY(QTest::qWaitFor(fails, patienceMs));
-    const QJsonObject state = jsonOf(client.get("/app/shop/web-hooks/mine"));
+    QVERIFY(m_receiver.waitFor(1));
+    QJsonObject state;
+    const auto fails = [&] {
+        state = jsonOf(client.get("/app/shop/web-hooks/mine"));
+        return state["failures"_L1].toInt() > 0 && state["next_try"_L1].isString();
+    };
+    QVERIFY(QTest::qWaitFor(fails, testPatienceMs));
     QCOMPARE(state["last_status"_L1].toInt(), 503);
-    QVERIFY(state["next_try"_L1].isString());
 
     QVERIFY(m_receiver.answer("/status?code=503", 204));
     const auto recovers
         = [&] { return jsonOf(client.get("/app/shop/web-hooks/mine"))["last_status"_L1].toInt() == 204; };
-    QVERIFY(QTest::qWaitFor(recovers, patienceMs));
+    QVERIFY(QTest::qWaitFor(recovers, testPatienceMs));
     const auto received = m_receiver.received();
     QVERIFY(received.size() >= 2);
     QCOMPARE(received.front().field("webhook-id"), received.back().field("webhook-id"));
@@ -302,13 +342,18 @@ void TestWebHooks::aHangingReceiverDelaysNoOthers()
     }
     client.post("/app/shop/web-hooks", hookBody("well", other.url()));
     client.put("/app/shop", applicationBody("shop"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
-    QVERIFY(other.waitFor(1, patienceMs));
-    QVERIFY(other.received().front().atUs - m_receiver.received().front().atUs < 2'500'000); // They hang for 3 s.
-    const auto isNoted
-        = [&] { return jsonOf(client.get("/app/shop/web-hooks/mine"))["last_status"_L1].toString() == u"timeout"_s; };
-    // It may be the last of the hanging ones, of which only a few are sent at a time.
-    QVERIFY(QTest::qWaitFor(isNoted, patienceMs));
+    QVERIFY(m_receiver.waitFor(1));
+    QVERIFY(other.waitFor(1));
+    QCOMPARE(metric(node, "nesoi_hook_deliveries_total", {{"outcome", "timeout"}}), 0.0); // They still hang.
+}
+
+void TestWebHooks::aHangingReceiverTimesOut()
+{
+    NodeProcess node;
+    startOne(node, "/hang", {u"--hook-timeout"_s, u"1"_s, u"--hook-connect-timeout"_s, u"1"_s});
+    RestClient client(node.port());
+    client.put("/app/shop", applicationBody("shop"));
+    QTRY_COMPARE(jsonOf(client.get("/app/shop/web-hooks/mine"))["last_status"_L1].toString(), u"timeout"_s);
 }
 
 void TestWebHooks::aCorrectedHookIsNotifiedAtOnce()
@@ -317,11 +362,12 @@ void TestWebHooks::aCorrectedHookIsNotifiedAtOnce()
     startOne(node, "/status?code=500");
     RestClient client(node.port());
     client.put("/app/shop", applicationBody("shop"));
-    const auto failures = [&] { return jsonOf(client.get("/app/shop/web-hooks/mine"))["failures"_L1].toInt(); };
-    QVERIFY(QTest::qWaitFor([&] { return failures() >= 2; }, patienceMs)); // The next try is some two seconds away.
-    const qsizetype before = qsizetype(m_receiver.received().size());
+    const auto state = [&] { return jsonOf(client.get("/app/shop/web-hooks/mine")); };
+    QTRY_VERIFY(state()["failures"_L1].toInt() >= 4); // The next try is some eight seconds away.
+    const QString nextTry = state()["next_try"_L1].toString();
     client.put("/app/shop/web-hooks/mine", hookBody("mine", m_receiver.url("/ok")));
-    QVERIFY(m_receiver.waitFor(before + 1, 1500));
+    QTRY_COMPARE(state()["last_status"_L1].toInt(), 200);
+    QCOMPARE_LT(state()["last_delivery"_L1].toString(), nextTry);
     QCOMPARE(m_receiver.received().back().target, "/ok"_ba);
 }
 
@@ -344,7 +390,7 @@ void TestWebHooks::aHookThatPointsAtNesoiChangesNothing()
     client.put("/app/shop", applicationBody("shop"));
     const auto isRefused
         = [&] { return jsonOf(client.get("/app/shop/web-hooks/mine"))["last_status"_L1].toInt() == 403; };
-    QVERIFY(QTest::qWaitFor(isRefused, patienceMs));
+    QVERIFY(QTest::qWaitFor(isRefused, testPatienceMs));
     QVERIFY(arrayOf(client.get("/app/shop/web-hooks/mine/deliveries"))
                 .first()["response"_L1]
                 .toString()
@@ -367,7 +413,7 @@ void TestWebHooks::noHookReachesWhatThePolicyForbids()
     const auto isForbidden = [&] {
         return jsonOf(client.get("/app/shop/web-hooks/named"))["last_status"_L1].toString() == u"forbidden"_s;
     };
-    QVERIFY(QTest::qWaitFor(isForbidden, patienceMs));
+    QVERIFY(QTest::qWaitFor(isForbidden, testPatienceMs));
     QCOMPARE(qsizetype(m_receiver.received().size()), before);
 }
 
@@ -377,16 +423,14 @@ void TestWebHooks::nothingIsSentToADeletedHook()
     startOne(node, "/status?code=500");
     RestClient client(node.port());
     client.put("/app/shop", applicationBody("shop"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
+    QVERIFY(m_receiver.waitFor(1));
     QCOMPARE(client.remove("/app/shop/web-hooks/mine").status, 204);
     QCOMPARE(client.post("/app/shop/web-hooks", hookBody("other", m_receiver.url("/ok"))).status, 201);
-    const qsizetype before = qsizetype(m_receiver.received().size());
     client.put("/app/shop", applicationBody("shop", "2"));
-    QVERIFY(m_receiver.waitFor(before + 1, patienceMs));
-    QTest::qWait(1500); // Longer than until the first retry.
-    const auto received = m_receiver.received(before);
-    QCOMPARE(received.size(), size_t(1));
-    QCOMPARE(received.front().target, "/ok"_ba);
+    QTRY_COMPARE(m_receiver.received().back().target, "/ok"_ba);
+    const size_t count = m_receiver.received().size();
+    QVERIFY(awaitLaterRetry(node));
+    QCOMPARE(m_receiver.received().size(), count);
 }
 
 // ---- A cluster
@@ -402,7 +446,7 @@ void TestWebHooks::aHookOfOneNodeIsNotifiedOfAChangeOnAnother()
             const auto received = m_receiver.received();
             return !received.empty() && bodyOf(received.back())["updated_at"_L1].toString() == written;
         };
-        QVERIFY(QTest::qWaitFor(isNotified, patienceMs));
+        QVERIFY(QTest::qWaitFor(isNotified, testPatienceMs));
     }
     QCOMPARE(m_receiver.received().size(), size_t(2));
 }
@@ -412,14 +456,14 @@ void TestWebHooks::anyNodeSaysHowAHookIsDoing()
     std::array<NodeProcess, 2> nodes;
     startTwo(nodes);
     RestClient(nodes[0].port()).put("/app/shop", applicationBody("shop"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
+    QVERIFY(m_receiver.waitFor(1));
     const auto areSame = [&] {
         const RawResponse one = RestClient(nodes[0].port()).get("/app/shop/web-hooks/mine");
         const RawResponse other = RestClient(nodes[1].port()).get("/app/shop/web-hooks/mine");
         return jsonOf(one)["last_status"_L1].toInt() == 200 && one.body == other.body
             && one.field("ETag") == other.field("ETag");
     };
-    QVERIFY(QTest::qWaitFor(areSame, patienceMs));
+    QVERIFY(QTest::qWaitFor(areSame, testPatienceMs));
     for (const NodeProcess &node : nodes) {
         const QJsonArray deliveries = arrayOf(RestClient(node.port()).get("/app/shop/web-hooks/mine/deliveries"));
         QCOMPARE(deliveries.size(), 1);
@@ -439,7 +483,7 @@ void TestWebHooks::anyNodeHasATestSent()
     }
     QCOMPARE(m_receiver.received().size(), size_t(2));
     QCOMPARE(bodyOf(m_receiver.received().front())["event"_L1].toString(), u"test"_s);
-    QTest::qWait(1500); // A test is not repeated.
+    QVERIFY(awaitLaterRetry(nodes[0])); // A test is not repeated.
     QCOMPARE(m_receiver.received().size(), size_t(2));
 }
 
@@ -449,14 +493,14 @@ void TestWebHooks::anotherNodeDeliversTheRestOfAStoppedOne()
     startTwo(nodes, "/status?code=503");
     NodeProcess &leader = leads(nodes[0]) ? nodes[0] : nodes[1];
     RestClient(nodes[0].port()).put("/app/shop", applicationBody("shop"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
-    QVERIFY(m_receiver.answer("/status?code=503", 204));
+    QVERIFY(m_receiver.waitFor(1));
     QCOMPARE(leader.terminate(), std::optional(0));
-    QVERIFY(m_receiver.waitFor(2, patienceMs));
-    const auto received = m_receiver.received();
-    QCOMPARE(bodyOf(received[0])["uri"_L1].toString().section(u'/', 3), u"app/shop"_s);
-    QCOMPARE(bodyOf(received[1])["uri"_L1].toString().section(u'/', 3), u"app/shop"_s);
-    QVERIFY(received[0].field("webhook-id") != received[1].field("webhook-id")); // Each leader sends its own.
+    QVERIFY(m_receiver.answer("/status?code=503", 204));
+    const ReceivedNotification first = m_receiver.received().front();
+    // Each leader sends its own.
+    QTRY_VERIFY(m_receiver.received().back().field("webhook-id") != first.field("webhook-id"));
+    QCOMPARE(bodyOf(first)["uri"_L1].toString().section(u'/', 3), u"app/shop"_s);
+    QCOMPARE(bodyOf(m_receiver.received().back())["uri"_L1].toString().section(u'/', 3), u"app/shop"_s);
 }
 
 void TestWebHooks::aRestartDeliversOnlyUndeliveredChanges()
@@ -466,17 +510,15 @@ void TestWebHooks::aRestartDeliversOnlyUndeliveredChanges()
     RestClient(node.port()).post("/app/other/web-hooks", hookBody("other", m_receiver.url("/ok/other")));
     RestClient(node.port()).put("/app/other", applicationBody("other"));
     RestClient(node.port()).put("/app/shop", applicationBody("shop"));
-    QVERIFY(m_receiver.waitFor(2, patienceMs));
-    QTest::qWait(2500); // Until it is in the data file, which is written once a second.
-    const quint16 port = m_receiver.port();
+    QVERIFY(m_receiver.waitFor(2));
+    QTRY_VERIFY(hasStoredDelivery(node, "/app/other/web-hooks/other"));
     node.kill();
-    m_receiver.kill();
-    QVERIFY(m_receiver.start(port));
+    const auto before = std::ssize(m_receiver.received());
     QVERIFY2(node.start(), node.log());
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
-    QTest::qWait(1000); // Time to wait for a notification that should not arrive.
+    QVERIFY(m_receiver.waitFor(before + 1));
+    QVERIFY(awaitLaterRetry(node));
     QByteArrayList targets;
-    for (const ReceivedNotification &one : m_receiver.received())
+    for (const ReceivedNotification &one : m_receiver.received(before))
         targets << one.target;
     QVERIFY(targets.contains("/status?code=503"_ba));
     QVERIFY(!targets.contains("/ok/other"_ba));
@@ -487,16 +529,15 @@ void TestWebHooks::aHostThatIsNotRefreshedAfterTheStartExpires()
     NodeProcess node;
     startOne(node);
     RestClient client(node.port());
-    client.post("/srv/shop/web-hooks", hookBody("hosts", m_receiver.url()));
-    client.put("/srv/shop/web1", hostBody("web1", R"(, "ttl": 5)"));
     client.put("/srv/shop/web2", hostBody("web2"));
-    QVERIFY(m_receiver.waitFor(1, patienceMs));
-    QTest::qWait(2500); // Until the data file contains the hook's checkpoint, which is written once a second.
+    client.post("/srv/shop/web-hooks", hookBody("hosts", m_receiver.url()));
+    client.put("/srv/shop/web1", hostBody("web1", R"(, "ttl": 8)"));
+    QTRY_VERIFY(hasStoredDelivery(node, "/srv/shop/web-hooks/hosts"));
     node.kill();
     const auto before = static_cast<qsizetype>(m_receiver.received().size());
-    QTest::qWait(5000); // The host's time.
+    QTest::qWait(8000); // The node is down for longer than the host's ttl.
     QVERIFY2(node.start(), node.log());
-    QVERIFY(m_receiver.waitFor(before + 1, patienceMs));
+    QVERIFY(m_receiver.waitFor(before + 1));
     QCOMPARE(bodyOf(m_receiver.received()[static_cast<size_t>(before)])["event"_L1].toString(), u"expired"_s);
     QCOMPARE(bodyOf(m_receiver.received()[static_cast<size_t>(before)])["changes"_L1].toArray(),
              QJsonArray{u"/srv/shop/web1"_s});

@@ -36,7 +36,7 @@ Precondition ifNoneMatch(QByteArrayView tags)
     return {.ifNoneMatch = EntityTagList::parse(tags)};
 }
 
-const QByteArray ttl = "\"ttl\": 10"_ba; ///< What a host says of its life.
+const QByteArray ttl = "\"ttl\": 1000"_ba; ///< What a host says of its life.
 
 /// Refreshes wait for another write.
 constexpr RefreshBatcher::Settings patient{.maxDelay = 1h, .gap = 1h};
@@ -562,7 +562,7 @@ private Q_SLOTS:
         QVERIFY(node.writer->storageError()->contains(u"No space is left"_s));
         QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"^Writes succeed again"_s));
         disk.heal();
-        QTRY_VERIFY_WITH_TIMEOUT(!node.writer->storageError(), 10'000); // The probe noticed it, not a write.
+        QTRY_VERIFY(!node.writer->storageError()); // The probe noticed it, not a write.
         const WriteOutcome outcome = node.put("/app/after");
         QCOMPARE(status(outcome), 201);
     }
@@ -754,9 +754,9 @@ private Q_SLOTS:
         QTest::addColumn<qint64>("after"); // Seconds.
         QTest::addColumn<QByteArray>("lifeThen");
         QTest::addColumn<bool>("isRefresh");
-        QTest::newRow("in time") << ttl << qint64(9) << ttl << true;
-        QTest::newRow("late") << ttl << qint64(11) << ttl << false;
-        QTest::newRow("something else") << ttl << qint64(9) << "\"ttl\": 10, \"zone\": 1"_ba << false;
+        QTest::newRow("in time") << ttl << qint64(900) << ttl << true;
+        QTest::newRow("late") << ttl << qint64(1100) << ttl << false;
+        QTest::newRow("something else") << ttl << qint64(900) << "\"ttl\": 1000, \"zone\": 1"_ba << false;
         QTest::newRow("no ttl") << "\"zone\": 1"_ba << qint64(1) << "\"zone\": 1"_ba << true;
     }
     void onlyARefreshInTimeIsNoChange()

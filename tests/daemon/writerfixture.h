@@ -14,7 +14,7 @@ namespace nesoi
 {
 
 constexpr qint64 june2026 = 1'782'000'000'123'456; // Microseconds since 1970.
-constexpr auto patience = std::chrono::seconds(20);
+constexpr auto patience = std::chrono::milliseconds(testPatienceMs);
 
 inline ClusterClock clusterClock;
 

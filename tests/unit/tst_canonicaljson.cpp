@@ -3,6 +3,8 @@
 
 #include "resource/canonicaljson.h"
 
+#include <QProcess>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <clocale>
@@ -219,12 +221,18 @@ void TestCanonicalJson::refusesNumbersThatWouldBeAltered()
 
 void TestCanonicalJson::readsDecimalsInALocaleWithADecimalComma()
 {
-    const bool hasOne = std::setlocale(LC_NUMERIC, "de_DE.UTF-8") || std::setlocale(LC_NUMERIC, "fr_FR.UTF-8");
+    const QTemporaryDir folder; // Few machines have such a locale ready.
+    QProcess::execute(QStringLiteral("localedef"),
+                      {QStringLiteral("--inputfile=de_DE"), QStringLiteral("--charmap=ISO-8859-1"),
+                       folder.filePath(QStringLiteral("de_DE"))});
+    qputenv("LOCPATH", folder.path().toLocal8Bit());
+    const bool hasOne = std::setlocale(LC_NUMERIC, "de_DE");
+    qunsetenv("LOCPATH");
     const QByteArray text = canonical("{\"a\":[1.5,-2.25e3]}");
     const QByteArray refused = refusal("{\"a\":9007199254740993.0}").type;
     std::setlocale(LC_NUMERIC, "C");
     if (!hasOne)
-        QSKIP("no such locale on this machine");
+        QSKIP("The definition of the locale de_DE is missing: install the package locales.");
     QCOMPARE(text, QByteArray("{\n  \"a\": [\n    1.5,\n    -2.25e3\n  ]\n}\n"));
     QCOMPARE(refused, QByteArray("bad-number"));
 }
