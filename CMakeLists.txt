@@ -27,7 +27,7 @@ endif()
 
 include(GNUInstallDirs)
 include(CTest)
-find_package(Qt6 6.4 REQUIRED COMPONENTS Core)
+include(cmake/NesoiDependencies.cmake)
 include(cmake/NesoiTargets.cmake)
 
 add_subdirectory(core)

@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS Network Widgets)
-
 # Each folder is a library, so that tests can link only the parts that they need.
 add_subdirectory(client)
 add_subdirectory(models)

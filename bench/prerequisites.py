@@ -34,8 +34,7 @@ def find_programs(names: list[str], progress: Progress) -> dict[str, str]:
 def build_nesoid(source: Path, progress: Progress) -> str:
     """The release preset's nesoid."""
     progress.note("building nesoid (release preset)")
-    _run(["cmake", "--preset", "release"], source)
-    _run(["cmake", "--build", "--preset", "release", "--target", "nesoid"], source)
+    _run(["scripts/build", "release", "nesoid"], source)
     return str(source / "build" / "release" / "daemon" / "nesoid")
 
 

@@ -2,10 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # nesoi, the client for application hosts and containers. It needs no Qt, and of core only the header result.h.
-find_package(CURL 7.87 REQUIRED)
-find_package(nlohmann_json 3.11 REQUIRED)
-find_package(CLI11 2.1 REQUIRED)
-
 add_executable(nesoi
     main.cpp
     apipath.cpp

@@ -4,7 +4,9 @@
 # QScintilla for Qt 6 (Debian: libqscintilla2-qt6-dev), which brings no CMake files of its own. Makes the target
 # QScintilla::QScintilla; Qt6 has to be found before.
 
-get_target_property(_qt_includes Qt6::Core INTERFACE_INCLUDE_DIRECTORIES)
+if(TARGET Qt6::Core)
+    get_target_property(_qt_includes Qt6::Core INTERFACE_INCLUDE_DIRECTORIES)
+endif()
 find_path(QScintilla_INCLUDE_DIR Qsci/qsciscintilla.h HINTS ${_qt_includes})
 find_library(QScintilla_LIBRARY NAMES qscintilla2_qt6)
 unset(_qt_includes)

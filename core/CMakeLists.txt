@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-find_library(NESOI_LIBSODIUM sodium REQUIRED)
-
 add_subdirectory(config)
 
 add_library(nesoi-core STATIC

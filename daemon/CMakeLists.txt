@@ -1,12 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS Network HttpServer)
-find_package(SQLite3 3.40 REQUIRED)
-find_package(ZLIB REQUIRED)
-find_package(OpenSSL 3.0 REQUIRED)
-find_package(Threads REQUIRED)
-
 # Everything but main(), so that tests can hold the parts in their hands.
 add_library(nesoi-daemon STATIC
     discovery/dnsmessage.cpp
@@ -110,7 +104,6 @@ add_executable(nesoid main.cpp)
 nesoi_target(nesoid)
 target_link_libraries(nesoid PRIVATE nesoi-daemon)
 if(NESOI_MIMALLOC AND NOT NESOI_SANITIZE)
-    find_package(mimalloc REQUIRED)
     target_link_libraries(nesoid PRIVATE mimalloc)
 endif()
 # Without it, a systemd unit with Type=notify does not learn that nesoid has started.

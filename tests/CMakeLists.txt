@@ -1,15 +1,20 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 include(${PROJECT_SOURCE_DIR}/cmake/NesoiTests.cmake)
 
 add_subdirectory(unit)
 add_subdirectory(daemon)
 add_subdirectory(simulation)
-add_subdirectory(cluster)
-add_subdirectory(discovery)
-add_subdirectory(client)
+find_package(Python3 3.11 COMPONENTS Interpreter)
+foreach(folder client cluster discovery manual)
+    if(Python3_FOUND)
+        add_subdirectory(${folder})
+    else()
+        add_test(NAME ${folder} COMMAND ${CMAKE_COMMAND} -E echo "Skipped: There is no Python 3.11 or later.")
+        set_tests_properties(${folder} PROPERTIES SKIP_REGULAR_EXPRESSION Skipped)
+    endif()
+endforeach()
 if(NESOI_GUI)
     add_subdirectory(gui)
 endif()

@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS LinguistTools)
-
 # The console's languages, embedded as :/i18n/nesoi-admin_LANGUAGE.qm. An object library: a static one would lose the
 # resources, which nothing refers to by name.
 qt_add_translation(qm_files

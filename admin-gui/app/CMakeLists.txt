@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-find_package(Qt6Keychain REQUIRED)
 add_library(nesoi-console-app STATIC
     badges.cpp
     comparisons.cpp

@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
-
 # The pages of the sidebar and the classes that they share. Each page has its own folder and does not depend on other
 # pages.
 add_library(nesoi-console-pages STATIC

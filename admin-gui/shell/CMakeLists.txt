@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Svg Widgets)
-
 # The window around the pages: sidebar, menus, messages, command palette, themes, languages, connections.
 add_library(nesoi-console-shell STATIC
     banner/bannerstack.cpp

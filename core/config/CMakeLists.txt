@@ -2,9 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # The formats of configuration files. This library has no Qt, because the client uses it, too.
-find_path(NESOI_YAML_INCLUDE yaml.h REQUIRED)
-find_path(NESOI_TOML_INCLUDE toml++/toml.h REQUIRED) # Only its headers: tomlparser.cpp says why.
-
 add_library(nesoi-config STATIC
     configfile.cpp
     encoding.cpp

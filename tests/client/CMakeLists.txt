@@ -2,12 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # The client nesoi with real nodes.
-find_package(Python3 3.11 COMPONENTS Interpreter)
-if(NOT Python3_FOUND)
-    message(STATUS "No Python 3.11: tests/client is left out.")
-    return()
-endif()
-
 foreach(case
     BareFiles
     Commands

@@ -2,11 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Clusters of real nodes, each in a network namespace of its own. Sanitizers are left to the other tests.
-find_package(Python3 3.11 COMPONENTS Interpreter)
-if(NOT Python3_FOUND)
-    message(STATUS "No Python 3.11: tests/cluster is left out.")
-    return()
-elseif(NESOI_SANITIZE)
+if(NESOI_SANITIZE)
     return()
 endif()
 

@@ -2,10 +2,5 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Real programs that find hosts: dig, dnsmasq, HAProxy and Prometheus.
-find_package(Python3 3.11 COMPONENTS Interpreter)
-if(NOT Python3_FOUND)
-    message(STATUS "No Python 3.11: tests/discovery is left out.")
-    return()
-endif()
 add_test(NAME discovery COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run --nesoid $<TARGET_FILE:nesoid>)
 set_tests_properties(discovery PROPERTIES TIMEOUT 600)

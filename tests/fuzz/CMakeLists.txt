@@ -13,7 +13,6 @@ function(nesoi_fuzzer name)
     add_test(NAME ${name} COMMAND ${name} -runs=0 ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${area})
 endfunction()
 
-find_package(nlohmann_json 3.11 REQUIRED)
 nesoi_fuzzer(fuzz_resource nesoi-core nlohmann_json::nlohmann_json)
 nesoi_fuzzer(fuzz_config nesoi-core nlohmann_json::nlohmann_json)
 nesoi_fuzzer(fuzz_access nesoi-core)
