@@ -1,10 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Measures how fast the console reacts with 100,000 resources, as a Markdown table. Build it with the release preset:
-//
-//     cmake --build --preset release --target bench-console nesoid
-//     QT_QPA_PLATFORM=offscreen build/release/tests/gui/bench-console [ROUNDS]
+// Measures how fast the console reacts with 100,000 resources, as a Markdown table. The exit code is 1 if a limit is
+// missed, and 2 if something could not be measured. README.md has the commands.
 //
 // Each round starts a console in a process of its own: this program again, which writes one line per measurement.
 
@@ -13,7 +11,9 @@
 #include "manyresources.h"
 #include "nodeprocess.h"
 #include "pages/places.h"
+#include "pages/search/searchpage.h"
 #include "paintwatch.h"
+#include "residentmemory.h"
 #include "restclient.h"
 #include "shell/language/languageswitch.h"
 #include "shell/look/appearance.h"
@@ -22,8 +22,8 @@
 #include <QApplication>
 #include <QElapsedTimer>
 #include <QEventLoop>
-#include <QFile>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QTemporaryDir>
 #include <QThread>
@@ -65,6 +65,7 @@ const std::vector<Row> table{
     {"refilter", "a letter in the filter, sorted by time, the slowest of 8, ms", "100"},
     {"palette", "the palette opens and is painted, ms", "100"},
     {"palette-letter", "a letter in the palette, the slowest of 6, ms", "100"},
+    {"search", "a search of contents holds up the event loop for at most, ms of CPU", "100"},
     {"rss", "resident memory when all is listed, MiB", ""},
     {"rss-end", "resident memory at the end, MiB", ""},
 };
@@ -74,14 +75,6 @@ using Numbers = std::map<QByteArray, double>;
 double nowMs() // Of all processes alike.
 {
     return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now().time_since_epoch()).count();
-}
-
-double residentMiB()
-{
-    QFile statm(u"/proc/self/statm"_s);
-    if (!statm.open(QIODevice::ReadOnly))
-        return 0;
-    return statm.readAll().split(' ').value(1).toDouble() * 4096 / (1 << 20);
 }
 
 [[noreturn]] void give(const char *why)
@@ -123,6 +116,7 @@ public:
         filter("refilter");
         palette();
         report("rss-end", residentMiB());
+        search();
     }
 
 private:
@@ -218,6 +212,17 @@ private:
                              })));
         }
         report("palette-letter", worst);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
+    }
+
+    void search()
+    {
+        const LoopWatch loop;
+        m_console.window().open({pageId::search, u"replicas"_s});
+        const auto *replace = m_console.window().findChild<SearchPage *>()->findChild<QPushButton *>(u"replace"_s);
+        if (!QTest::qWaitFor([replace] { return replace->isEnabled(); }, 60'000))
+            give("The search has not ended in time.");
+        report("search", loop.longestMs());
     }
 
     QTemporaryDir m_folder;
@@ -318,10 +323,17 @@ int main(int argc, char **argv)
     for (const Mix &mix : mixes)
         std::printf(" %s |", mix.title);
     std::printf("\n|---|---|---|---|\n");
+    int exitCode = 0;
     for (const Row &row : table) {
         std::printf("| %s | %s |", row.title, row.bound);
-        for (const Numbers &column : columns)
-            std::printf(" %.*f |", column.at(row.key) < 100 ? 1 : 0, column.at(row.key));
+        for (const Numbers &column : columns) {
+            const double number = column.at(row.key);
+            const bool isMissed = *row.bound != '\0' && number > std::atof(row.bound);
+            std::printf(" %.*f%s |", number < 100 ? 1 : 0, number, isMissed ? " (missed)" : "");
+            if (isMissed)
+                exitCode = 1;
+        }
         std::printf("\n");
     }
+    return exitCode;
 }

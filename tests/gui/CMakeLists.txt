@@ -5,7 +5,6 @@ add_library(nesoi-console-test-support STATIC
     consolefixture.cpp
     manyresources.cpp
     pagewindow.cpp
-    paintwatch.cpp
     rejectingproxy.cpp
 )
 nesoi_target(nesoi-console-test-support)
@@ -16,14 +15,17 @@ target_link_libraries(nesoi-console-test-support PUBLIC
 nesoi_tests(console-tests nesoi-console-test-support nesoi-translations)
 target_compile_definitions(console-tests PRIVATE NESOI_ADMIN="$<TARGET_FILE:nesoi-admin>")
 add_dependencies(console-tests nesoi-admin)
-# On high-DPI screens, lines are two pixels wide. Some ways to draw them are then a hundred times slower.
-add_test(NAME tst_plots_highdpi COMMAND console-tests tst_plots redrawsAreCheap movingTheCrosshairIsCheap)
-set_tests_properties(tst_plots_highdpi PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=2")
 
 # Creates the pictures for scripts/screenshots.
 add_executable(nesoi-screenshots screenshots/democluster.cpp screenshots/main.cpp)
 nesoi_target(nesoi-screenshots)
 target_link_libraries(nesoi-screenshots PRIVATE nesoi-console-test-support nesoi-translations)
-add_executable(bench-console EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/bench/console.cpp)
+
+# The speed limits of the console (bench/README.md).
+add_executable(bench-console EXCLUDE_FROM_ALL
+    ${PROJECT_SOURCE_DIR}/bench/console.cpp ${PROJECT_SOURCE_DIR}/bench/paintwatch.cpp)
 nesoi_target(bench-console)
 target_link_libraries(bench-console PRIVATE nesoi-console-test-support)
+add_executable(bench-console-parts EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/bench/consoleparts.cpp)
+nesoi_target(bench-console-parts)
+target_link_libraries(bench-console-parts PRIVATE nesoi-console-test-support)

@@ -4,6 +4,7 @@
 #include "consolefixture.h"
 
 #include "shell/banner/bannerstack.h"
+#include "waitfor.h"
 
 #include <QDir>
 #include <QLabel>
@@ -15,13 +16,6 @@ namespace nesoi
 {
 
 using namespace Qt::StringLiterals;
-
-namespace
-{
-
-constexpr int maxConsoleWaitMs = 30'000;
-
-} // namespace
 
 ConsoleFixture::ConsoleFixture()
     : m_console(std::make_unique<Console>(m_settings, m_appearance, m_language))
@@ -82,7 +76,7 @@ bool ConsoleFixture::waitForMembers(int alive)
 
 bool ConsoleFixture::waitUntil(const std::function<bool()> &condition)
 {
-    return QTest::qWaitFor(condition, maxConsoleWaitMs);
+    return waitFor(condition);
 }
 
 bool ConsoleFixture::isBannerShown(const QString &part) const

@@ -59,7 +59,7 @@ void PageWindow::show(QWidget *widget)
     m_layout->addWidget(widget, 1);
     window.show();
     window.activateWindow();
-    (void)QTest::qWaitForWindowActive(&window);
+    (void)QTest::qWaitForWindowActive(&window, testPatienceMs);
     widget->setFocus();
 }
 

@@ -9,6 +9,7 @@
 #include "pages/pagecontext.h"
 #include "pages/resource/drafts.h"
 #include "restclient.h"
+#include "waitfor.h"
 
 #include <QDialog>
 #include <QPushButton>
@@ -20,14 +21,6 @@
 
 namespace nesoi
 {
-
-constexpr int maxWaitMs = 20'000;
-
-template <typename Condition>
-bool waitFor(Condition condition)
-{
-    return QTest::qWaitFor(condition, maxWaitMs);
-}
 
 /// The environment of a page in the console: a real node, a client and the catalog of its cluster, banners and a
 /// window.

@@ -17,6 +17,13 @@ RejectingProxy::RejectingProxy(quint16 nodePort, QByteArrayList rejected, QByteA
     connect(&m_server, &QTcpServer::newConnection, this, &RejectingProxy::accept);
 }
 
+QByteArrayList RejectingProxy::requests(QByteArrayView beginning) const
+{
+    QByteArrayList found = m_requests;
+    found.removeIf([&](const QByteArray &request) { return !request.startsWith(beginning); });
+    return found;
+}
+
 void RejectingProxy::accept()
 {
     while (QTcpSocket *client = m_server.nextPendingConnection()) {
@@ -32,6 +39,7 @@ void RejectingProxy::accept()
 void RejectingProxy::pass(QTcpSocket *client, QTcpSocket *node)
 {
     const QByteArray bytes = client->readAll();
+    m_requests.append(bytes);
     if (std::ranges::any_of(m_rejected, [&](const QByteArray &request) { return bytes.startsWith(request); }))
         client->write("HTTP/1.1 " + m_status + "\r\nContent-Length: 0\r\n\r\n");
     else

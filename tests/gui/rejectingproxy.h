@@ -24,6 +24,8 @@ public:
     RejectingProxy(quint16 nodePort, QByteArrayList rejected, QByteArray status = "404 Not Found");
 
     [[nodiscard]] quint16 port() const { return m_server.serverPort(); }
+    /// Returns the requests so far that have this beginning.
+    [[nodiscard]] QByteArrayList requests(QByteArrayView beginning) const;
 
 private:
     void accept();
@@ -32,6 +34,7 @@ private:
     const quint16 m_nodePort;
     const QByteArrayList m_rejected;
     const QByteArray m_status;
+    QByteArrayList m_requests;
     QTcpServer m_server;
 };
 

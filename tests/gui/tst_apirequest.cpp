@@ -97,7 +97,7 @@ void ApiRequestTest::quotesCurlCommands()
     request.query = {{"limit", "1"}, {"after", "x"}};
     QProcess shell;
     shell.start(u"sh"_s, {u"-c"_s, u"curl() { printf '%s\\0' \"$@\"; }\n"_s + toCurl(request, {u"node1"_s})});
-    QVERIFY(shell.waitForFinished());
+    QVERIFY(shell.waitForFinished(testPatienceMs));
     QByteArrayList arguments = shell.readAllStandardOutput().split('\0');
     arguments.removeLast();
     QCOMPARE(arguments,

@@ -4,7 +4,6 @@
 #include "applicationfiles.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
-#include "manyresources.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/places.h"
 #include "pages/resource/createdialog.h"
@@ -20,7 +19,6 @@
 
 #include <QAccessible>
 #include <QApplication>
-#include <QElapsedTimer>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -122,7 +120,6 @@ private Q_SLOTS:
     void exportsAndImports();
     void rejectsFilesThatAreNoExport();
     void groupsManyNames();
-    void filters100000ApplicationsQuickly();
     void duplicatesFileAndValuesAsTheyAreStored();
 };
 
@@ -459,11 +456,17 @@ void ApplicationsPageTest::quicklyPassedResourcesAreNotInTheHistory()
     QVERIFY(f.begin({"dm", "shop"}));
     f.clickRow(0);
     f.page->hide(); // As if the window showed another page.
-    QTest::qWait(1000); // Longer than the time after which a visit counts.
-    QVERIFY(f.visited.isEmpty());
+    ApplicationsPage *hidden = f.page;
+    QVERIFY(f.open(2));
+    QTRY_VERIFY(f.page->isVisible());
+    f.clickRow(1); // This visit begins later, so it also counts later.
+    QVERIFY(waitFor([&] { return !f.visited.isEmpty(); }));
+    const Place shop{pageId::applications, u"/app/shop"_s};
+    QCOMPARE(f.visited, QList{shop});
+    f.page = hidden;
     f.page->show();
     f.clickRow(1);
-    QVERIFY(waitFor([&] { return f.visited == QList<Place>{{pageId::applications, u"/app/shop"_s}}; }));
+    QVERIFY(waitFor([&] { return f.visited == QList{shop, shop}; }));
 }
 
 void ApplicationsPageTest::marksEditedResources()
@@ -592,35 +595,6 @@ void ApplicationsPageTest::groupsManyNames()
     QVERIFY(click(*dialog, u"delete"_s));
     QVERIFY(waitFor([&] { return f.rows().first() == u"till (3)"_s; }));
     QVERIFY(!f.stored().contains("shop.api"));
-}
-
-void ApplicationsPageTest::filters100000ApplicationsQuickly()
-{
-    constexpr int count = 100'000;
-    Fixture f;
-    QVERIFY(f.start());
-    QVERIFY(putMany(f.node.port(), count, [](int number) {
-        const QByteArray name = "app-" + QByteArray::number(number);
-        return TestResource{"/app/" + name, applicationBody(name)};
-    }));
-    QVERIFY(waitFor([&] { return f.catalog.applications().size() == count; }));
-    QVERIFY(f.open(count));
-    QElapsedTimer timer;
-    qint64 slowest = 0;
-    for (const QChar letter : u"app-99"_s) {
-        timer.start();
-        QTest::keyClicks(&f.filter(), QString(letter));
-        f.window.grab();
-        slowest = std::max(slowest, timer.elapsed());
-    }
-    qInfo("Slowest letter: %lld ms", static_cast<long long>(slowest));
-    QVERIFY(f.view().model()->rowCount() > 1000);
-    takePicture(f.window, u"applications-100000"_s);
-    f.filter().clear();
-    timer.start();
-    f.view().scrollToBottom();
-    f.window.grab();
-    qInfo("Scrolling to the end: %lld ms", static_cast<long long>(timer.elapsed()));
 }
 
 void ApplicationsPageTest::duplicatesFileAndValuesAsTheyAreStored()

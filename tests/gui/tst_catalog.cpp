@@ -2,18 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "client/catalog.h"
-#include "loopwatch.h"
+#include "keepport.h"
 #include "manyresources.h"
 #include "nodeprocess.h"
 #include "rejectingproxy.h"
 #include "restclient.h"
+#include "waitfor.h"
 
 #include <QSignalSpy>
-#include <QThread>
-#include <QTimer>
 #include <QtTest>
 
 #include <algorithm>
+#include <future>
 #include <utility>
 
 namespace tst_catalog
@@ -24,8 +24,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-
-constexpr int maxWaitMs = 20'000;
 
 NodeAddress addressOf(const NodeProcess &node)
 {
@@ -38,25 +36,6 @@ QStringList options(const NodeProcess *seed = nullptr)
     if (seed)
         list << u"--seed"_s << u"127.0.0.1:%1"_s.arg(seed->port());
     return list;
-}
-
-template <typename Condition>
-bool waitFor(Condition condition)
-{
-    return QTest::qWaitFor(condition, maxWaitMs);
-}
-
-/// Returns the resident memory of this process.
-qint64 rssKiB()
-{
-    QFile status(u"/proc/self/status"_s);
-    if (!status.open(QIODevice::ReadOnly))
-        return 0;
-    for (const QByteArray &line : status.readAll().split('\n')) {
-        if (line.startsWith("VmRSS:"))
-            return line.sliced(6).trimmed().chopped(3).toLongLong(); // "VmRSS:    1234 kB"
-    }
-    return 0;
 }
 
 /// A client and its catalog.
@@ -125,12 +104,12 @@ private Q_SLOTS:
     void followsWithoutAnEventStream();
     void clearsTheCatalogForAnotherCluster();
     void keepsChangesDuringTheFirstRead();
-    void reads100000ApplicationsQuickly();
-    void burstsOfChangesDoNotBlockTheEventLoop();
+    void followsBurstsOfChanges();
 };
 
 void CatalogTest::readsExistingResources()
 {
+    const qint64 beganMs = QDateTime::currentMSecsSinceEpoch();
     NodeProcess node;
     QVERIFY(node.start());
     RestClient rest(node.port());
@@ -142,8 +121,8 @@ void CatalogTest::readsExistingResources()
     QVERIFY(console.waitUntilComplete());
 
     QCOMPARE(console.applications(), (QByteArrayList{"a-b", "dm", "shop"}));
-    const qint64 now = QDateTime::currentMSecsSinceEpoch() * 1000;
-    QVERIFY(qAbs(console.catalog.applications().at(1).updatedAt - now) < 60'000'000);
+    const qint64 updatedMs = console.catalog.applications().at(1).updatedAt / 1000;
+    QVERIFY(beganMs <= updatedMs && updatedMs <= QDateTime::currentMSecsSinceEpoch());
     QCOMPARE(console.catalog.services().size(), 1);
     const ServiceRow &service = console.catalog.services().at(0);
     QCOMPARE(service.hosts, 2);
@@ -339,6 +318,7 @@ void CatalogTest::keepsDataWhileOffline()
     const Watch hosts(console.catalog.hosts());
 
     node = nullptr;
+    QVERIFY(keepPort(port));
     QVERIFY(waitFor([&] { return console.client.state().phase == ConnectionState::Phase::Offline; }));
     QCOMPARE(console.applications(), QByteArrayList{"dm"});
     node = std::make_unique<NodeProcess>(file);
@@ -456,57 +436,21 @@ void CatalogTest::keepsChangesDuringTheFirstRead()
     QVERIFY(waitFor([&] { return another.catalog.applications().rows() == console.catalog.applications().rows(); }));
 }
 
-void CatalogTest::reads100000ApplicationsQuickly()
+void CatalogTest::followsBurstsOfChanges()
 {
-    if (isSanitized)
-        QSKIP("Sanitizers take their time.");
-    NodeProcess node;
-    QVERIFY(node.start());
-    constexpr int applications = 100'000;
-    QVERIFY(putMany(node.port(), applications, [](int i) {
-        const QByteArray name = "application-" + QByteArray::number(i);
-        return TestResource{"/app/" + name, applicationBody(name, "{\"replicas\": 3, \"zone\": [\"a\", \"b\"]}")};
-    }));
-
-    const LoopWatch loop;
-    const qint64 before = rssKiB();
-    QElapsedTimer timer;
-    timer.start();
-    const Console console(addressOf(node));
-    QVERIFY(console.waitUntilComplete());
-    const qint64 elapsed = timer.elapsed();
-    qInfo("%d applications in %lld ms and %lld KiB; the event loop was held up for %.1f ms at most", applications,
-          elapsed, rssKiB() - before, loop.longestMs());
-    QCOMPARE(console.catalog.applications().size(), applications);
-    QVERIFY2(elapsed < 2'000, qPrintable(u"%1 ms"_s.arg(elapsed)));
-    QVERIFY2(loop.longestMs() < 15, qPrintable(u"%1 ms"_s.arg(loop.longestMs())));
-    QVERIFY2(rssKiB() - before < 60'000, qPrintable(u"%1 KiB"_s.arg(rssKiB() - before)));
-}
-
-void CatalogTest::burstsOfChangesDoNotBlockTheEventLoop()
-{
-    if (isSanitized)
-        QSKIP("Sanitizers take their time.");
     NodeProcess node;
     QVERIFY(node.start());
     const Console console(addressOf(node));
     QVERIFY(console.waitUntilComplete());
     QVERIFY(waitFor([&] { return console.client.followsEvents(); }));
-    static constexpr int applications = 20'000;
-    const LoopWatch loop;
-    bool areTaken = false;
-    const std::unique_ptr<QThread> writer(QThread::create([&] {
-        areTaken = putMany(node.port(), applications, [](int i) {
-            const QByteArray name = "a" + QByteArray::number((i * 7'919) % applications); // Not in sorted order.
-            return TestResource{"/app/" + name, applicationBody(name)};
-        });
-    }));
-    writer->start();
-    QVERIFY(QTest::qWaitFor([&] { return console.catalog.applications().size() == applications; }, 3 * maxWaitMs));
-    writer->wait();
-    QVERIFY(areTaken);
-    qInfo("The event loop was held up for %.1f ms at most", loop.longestMs());
-    QVERIFY2(loop.longestMs() < 25, qPrintable(u"%1 ms"_s.arg(loop.longestMs())));
+    static constexpr int applications = 2'000;
+    auto writer = std::async(std::launch::async, putMany, node.port(), applications, [](int i) {
+        const QByteArray name = "a" + QByteArray::number((i * 7'919) % applications); // Not in sorted order.
+        return TestResource{"/app/" + name, applicationBody(name)};
+    });
+    QVERIFY(waitFor([&] { return console.catalog.applications().size() == applications; }));
+    QVERIFY(writer.get());
+    QCOMPARE(console.applications(), namesIn(RestClient(node.port()).get("/app")));
 }
 
 QTEST_GUILESS_MAIN(CatalogTest)

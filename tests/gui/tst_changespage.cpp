@@ -189,15 +189,21 @@ void ChangesPageTest::aPausedListStaysAsItIs()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    const QSignalSpy changes(&fixture.client, &ClusterClient::changed);
     QVERIFY(click(*fixture.page, u"pause"_s));
-    fixture.rest().put("/app/mail", applicationBody("mail"));
-    QVERIFY(waitFor([&] { return changes.size() == 1; }));
-    QTest::qWait(1000); // Longer than the list waits for further changes.
-    QVERIFY(fixture.waitForRows(2));
+    auto *running = new ChangesPage(fixture.context); // Shows when a list would have read the changes.
+    fixture.show(running);
+    int rows = 2;
+    QTRY_COMPARE(running->versions().rows().rowCount(), rows);
+    for (const QByteArray name : {"mail", "till"}) {
+        fixture.rest().put("/app/" + name, applicationBody(name));
+        ++rows;
+        QTRY_COMPARE(running->versions().rows().rowCount(), rows);
+    }
+    running->hide();
+    QCOMPARE(fixture.page->versions().rows().rowCount(), 2);
     takePicture(fixture.window, u"changes-paused"_s);
     QVERIFY(click(*fixture.page, u"pause"_s));
-    QVERIFY(fixture.waitForRows(3));
+    QVERIFY(fixture.waitForRows(rows));
 }
 
 void ChangesPageTest::manyChangesAtOnceAreAllListed()
@@ -254,9 +260,10 @@ void ChangesPageTest::anEarlierTimeIsComparedWithNow()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    QTest::qWait(1100); // The time is entered in seconds.
-    fixture.page->findChild<QDateTimeEdit *>(u"time"_s)->setDateTime(QDateTime::currentDateTime());
-    QTest::qWait(1100);
+    // The time is entered in seconds, and includes all changes of that second.
+    const QDateTime then = QDateTime::currentDateTime();
+    fixture.page->findChild<QDateTimeEdit *>(u"time"_s)->setDateTime(then);
+    QVERIFY(waitFor([&] { return QDateTime::currentSecsSinceEpoch() > then.toSecsSinceEpoch(); }));
     fixture.rest().put("/app/shop", applicationBody("shop", "3"));
     QVERIFY(click(*fixture.page, u"compareTime"_s));
     auto *dialog = openDialog<CompareDialog>(*fixture.page);

@@ -3,9 +3,11 @@
 
 #include "access/clusterkeys.h"
 #include "client/clusterclient.h"
+#include "keepport.h"
 #include "nodeprocess.h"
 #include "rejectingproxy.h"
 #include "restclient.h"
+#include "waitfor.h"
 
 #include <QSignalSpy>
 #include <QTcpServer>
@@ -24,8 +26,6 @@ namespace
 
 using Phase = ConnectionState::Phase;
 
-constexpr int maxWaitMs = 20'000;
-
 NodeAddress addressOf(const NodeProcess &node)
 {
     return {u"127.0.0.1"_s, node.port()};
@@ -40,19 +40,16 @@ QStringList options(const NodeProcess *seed = nullptr, const QStringList &furthe
     return list + further;
 }
 
-bool waitForPhase(const ClusterClient &client, Phase phase, int timeoutMs = maxWaitMs)
+bool waitForPhase(const ClusterClient &client, Phase phase)
 {
-    return QTest::qWaitFor([&] { return client.state().phase == phase; }, timeoutMs);
+    return waitFor([&] { return client.state().phase == phase; });
 }
 
 bool waitForMembers(const ClusterClient &client, qsizetype alive)
 {
-    return QTest::qWaitFor(
-        [&] {
-            return std::ranges::count(client.status().members, MemberStatus::State::Alive, &MemberStatus::state)
-                == alive;
-        },
-        maxWaitMs);
+    return waitFor([&] {
+        return std::ranges::count(client.status().members, MemberStatus::State::Alive, &MemberStatus::state) == alive;
+    });
 }
 
 ApiResponse responseTo(ClusterClient &client, const ApiRequest &request, const RequestLimits &limits = {})
@@ -61,7 +58,7 @@ ApiResponse responseTo(ClusterClient &client, const ApiRequest &request, const R
     const QObject context;
     const RequestHandle handle = client.send(
         request, &context, [&](const ApiResponse &given) { response = given; }, limits);
-    if (response || !QTest::qWaitFor([&] { return response.has_value(); }, maxWaitMs))
+    if (response || !waitFor([&] { return response.has_value(); }))
         return {}; // send() must not call the callback itself.
     return *response;
 }
@@ -81,7 +78,7 @@ private Q_SLOTS:
     void failsOverIfTheEntryNodeIsKilled();
     void failsOverIfTheEntryNodeHangs();
     void doesNotFailOverToAnotherCluster();
-    void reportsChangesOfOtherNodesQuickly();
+    void reportsChangesOfOtherNodes();
     void requestsAReloadAfterARestart();
     void usesLongPollingWithoutAnEventStream();
     void responsesContainEtagBodyAndReason();
@@ -130,20 +127,20 @@ void ClusterClientTest::secureClusterNeedsCertificateAndToken()
     NodeAddress address = addressOf(node);
     address.isSecure = true;
     client.connectTo({address});
-    QTRY_VERIFY_WITH_TIMEOUT(!certificateRefused.isEmpty(), maxWaitMs);
+    QTRY_VERIFY(!certificateRefused.isEmpty());
     QVERIFY(tokenRefused.isEmpty());
     QVERIFY(!client.isOnline());
 
     Credentials credentials;
     credentials.certificates = {fingerprintOf(certificateRefused.first().first().value<QSslCertificate>())};
     client.setCredentials(credentials);
-    QTRY_VERIFY_WITH_TIMEOUT(!tokenRefused.isEmpty(), maxWaitMs);
+    QTRY_VERIFY(!tokenRefused.isEmpty());
     QVERIFY(!client.isOnline());
 
     credentials.token = keys->adminTokens().constFirst();
     client.setCredentials(credentials);
     QVERIFY(waitForPhase(client, Phase::Online));
-    QTRY_VERIFY_WITH_TIMEOUT(client.followsEvents(), maxWaitMs);
+    QTRY_VERIFY(client.followsEvents());
     QVERIFY(responseTo(client, ApiRequest::get(ResourcePath::applications())).ok());
 }
 
@@ -152,13 +149,11 @@ void ClusterClientTest::usesTheFirstNodeThatResponds()
     NodeProcess a;
     QVERIFY(a.start());
     ClusterClient client;
-    QElapsedTimer timer;
-    timer.start();
-    // A host name that does not exist, and an address for documentation (RFC 5737) that never responds.
-    client.connectTo({{u"missing.invalid"_s}, {u"192.0.2.1"_s}, {u"127.0.0.1"_s, 1}, addressOf(a)});
+    QTcpServer silent;
+    QVERIFY(silent.listen(QHostAddress::LocalHost));
+    client.connectTo({{u"127.0.0.1"_s, silent.serverPort()}, {u"127.0.0.1"_s, 1}, addressOf(a)});
     QVERIFY(waitForPhase(client, Phase::Online));
     QCOMPARE(client.state().node, addressOf(a));
-    QVERIFY2(timer.elapsed() < 3'000, "Silent addresses hold up the others.");
 }
 
 void ClusterClientTest::reportsWhyNoNodeIsReachableAndRetries()
@@ -169,6 +164,7 @@ void ClusterClientTest::reportsWhyNoNodeIsReachableAndRetries()
         QVERIFY(gone.start());
         port = gone.port();
     }
+    QVERIFY(keepPort(port));
     ClusterClient client;
     client.connectTo({{u"127.0.0.1"_s, port}});
     QVERIFY(waitForPhase(client, Phase::Offline));
@@ -200,18 +196,15 @@ void ClusterClientTest::failsOverIfTheEntryNodeIsKilled()
     ClusterClient client;
     client.connectTo({addressOf(a)});
     QVERIFY(waitForMembers(client, 2));
-    QVERIFY(QTest::qWaitFor([&] { return client.followsEvents(); }, maxWaitMs));
+    QVERIFY(waitFor([&] { return client.followsEvents(); }));
 
     const QSignalSpy states(&client, &ClusterClient::stateChanged);
     const QSignalSpy reloadNeeded(&client, &ClusterClient::reloadNeeded);
-    QElapsedTimer timer;
     a.kill();
-    timer.start();
-    QVERIFY(QTest::qWaitFor([&] { return client.state().node == addressOf(b); }, maxWaitMs));
-    QVERIFY2(timer.elapsed() < 2'000, qPrintable(u"%1 ms"_s.arg(timer.elapsed())));
+    QVERIFY(waitFor([&] { return client.state().node == addressOf(b); }));
     QCOMPARE(states.first().first().value<ConnectionState>().phase, Phase::Connecting);
     QVERIFY(!states.first().first().value<ConnectionState>().reason.isEmpty());
-    QVERIFY(QTest::qWaitFor([&] { return !reloadNeeded.isEmpty(); }, maxWaitMs));
+    QVERIFY(waitFor([&] { return !reloadNeeded.isEmpty(); }));
 
     b.kill();
     QVERIFY(waitForPhase(client, Phase::Offline));
@@ -228,10 +221,7 @@ void ClusterClientTest::failsOverIfTheEntryNodeHangs()
     client.connectTo({addressOf(a)});
     QVERIFY(waitForMembers(client, 2));
     a.signal(SIGSTOP);
-    QElapsedTimer timer;
-    timer.start();
-    QVERIFY(QTest::qWaitFor([&] { return client.state().node == addressOf(b); }, maxWaitMs));
-    QVERIFY2(timer.elapsed() < 4'000, qPrintable(u"%1 ms"_s.arg(timer.elapsed())));
+    QVERIFY(waitFor([&] { return client.state().node == addressOf(b); }));
 }
 
 void ClusterClientTest::doesNotFailOverToAnotherCluster()
@@ -239,18 +229,22 @@ void ClusterClientTest::doesNotFailOverToAnotherCluster()
     NodeProcess a;
     NodeProcess otherCluster;
     QVERIFY(a.start() && otherCluster.start({u"--cluster"_s, u"other"_s}));
+    const RejectingProxy proxy(otherCluster.port(), {});
+    otherCluster.signal(SIGSTOP); // Otherwise it could respond first.
     ClusterClient client;
-    client.connectTo({addressOf(a), addressOf(otherCluster)});
+    client.connectTo({addressOf(a), {u"127.0.0.1"_s, proxy.port()}});
     QVERIFY(waitForPhase(client, Phase::Online));
     QCOMPARE(client.state().node, addressOf(a));
+    otherCluster.signal(SIGCONT);
     a.kill();
     QVERIFY(waitForPhase(client, Phase::Offline));
-    QTest::qWait(600); // Enough time for further searches.
+    const auto searches = [&] { return proxy.requests("GET /cluster").size(); };
+    const qsizetype before = searches();
+    QVERIFY(waitFor([&] { return searches() >= before + 2 && client.state().reason.contains(u"other"_s); }));
     QCOMPARE(client.state().phase, Phase::Offline);
-    QVERIFY(client.state().reason.contains(u"other"_s));
 }
 
-void ClusterClientTest::reportsChangesOfOtherNodesQuickly()
+void ClusterClientTest::reportsChangesOfOtherNodes()
 {
     NodeProcess a;
     NodeProcess b;
@@ -258,24 +252,18 @@ void ClusterClientTest::reportsChangesOfOtherNodesQuickly()
     ClusterClient client;
     client.connectTo({addressOf(a)});
     QVERIFY(waitForMembers(client, 2));
-    QVERIFY(QTest::qWaitFor([&] { return client.followsEvents(); }, maxWaitMs));
+    QVERIFY(waitFor([&] { return client.followsEvents(); }));
 
     QList<ChangeEvent> changes;
     connect(&client, &ClusterClient::changed, this, [&](const ChangeEvent &event) { changes.append(event); });
     RestClient other(b.port());
-    std::vector<qint64> times;
-    for (int i = 0; i < 21; ++i) {
+    for (int i = 0; i < 3; ++i) {
         const QByteArray name = "dm" + QByteArray::number(i);
-        QElapsedTimer timer;
-        timer.start();
         QCOMPARE(other.put("/app/" + name, applicationBody(name)).status, 201);
-        QVERIFY(QTest::qWaitFor([&] { return changes.size() == i + 1; }, maxWaitMs));
-        times.push_back(timer.elapsed());
+        QVERIFY(waitFor([&] { return changes.size() == i + 1; }));
         QCOMPARE(changes.last().kind, ChangeEvent::Kind::Created);
         QCOMPARE(changes.last().path.text(), "/app/" + name);
     }
-    std::ranges::nth_element(times, times.begin() + 10);
-    QVERIFY2(times[10] < 100, qPrintable(u"%1 ms"_s.arg(times[10])));
 }
 
 void ClusterClientTest::requestsAReloadAfterARestart()
@@ -288,12 +276,13 @@ void ClusterClientTest::requestsAReloadAfterARestart()
     ClusterClient client;
     const QSignalSpy reloadNeeded(&client, &ClusterClient::reloadNeeded);
     client.connectTo({{u"127.0.0.1"_s, port}});
-    QVERIFY(QTest::qWaitFor([&] { return reloadNeeded.size() == 1; }, maxWaitMs));
+    QVERIFY(waitFor([&] { return reloadNeeded.size() == 1; }));
     node = nullptr;
+    QVERIFY(keepPort(port));
     QVERIFY(waitForPhase(client, Phase::Offline));
     node = std::make_unique<NodeProcess>(file);
     QVERIFY(node->start({u"--port"_s, QString::number(port)}));
-    QVERIFY(QTest::qWaitFor([&] { return reloadNeeded.size() == 2; }, maxWaitMs));
+    QVERIFY(waitFor([&] { return reloadNeeded.size() == 2; }));
     QCOMPARE(client.state().phase, Phase::Online);
 }
 
@@ -306,19 +295,17 @@ void ClusterClientTest::usesLongPollingWithoutAnEventStream()
     const QSignalSpy reloadNeeded(&client, &ClusterClient::reloadNeeded);
     const QSignalSpy changes(&client, &ClusterClient::collectionChanged);
     client.connectTo({{u"127.0.0.1"_s, proxy.port()}});
-    QVERIFY(QTest::qWaitFor([&] { return !reloadNeeded.isEmpty(); }, maxWaitMs));
+    QVERIFY(waitFor([&] { return !reloadNeeded.isEmpty(); }));
     QVERIFY(!client.followsEvents());
-    QTest::qWait(100); // Enough time to start long polling.
+    QVERIFY(waitFor([&] { return proxy.requests("HEAD /app").size() >= 2; })); // The first one gets the ETag.
+    QVERIFY(proxy.requests("HEAD /app").at(1).toLower().contains("prefer: wait="));
 
     RestClient rest(node.port());
-    QElapsedTimer timer;
-    timer.start();
     QCOMPARE(rest.put("/app/dm", applicationBody("dm")).status, 201);
-    QVERIFY(QTest::qWaitFor([&] { return !changes.isEmpty(); }, maxWaitMs));
-    QVERIFY2(timer.elapsed() < 1'000, "It did not wait, it asked again and again.");
+    QVERIFY(waitFor([&] { return !changes.isEmpty(); }));
     QCOMPARE(changes.first().first().toByteArray(), QByteArray("/app"));
     QCOMPARE(rest.put("/srv/web/host1", hostBody("host1")).status, 201);
-    QVERIFY(QTest::qWaitFor([&] { return changes.size() == 2; }, maxWaitMs));
+    QVERIFY(waitFor([&] { return changes.size() == 2; }));
     QCOMPARE(changes.last().first().toByteArray(), QByteArray("/srv"));
 }
 
@@ -368,7 +355,7 @@ void ClusterClientTest::limitsResponses()
     const RequestHandle handle
         = client.sendTo({u"127.0.0.1"_s, silent.serverPort()}, ApiRequest::get(ResourcePath::applications()), this,
                         [&](const ApiResponse &given) { late = given; }, {.timeout = std::chrono::milliseconds(200)});
-    QVERIFY(QTest::qWaitFor([&] { return late.has_value(); }, maxWaitMs));
+    QVERIFY(waitFor([&] { return late.has_value(); }));
     QVERIFY(late->error);
     QCOMPARE(late->error->kind, NetworkError::Kind::Timeout);
 }
@@ -394,8 +381,8 @@ void ClusterClientTest::cancelsRequests()
     gone = nullptr;
     RequestHandle replaced = client.send(request, &context, count);
     replaced = client.send(request, &context, count); // As if the user quickly selects another row.
-    QVERIFY(QTest::qWaitFor([&] { return calls > 0; }, maxWaitMs));
-    QTest::qWait(100);
+    QVERIFY(waitFor([&] { return calls > 0; }));
+    QVERIFY(responseTo(client, request).ok()); // The other responses would have arrived by now.
     QCOMPARE(calls, 1);
     QVERIFY(!replaced.isActive());
 }

@@ -155,7 +155,7 @@ std::unique_ptr<ClusterMap> shownMap(const ClusterStatus &cluster)
     map->setCluster(cluster);
     map->show();
     map->activateWindow();
-    (void)QTest::qWaitForWindowActive(map.get());
+    (void)QTest::qWaitForWindowActive(map.get(), testPatienceMs);
     return map;
 }
 
@@ -611,7 +611,7 @@ void ClusterMapTest::firstKeyPressSelectsAMember()
     map->setCluster(clusterOf(3));
     window.show();
     window.activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(&window));
+    QVERIFY(QTest::qWaitForWindowActive(&window, testPatienceMs));
     before->setFocus();
     QTest::keyClick(before, Qt::Key_Tab);
     QVERIFY(map->hasFocus());

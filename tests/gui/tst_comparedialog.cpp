@@ -3,6 +3,7 @@
 
 #include "consolefixture.h"
 #include "editor/diffview.h"
+#include "keepport.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
@@ -245,6 +246,7 @@ void CompareDialogTest::waitsForTheOtherCluster()
     QVERIFY(fixture.begin());
     const quint16 port = fixture.production.port();
     fixture.production.kill();
+    QVERIFY(keepPort(port));
     CompareWithDialog *choice = fixture.choose();
     QVERIFY(choice);
     choice->findChild<QPushButton *>(u"compare"_s)->click();

@@ -7,6 +7,7 @@
 #include "consolefixture.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
+#include "keepport.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/places.h"
@@ -178,6 +179,7 @@ void ConsoleTest::keepsTheLastStateWhileOffline()
 
     const quint16 port = fixture.node(0).port();
     fixture.node(0).kill();
+    QVERIFY(keepPort(port));
     QVERIFY(fixture.waitUntil([&] { return window.connectionState().phase == ShownConnection::Phase::Offline; }));
     QVERIFY(window.connectionState().knownAt.isValid());
     QVERIFY(page->isVisible());
@@ -349,15 +351,15 @@ void ConsoleTest::paletteFindsEveryResource()
     QVERIFY(listed().isEmpty());
 
     client.connectTo({{u"127.0.0.1"_s, node.port()}});
-    QVERIFY(QTest::qWaitFor([&] { return catalog.progress().isComplete; }, 20'000));
+    QVERIFY(QTest::qWaitFor([&] { return catalog.progress().isComplete; }, testPatienceMs));
     QCOMPARE(rest.post("/app/shop/web-hooks", hookBody("mine")).status, 201);
-    QVERIFY(QTest::qWaitFor([&] { return catalog.hooks().size() == 1; }, 20'000));
+    QVERIFY(QTest::qWaitFor([&] { return catalog.hooks().size() == 1; }, testPatienceMs));
     const QString member = client.status().members.first().address;
     QCOMPARE(listed(),
              (QStringList{u"shop | Application"_s, u"tills | Service"_s, u"web1 | Host of tills"_s,
                           u"mine | Web-hook of shop"_s, member + u" | Member"_s}));
     QCOMPARE(rest.remove("/app/shop").status, 204);
-    QVERIFY(QTest::qWaitFor([&] { return catalog.applications().size() == 0; }, 20'000));
+    QVERIFY(QTest::qWaitFor([&] { return catalog.applications().size() == 0; }, testPatienceMs));
     QVERIFY(!listed().contains(u"shop | Application"_s));
 
     const auto sources = commands.sources();
@@ -408,7 +410,7 @@ void ConsoleTest::contentsAreSearchedFromEverywhere()
     QVERIFY(fixture.connect());
     MainWindow &window = fixture.console().window();
     window.activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(&window));
+    QVERIFY(QTest::qWaitForWindowActive(&window, testPatienceMs));
     window.findChild<SidebarButton *>(pageId::services)->setFocus();
     QTest::keyClick(&window, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(window.currentPage(), QString(pageId::search));
@@ -433,7 +435,7 @@ void ConsoleTest::zoomShortcutsWorkInTheFindBar()
     QVERIFY(fixture.connect());
     MainWindow &window = fixture.console().window();
     window.activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(&window));
+    QVERIFY(QTest::qWaitForWindowActive(&window, testPatienceMs));
     window.open({pageId::applications, u"/app/shop"_s});
     const ResourceEditor &editor = window.findChild<ApplicationsPage *>()->browser().editor();
     QVERIFY(fixture.waitUntil([&] { return editor.base().has_value(); }));

@@ -117,7 +117,7 @@ void DiffViewTest::show(const QByteArray &beforeText, const QByteArray &afterTex
     m_view->setTexts(beforeText, afterText);
     m_view->show();
     m_view->setFocus();
-    QVERIFY(QTest::qWaitForWindowActive(m_view.get()));
+    QVERIFY(QTest::qWaitForWindowActive(m_view.get(), testPatienceMs));
 }
 
 void DiffViewTest::alignsCorrespondingLines()

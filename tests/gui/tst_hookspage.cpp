@@ -416,7 +416,7 @@ void HooksPageTest::showsDeliveriesWithResponses()
     QCOMPARE(f.delivery(last, DeliveryModel::Status), u"500"_s);
     QCOMPARE(f.delivery(last, DeliveryModel::Cause), u"change"_s);
     QCOMPARE(f.delivery(last, DeliveryModel::Node), f.address().toText());
-    QVERIFY(f.delivery(last, DeliveryModel::Duration).endsWith(u" ms"_s));
+    QVERIFY(f.delivery(last, DeliveryModel::Duration).contains(QRegularExpression(u"\\d m?s$"_s)));
     QVERIFY(f.deliveries().index(last, 1).data(Qt::ToolTipRole).toString().contains(u"Traceback"_s));
 
     QTreeView &table = f.page->deliveries().table();
@@ -476,7 +476,7 @@ void HooksPageTest::showsTestResults()
     QFETCH(const QString, text);
     QFETCH(const QString, reason);
     Fixture f;
-    QVERIFY(f.begin({}, {u"--hook-timeout"_s, u"0.5"_s}));
+    QVERIFY(f.begin({}, {u"--hook-timeout"_s, path == "/hang" ? u"3"_s : u"60"_s}));
     // A new leader does not know the states of deliveries yet.
     QVERIFY(waitFor([&] { return !f.client.status().leader.isEmpty(); }));
     f.add("/app/dm", "mine", path);

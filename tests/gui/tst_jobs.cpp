@@ -19,6 +19,7 @@
 #include "rejectingproxy.h"
 #include "resource/canonicaljson.h"
 #include "restclient.h"
+#include "waitfor.h"
 
 #include <QSignalSpy>
 #include <QtTest>
@@ -31,14 +32,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-
-constexpr int maxWaitMs = 20'000;
-
-template <typename Condition>
-bool waitFor(Condition condition)
-{
-    return QTest::qWaitFor(condition, maxWaitMs);
-}
 
 ResourcePath pathOf(QByteArrayView text)
 {
@@ -554,10 +547,12 @@ nesoi_disk_free_bytes 5e8
     QVERIFY(!meter.writesPerSecond());
     QVERIFY(waitFor([&] { return !measured.isEmpty(); }));
     QVERIFY(!meter.writesPerSecond()); // A rate needs two samples.
-    for (int i = 0; i < 20; ++i)
-        cluster.rest().put("/app/a", applicationBody("a", QByteArray::number(i)));
-    QVERIFY(waitFor([&] { return measured.size() >= 2; }));
-    QVERIFY(meter.writesPerSecond().value_or(0) > 0);
+    int writes = 0;
+    const auto write = [&] { cluster.rest().put("/app/a", applicationBody("a", QByteArray::number(++writes))); };
+    write();
+    const auto writing = connect(&meter, &MetricsReader::measured, this, write); // Each interval has a write.
+    QVERIFY(waitFor([&] { return meter.writesPerSecond().value_or(0) > 0; }));
+    disconnect(writing);
     const NodeLoad load = meter.loadOf(cluster.client.status().self);
     QCOMPARE(*meter.writesPerSecond(), load.perSecond->writes);
     QVERIFY(load.perSecond->requests >= load.perSecond->writes);

@@ -118,7 +118,7 @@ void JsonEditorTest::show(const QByteArray &json)
     m_editor->setText(json);
     m_editor->show();
     m_editor->pane().setFocus();
-    QVERIFY(QTest::qWaitForWindowActive(m_editor.get()));
+    QVERIFY(QTest::qWaitForWindowActive(m_editor.get(), testPatienceMs));
 }
 
 bool JsonEditorTest::isMarked(qsizetype offset, CodePane::Indicator indicator) const
@@ -190,7 +190,7 @@ void JsonEditorTest::marksErrorsAfterAPause()
     m_editor->goTo(10);
     type(",");
     QVERIFY(m_editor->message().isEmpty()); // No error is shown while the user types.
-    QVERIFY(checked.wait());
+    QVERIFY(checked.wait(testPatienceMs));
     QCOMPARE(checked.last().first().toBool(), false);
     QVERIFY2(m_editor->message().startsWith(u"2:9 "_s), qPrintable(m_editor->message()));
     QCOMPARE(linesWithSign(), QList<int>{1});
@@ -198,7 +198,7 @@ void JsonEditorTest::marksErrorsAfterAPause()
     QVERIFY(!isMarked(9, CodePane::ErrorMark));
 
     QTest::keyClick(&m_editor->pane(), Qt::Key_Backspace);
-    QVERIFY(checked.wait());
+    QVERIFY(checked.wait(testPatienceMs));
     QVERIFY(m_editor->message().isEmpty());
     QVERIFY(linesWithSign().isEmpty());
     QVERIFY(!isMarked(10, CodePane::ErrorMark));
@@ -246,7 +246,7 @@ void JsonEditorTest::showsANodesProblemUntilTheTextChanges()
     QVERIFY(isMarked(4, CodePane::ErrorMark));
     QSignalSpy checked(m_editor.get(), &JsonEditor::checked);
     type(" ");
-    QVERIFY(checked.wait());
+    QVERIFY(checked.wait(testPatienceMs));
     QVERIFY(m_editor->message().isEmpty());
 }
 
@@ -532,7 +532,7 @@ void JsonEditorTest::tabIndentsAndControlTabMovesTheFocus()
     column->addWidget(after);
     editor->setText("{}");
     window.show();
-    QVERIFY(QTest::qWaitForWindowActive(&window));
+    QVERIFY(QTest::qWaitForWindowActive(&window, testPatienceMs));
     QTest::keyClick(before, Qt::Key_Tab);
     QTRY_VERIFY(editor->pane().hasFocus());
     QTest::keyClick(&editor->pane(), Qt::Key_Tab);
@@ -627,7 +627,7 @@ void JsonEditorTest::editsLargeTexts()
     show(json);
     m_editor->goTo(json.size() / 2);
     type("\"a\": 1, ");
-    QTest::qWait(1);
+    QCoreApplication::processEvents(); // Paints the text.
     QVERIFY(!m_editor->isValid());
     m_editor->find();
     m_editor->findChild<QLineEdit *>()->setText(u"endpoint"_s);

@@ -149,7 +149,7 @@ void MainWindowTest::make()
     }
     m_window->show();
     m_window->activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get(), testPatienceMs));
     if (QLatin1StringView(QTest::currentTestFunction()) != "showsTheWelcomePageFirst"_L1)
         m_window->setConnectionState({ShownConnection::Phase::Connected, u"Production"_s, u"10.0.0.1:6553"_s});
 }
@@ -324,7 +324,7 @@ void MainWindowTest::choosesConnectionsByKeyboard()
     key(Qt::Key_O, Qt::ControlModifier);
     auto *dialog = m_window->findChild<ConnectionDialog *>();
     QVERIFY(dialog != nullptr);
-    QVERIFY(QTest::qWaitForWindowActive(dialog));
+    QVERIFY(QTest::qWaitForWindowActive(dialog, testPatienceMs));
     QTest::keyClicks(dialog->focusWidget(), u"10.0.0.9"_s);
     QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
     QCOMPARE(connectRequested.size(), 1);

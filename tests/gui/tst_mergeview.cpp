@@ -109,7 +109,7 @@ void MergeViewTest::show(const QByteArray &mineText, const QByteArray &baseText,
     m_view->setTexts(mineText, baseText, theirText, "/app/shop");
     m_view->show();
     m_view->setFocus();
-    QVERIFY(QTest::qWaitForWindowActive(m_view.get()));
+    QVERIFY(QTest::qWaitForWindowActive(m_view.get(), testPatienceMs));
 }
 
 QPushButton *MergeViewTest::button(const QString &text) const

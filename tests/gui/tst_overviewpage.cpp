@@ -46,7 +46,7 @@ public:
 
     [[nodiscard]] bool isReady()
     {
-        return QTest::qWaitFor([this] { return m_catalog.progress().isComplete; }, 20'000);
+        return QTest::qWaitFor([this] { return m_catalog.progress().isComplete; }, testPatienceMs);
     }
     [[nodiscard]] ClusterClient &client() { return m_client; }
     [[nodiscard]] OverviewPage &page() { return m_page; }
@@ -102,8 +102,7 @@ private Q_SLOTS:
 
 void OverviewPageTest::emptyClusterShowsFirstSteps()
 {
-    if (QStandardPaths::findExecutable(u"curl"_s).isEmpty())
-        QSKIP("There is no curl here.");
+    QVERIFY2(!QStandardPaths::findExecutable(u"curl"_s).isEmpty(), "curl is needed: scripts/packages install test");
     NodeProcess node;
     QVERIFY(node.start());
     Shown shown(node.port());

@@ -22,8 +22,6 @@
 #include <QSignalSpy>
 #include <QtTest>
 
-#include <ctime>
-
 namespace tst_plots
 {
 
@@ -75,13 +73,6 @@ QList<Sample> samples(std::initializer_list<double> values)
 }
 
 constexpr double unknown = std::numeric_limits<double>::quiet_NaN();
-
-double processorMs()
-{
-    timespec time{};
-    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &time);
-    return static_cast<double>(time.tv_sec) * 1e3 + static_cast<double>(time.tv_nsec) / 1e6;
-}
 
 void moveMouse(QWidget &widget, QPointF place)
 {
@@ -136,8 +127,6 @@ private Q_SLOTS:
     void plotsScrollInASmallWindow();
     void plotsAlignTheirNumbers();
     void hiddenPlotsAreNotUpdated();
-    void redrawsAreCheap();
-    void movingTheCrosshairIsCheap();
 
     void sparklinesShowTheLastValueAndGaps();
     void tilesArePressedByMouseAndKeyboard();
@@ -479,48 +468,6 @@ void PlotsTest::hiddenPlotsAreNotUpdated()
     QVERIFY(plots.phi()->content().series.isEmpty());
     plots.show();
     QCOMPARE(plots.phi()->content().series.size(), 3);
-}
-
-void PlotsTest::redrawsAreCheap()
-{
-    TimePlots plots;
-    plots.resize(1000, 700);
-    const ClusterHistory history = busyHistory(30);
-    plots.setHistory(history, start + 10 * minute);
-    plots.show();
-    QCoreApplication::processEvents();
-    QImage image(plots.size(), QImage::Format_ARGB32_Premultiplied);
-    plots.render(&image);
-    const double before = processorMs();
-    constexpr int updates = 10;
-    for (int i = 1; i <= updates; ++i) {
-        plots.setHistory(history, start + 10 * minute + i * second);
-        plots.render(&image);
-    }
-    const double each = (processorMs() - before) / updates;
-    qInfo("%.1f ms for an update of all plots with 30 members", each);
-    // 5 % of a core is 50 ms. The limit is higher for builds without optimisation or with sanitizers.
-    QVERIFY2(each < 250, qPrintable(QString::number(each)));
-}
-
-void PlotsTest::movingTheCrosshairIsCheap()
-{
-    TimePlots plots;
-    plots.resize(1000, 700);
-    plots.setHistory(busyHistory(30), start + 10 * minute);
-    plots.show();
-    QImage image(plots.size(), QImage::Format_ARGB32_Premultiplied);
-    plots.render(&image);
-    const double before = processorMs();
-    constexpr int moves = 20;
-    const PlotScale scale = plots.phi()->scale();
-    for (int i = 0; i < moves; ++i) {
-        moveMouse(*plots.phi(), scale.area.topLeft() + QPointF(20.0 + i * 10, 20));
-        plots.render(&image);
-    }
-    const double each = (processorMs() - before) / moves;
-    qInfo("%.1f ms for a move of the crosshair", each);
-    QVERIFY2(each < 100, qPrintable(QString::number(each)));
 }
 
 void PlotsTest::sparklinesShowTheLastValueAndGaps()

@@ -8,6 +8,7 @@
 #include "editor/pane/codepane.h"
 #include "editor/reviewdialog.h"
 #include "editor/text/jsontext.h"
+#include "keepport.h"
 #include "pages/resource/changedialog.h"
 #include "pages/resource/mergedialog.h"
 #include "pages/resource/resourceeditor.h"
@@ -400,6 +401,7 @@ void ResourceEditorTest::keepsTheTextWhileOffline()
     f.replaceWord("blue", u"green"_s);
     const quint16 port = f.node.port();
     f.node.kill();
+    QVERIFY(keepPort(port));
     f.editor->save();
     QVERIFY(sendReviewed(f.window));
     QVERIFY(waitFor([&] {
@@ -566,7 +568,7 @@ void ResourceEditorTest::curlCommandWritesALargeFile()
     shell.start(u"sh"_s, QStringList());
     shell.write(command.toUtf8() + " --noproxy '*'\n");
     shell.closeWriteChannel();
-    QVERIFY(shell.waitForFinished());
+    QVERIFY(shell.waitForFinished(testPatienceMs));
     QVERIFY2(f.stored().contains("owner"), shell.readAllStandardError().constData());
     QCOMPARE(f.stored("/app/shop/config"), file);
 }

@@ -105,7 +105,7 @@ void ReviewDialogTest::sendsByKeyboard()
 
     ReviewDialog dialog(change);
     dialog.open();
-    QVERIFY(QTest::qWaitForWindowActive(&dialog));
+    QVERIFY(QTest::qWaitForWindowActive(&dialog, testPatienceMs));
     if (fromDiff)
         dialog.diff().setFocus();
     QTest::keyClick(dialog.focusWidget(), static_cast<Qt::Key>(key),
@@ -127,11 +127,11 @@ void ReviewDialogTest::cancelsByKeyboardAndMouse()
     ReviewDialog dialog(change);
     const QSignalSpy rejected(&dialog, &QDialog::rejected);
     dialog.open();
-    QVERIFY(QTest::qWaitForWindowActive(&dialog));
+    QVERIFY(QTest::qWaitForWindowActive(&dialog, testPatienceMs));
     QTest::keyClick(dialog.focusWidget(), Qt::Key_Escape);
     QCOMPARE(rejected.count(), 1);
     dialog.open();
-    QVERIFY(QTest::qWaitForWindowActive(&dialog));
+    QVERIFY(QTest::qWaitForWindowActive(&dialog, testPatienceMs));
     dialog.diff().setFocus();
     QTest::keyClick(dialog.focusWidget(), Qt::Key_Escape);
     QCOMPARE(rejected.count(), 2);
@@ -148,7 +148,7 @@ void ReviewDialogTest::whiteSpaceAndOrderDoNotMatter()
     QCOMPARE(dialog.diff().changeCount(), 0);
     QVERIFY(!buttonOf(dialog, u"Send"_s)->isEnabled());
     dialog.open();
-    QVERIFY(QTest::qWaitForWindowActive(&dialog));
+    QVERIFY(QTest::qWaitForWindowActive(&dialog, testPatienceMs));
     QTest::keyClick(&dialog, Qt::Key_Return, Qt::ControlModifier);
     QVERIFY(dialog.isVisible());
 }

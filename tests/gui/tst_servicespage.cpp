@@ -307,9 +307,10 @@ void ServicesPageTest::hostExpiresWithoutRefresh()
     Fixture f;
     QVERIFY(f.begin({{"dm/h1", {}}}));
     QVERIFY(f.choose(u"dm"_s, 1));
-    f.rest().put("/srv/dm/h2", body("h2", ", \"ttl\": 1"));
+    f.rest().put("/srv/dm/h2", body("h2", ", \"ttl\": 300"));
     const auto states = [&] { return Fixture::column(f.hosts(), HostModel::Status); };
     QVERIFY(waitFor([&] { return states() == QStringList({u"alive"_s, u"alive"_s}); }));
+    f.rest().put("/srv/dm/h2", body("h2", ", \"ttl\": 0.2"));
     QVERIFY(waitFor([&] { return states() == QStringList({u"alive"_s, u"expired"_s}); }));
     QVERIFY(waitFor([&] { return f.header(u"facts"_s).contains(u"1 of 2 host(s) alive"_s); }));
     QCOMPARE(Fixture::column(f.services(), ServiceModel::Alive), QStringList{u"1"_s});
@@ -904,9 +905,19 @@ void ServicesPageTest::focusesOnlyTheShownService()
     QCOMPARE(updatedAt("shop"), shop);
     // While the page is hidden, the catalog does not notice refreshes at all.
     f.page->hide();
+    ClusterClient client;
+    Catalog focused(client); // Shows when a catalog would have noticed them.
+    client.connectTo({f.address()});
+    QVERIFY(waitFor([&] { return focused.progress().isComplete; }));
+    focused.setFocus("dm");
+    const auto refresh = [&] {
+        const qint64 before = focused.hosts().at(0).updatedAt;
+        f.rest().put("/srv/dm/h1", body("h1", ", \"ttl\": 300"));
+        return waitFor([&] { return focused.hosts().at(0).updatedAt > before; });
+    };
+    QVERIFY(refresh()); // A request of the page may still have been in flight.
     const qint64 hidden = updatedAt("dm");
-    f.rest().put("/srv/dm/h1", body("h1", ", \"ttl\": 300"));
-    QTest::qWait(1500); // Longer than ServiceCatalog::focusInterval, in which nothing must arrive.
+    QVERIFY(refresh() && refresh());
     QCOMPARE(updatedAt("dm"), hidden);
     f.page->setVisible(true);
     QVERIFY(waitFor([&] { return updatedAt("dm") > hidden; }));

@@ -160,10 +160,10 @@ void BannersTest::replacedBannerGetsItsFullLifetime()
     banner.text = u"b was saved."_s;
     banner.lifetime = 1min;
     stack.post(banner);
-    QTimer first; // Ends after the lifetime of the first banner.
-    first.setSingleShot(true);
-    first.start(100ms);
-    QTRY_VERIFY(!first.isActive());
+    BannerStack other;
+    banner.lifetime = 100ms; // Ends after the lifetime of the first banner.
+    other.post(banner);
+    QTRY_COMPARE(other.count(), 0);
     QCOMPARE(stack.count(), 1);
 }
 

@@ -238,7 +238,7 @@ void ConnectionsTest::dialogAddsByKeyboard()
 {
     ConnectionDialog dialog({});
     dialog.show();
-    QVERIFY(QTest::qWaitForWindowActive(&dialog));
+    QVERIFY(QTest::qWaitForWindowActive(&dialog, testPatienceMs));
     auto &addresses = child<QLineEdit>(dialog, "addresses");
     QVERIFY(addresses.hasFocus());
     QCOMPARE(addresses.text(), u"127.0.0.1:6553"_s);

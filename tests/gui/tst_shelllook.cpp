@@ -234,7 +234,7 @@ void LookTest::followsThePortal()
 {
     QProcess bus;
     bus.start(u"dbus-daemon"_s, {u"--session"_s, u"--nofork"_s, u"--print-address"_s});
-    QVERIFY2(bus.waitForStarted(), "dbus-daemon is needed: scripts/packages install test");
+    QVERIFY2(bus.waitForStarted(testPatienceMs), "dbus-daemon is needed: scripts/packages install test");
     QTRY_VERIFY(bus.canReadLine());
     const QString address = QString::fromUtf8(bus.readLine()).trimmed();
 
@@ -268,7 +268,7 @@ void LookTest::followsThePortal()
     QDBusConnection::disconnectFromBus(u"program"_s);
     QDBusConnection::disconnectFromBus(u"portal"_s);
     bus.kill();
-    bus.waitForFinished();
+    bus.waitForFinished(testPatienceMs);
 }
 
 void LookTest::usesThePaletteWithoutAPortal()

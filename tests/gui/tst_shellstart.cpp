@@ -37,7 +37,7 @@ private:
         environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s);
         process.setProcessEnvironment(environment);
         process.start(QStringLiteral(NESOI_ADMIN), arguments);
-        if (!process.waitForFinished())
+        if (!process.waitForFinished(nesoi::testPatienceMs))
             process.kill();
         return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()),
                 QString::fromUtf8(process.readAllStandardError())};

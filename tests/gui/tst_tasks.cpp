@@ -122,7 +122,6 @@ void TasksTest::replaceAHostNameEverywhereAndUndoIt()
     takePicture(window, u"task-search"_s);
     user.pressEnter();
     QVERIFY(waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
-    QTest::qWait(300); // For the picture.
     takePictureOfDialog(u"task-replace"_s);
     QVERIFY(user.click(u"send"_s));
     QVERIFY(waitFor([&] { return count("db2.example") == 3; }));

@@ -1,0 +1,255 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Checks the speed limits of the console's client, catalog and plots, and prints a Markdown table. The exit code is 1
+// if a limit is missed, and 2 if something could not be measured. README.md has the commands.
+
+#include "charts/plots/clusterhistory.h"
+#include "charts/plots/timeplot.h"
+#include "charts/plots/timeplots.h"
+#include "client/catalog.h"
+#include "client/clusterclient.h"
+#include "loopwatch.h"
+#include "manyresources.h"
+#include "nodeprocess.h"
+#include "rejectingproxy.h"
+#include "residentmemory.h"
+#include "restclient.h"
+
+#include <QApplication>
+#include <QElapsedTimer>
+#include <QMouseEvent>
+#include <QSignalSpy>
+#include <QTest>
+
+#include <algorithm>
+#include <cstdio>
+#include <future>
+#include <stdexcept>
+#include <vector>
+
+using namespace nesoi;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+int exitCode = 0;
+
+void report(const QByteArray &title, double limit, double value)
+{
+    std::printf("| %s | %.0f | %.1f%s |\n", title.constData(), limit, value, value > limit ? " (missed)" : "");
+    std::fflush(stdout);
+    if (value > limit)
+        exitCode = 1;
+}
+
+/// Throws if a step has failed. Unlike exit(), this ends the nodes.
+void require(bool hasSucceeded, const char *problem)
+{
+    if (!hasSucceeded)
+        throw std::runtime_error(problem);
+}
+
+/// Processes events until the condition is true. Returns the time that this took, in ms.
+double waitUntil(const std::function<bool()> &condition)
+{
+    QElapsedTimer timer;
+    timer.start();
+    require(QTest::qWaitFor(condition, 120'000), "The console has not reacted for two minutes.");
+    return static_cast<double>(timer.elapsed());
+}
+
+/// A running node.
+struct Node : NodeProcess {
+    explicit Node(const QStringList &options = {}) { require(start(options), "nesoid does not start. Build it."); }
+    [[nodiscard]] NodeAddress address() const { return {u"127.0.0.1"_s, port()}; }
+};
+
+/// Two nodes, and a client that follows the events of the first one.
+struct Cluster {
+    Cluster()
+    {
+        client.connectTo({entry.address()});
+        waitUntil([this] { return client.knownNodes().size() == 2 && client.followsEvents(); });
+    }
+
+    Node entry{{u"--gossip-interval"_s, u"50"_s}};
+    Node other{{u"--gossip-interval"_s, u"50"_s, u"--seed"_s, entry.address().toText()}};
+    ClusterClient client;
+};
+
+void putApplications(quint16 port, int count)
+{
+    const auto application = [count](int number) {
+        const QByteArray name = "application-" + QByteArray::number((number * 7'919) % count); // Not in sorted order.
+        return TestResource{"/app/" + name, applicationBody(name, R"({"replicas": 3, "zone": ["a", "b"]})")};
+    };
+    require(putMany(port, count, application), "The node could not be filled.");
+}
+
+/// Writes an application. Returns the time until the spy has received another signal, in ms.
+double measureChange(RestClient &rest, const QSignalSpy &changes)
+{
+    const qsizetype before = changes.size();
+    const QByteArray name = "a" + QByteArray::number(before);
+    QElapsedTimer timer;
+    timer.start();
+    require(rest.put("/app/" + name, applicationBody(name)).status == 201, "The node has refused a write.");
+    waitUntil([&] { return changes.size() > before; });
+    return static_cast<double>(timer.elapsed());
+}
+
+void measureListing()
+{
+    constexpr int count = 100'000;
+    const Node node;
+    putApplications(node.port(), count);
+    const double before = residentMiB();
+    const LoopWatch loop;
+    ClusterClient client;
+    Catalog catalog(client);
+    client.connectTo({node.address()});
+    report("the catalog reads 100,000 applications, ms", 2'000,
+           waitUntil([&] { return catalog.progress().isComplete && catalog.applications().size() == count; }));
+    report("meanwhile, the event loop is held up for at most, ms of CPU", 15, loop.longestMs());
+    report("resident memory for them, MiB", 58, residentMiB() - before);
+}
+
+void measureBurst()
+{
+    constexpr int count = 20'000;
+    const Node node;
+    ClusterClient client;
+    Catalog catalog(client);
+    client.connectTo({node.address()});
+    waitUntil([&] { return catalog.progress().isComplete && client.followsEvents(); });
+    const LoopWatch loop;
+    auto writer = std::async(std::launch::async, putApplications, node.port(), count);
+    waitUntil([&] { return catalog.applications().size() == count; });
+    writer.get();
+    report("20,000 changes hold up the event loop for at most, ms of CPU", 25, loop.longestMs());
+}
+
+void measureConnecting()
+{
+    const Node node;
+    QTcpServer silent;
+    require(silent.listen(QHostAddress::LocalHost), "No port is free.");
+    ClusterClient client;
+    client.connectTo({{u"127.0.0.1"_s, silent.serverPort()}, node.address()});
+    report("connecting if the first address is silent, ms", 3'000, waitUntil([&] { return client.isOnline(); }));
+}
+
+double measureFailover(int signalNumber)
+{
+    Cluster cluster;
+    cluster.entry.signal(signalNumber);
+    return waitUntil([&] { return cluster.client.state().node == cluster.other.address(); });
+}
+
+void measureEvents()
+{
+    Cluster cluster;
+    const QSignalSpy changes(&cluster.client, &ClusterClient::changed);
+    RestClient rest(cluster.other.port());
+    std::vector<double> times(21);
+    std::ranges::generate(times, [&] { return measureChange(rest, changes); });
+    std::ranges::sort(times);
+    report("a PUT to another node until its event, median of 21, ms", 100, times[times.size() / 2]);
+}
+
+void measureLongPolling()
+{
+    const Node node;
+    RejectingProxy proxy(node.port(), {"GET /events"});
+    ClusterClient client;
+    const QSignalSpy changes(&client, &ClusterClient::collectionChanged);
+    client.connectTo({{u"127.0.0.1"_s, proxy.port()}});
+    waitUntil([&] { return proxy.requests("HEAD /app").size() >= 2; });
+    RestClient rest(node.port());
+    report("a PUT until long polling reports it, ms", 1'000, measureChange(rest, changes));
+}
+
+/// Returns ten minutes of 30 members, with one sample per second.
+ClusterHistory busyHistory()
+{
+    ClusterStatus cluster{u"nesoi"_s, "0", "0"};
+    for (int i = 0; i < 30; ++i)
+        cluster.members << MemberStatus{.id = QByteArray::number(i), .address = u"10.2.2.%1:6553"_s.arg(i + 2)};
+    ClusterHistory history;
+    for (qint64 i = 0; i <= 600; ++i) {
+        for (qsizetype k = 0; k < cluster.members.size(); ++k) {
+            cluster.members[k].phi = static_cast<double>((i * 7919 + k * 104729) % 100) / 25;
+            cluster.members[k].comparedAgoS = static_cast<double>((i * 31 + k * 17) % 50) / 10;
+        }
+        history.add(cluster, static_cast<double>(i % 40), 1'795'000'000'000 + i * 1000);
+    }
+    return history;
+}
+
+void measurePlots()
+{
+    const ClusterHistory history = busyHistory();
+    TimePlots plots;
+    plots.resize(1000, 700);
+    plots.setHistory(history, history.newestMs());
+    plots.show();
+    QCoreApplication::processEvents();
+    QImage image(plots.size(), QImage::Format_ARGB32_Premultiplied);
+    plots.render(&image);
+    const auto meanMs = [&](const std::function<void(int)> &change) {
+        constexpr int steps = 20;
+        const double before = threadMs();
+        for (int step = 1; step <= steps; ++step) {
+            change(step);
+            plots.render(&image);
+        }
+        return (threadMs() - before) / steps;
+    };
+    const auto update = [&](int step) { plots.setHistory(history, history.newestMs() + step * 1000); };
+    const auto moveCrosshair = [&, corner = plots.phi()->scale().area.topLeft()](int step) {
+        const QPointF place = corner + QPointF(10.0 + step * 10, 20);
+        QMouseEvent move(QEvent::MouseMove, place, plots.phi()->mapToGlobal(place), Qt::NoButton, Qt::NoButton, {});
+        QCoreApplication::sendEvent(plots.phi(), &move);
+    };
+    const QByteArray method = ", scale " + QByteArray::number(plots.devicePixelRatio()) + ", mean of 20, ms of CPU";
+    report("an update of the plots of 30 members" + method, 250, meanMs(update));
+    report("a move of their crosshair" + method, 100, meanMs(moveCrosshair));
+}
+
+/// Measures the plots with lines that are two pixels wide. Some ways to draw them are then a hundred times slower.
+void measureHighDpiPlots()
+{
+    qputenv("QT_SCALE_FACTOR", "2"); // Qt reads it only at the start of a process.
+    const int code = QProcess::execute(QCoreApplication::applicationFilePath(), {u"--plots"_s});
+    require(code == 0 || code == 1, "The plots could not be measured at scale 2.");
+    exitCode = std::max(exitCode, code);
+}
+
+} // namespace
+
+int main(int argc, char **argv)
+{
+    const QApplication application(argc, argv);
+    if (QCoreApplication::arguments().contains(u"--plots"_s)) {
+        measurePlots();
+        return exitCode;
+    }
+    std::printf("| | at most | measured |\n|---|---|---|\n");
+    try {
+        measureListing(); // Comes first, so that it cannot reuse freed memory.
+        measureBurst();
+        measureConnecting();
+        report("failover if the entry node is killed, ms", 2'000, measureFailover(SIGKILL));
+        report("failover if the entry node hangs, ms", 4'000, measureFailover(SIGSTOP));
+        measureEvents();
+        measureLongPolling();
+        measurePlots();
+        measureHighDpiPlots();
+    } catch (const std::runtime_error &error) {
+        std::fprintf(stderr, "bench-console-parts: %s\n", error.what());
+        return 2;
+    }
+    return exitCode;
+}
