@@ -24,6 +24,8 @@ function(nesoi_tests program)
 
     foreach(test IN LISTS tests)
         add_test(NAME ${test} COMMAND ${program} ${test})
+        # Nodes keep sending to the port of a member that has ended. A node of another test may get it and must not join.
+        set_tests_properties(${test} PROPERTIES ENVIRONMENT_MODIFICATION NESOI_CLUSTER=set:${test})
     endforeach()
     # Qt Test's own limit for a function is for all its rows together.
     set_tests_properties(${tests} PROPERTIES LABELS ${program} TIMEOUT 900 ENVIRONMENT

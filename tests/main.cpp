@@ -9,6 +9,10 @@
 #include <map>
 #include <string>
 
+#ifdef __GLIBC__
+#include <nss.h>
+#endif
+
 #define NESOI_DECLARE_TEST(name)                                                                                       \
     namespace name                                                                                                     \
     {                                                                                                                  \
@@ -20,6 +24,9 @@ NESOI_TESTS(NESOI_DECLARE_TEST)
 
 int main(int argc, char *argv[])
 {
+#ifdef __GLIBC__
+    __nss_configure_lookup("hosts", "files"); // No test depends on a name server.
+#endif
     const std::map<std::string, int (*)(int, char **)> tests{NESOI_TESTS(NESOI_TEST_ENTRY)};
     if (argc > 1 && tests.contains(argv[1]))
         return tests.at(argv[1])(argc - 1, argv + 1);

@@ -1,9 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-find_package(SQLite3 3.40 REQUIRED)
-find_package(ZLIB REQUIRED)
-
 # What the tests of a real nesoid share.
 add_library(nesoi-test-support STATIC
     eventclient.cpp
@@ -28,12 +25,8 @@ nesoi_tests(daemon-tests nesoi-daemon nesoi-test-support SQLite::SQLite3 ZLIB::Z
 target_sources(daemon-tests PRIVATE faultyvfs.cpp)
 target_compile_definitions(daemon-tests PRIVATE HANGING_DISK_PATH="$<TARGET_FILE:nesoi-hanging-disk>")
 add_dependencies(daemon-tests nesoi-hanging-disk)
-# Nodes keep sending to the port of a member that has ended. A node of another test may get that port and must not join.
-get_directory_property(tests TESTS)
-list(REMOVE_ITEM tests tst_options tst_program) # They test the defaults.
-foreach(test IN LISTS tests)
-    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT NESOI_CLUSTER=${test})
-endforeach()
+# They test the defaults.
+set_tests_properties(tst_options tst_program PROPERTIES ENVIRONMENT_MODIFICATION NESOI_CLUSTER=unset:)
 if(NOT NESOI_LIBSYSTEMD)
     set_tests_properties(tst_systemd PROPERTIES DISABLED ON)
 endif()

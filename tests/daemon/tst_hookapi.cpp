@@ -568,37 +568,39 @@ void TestHookApi::aNotificationMayRead()
 void TestHookApi::addressesThatAreNotDeliveredToAreRefused_data()
 {
     QTest::addColumn<QByteArray>("endpoint");
-    QTest::newRow("metadata") << QByteArray("http://169.254.169.254/latest/meta-data");
-    QTest::newRow("metadata, in another notation") << QByteArray("http://2852039166/");
-    QTest::newRow("metadata, IPv4-mapped") << QByteArray("http://[::ffff:169.254.169.254]/");
-    QTest::newRow("link-local") << QByteArray("https://[fe80::1]:8443/");
-    QTest::newRow("multicast") << QByteArray("http://224.0.0.1/");
-    QTest::newRow("unspecified") << QByteArray("http://0.0.0.0:6553/");
+    // Only local addresses, in case the check fails. tst_endpointpolicy has the others.
+    QTest::newRow("denied") << QByteArray("http://127.0.0.2/path");
+    QTest::newRow("denied, in another notation") << QByteArray("http://2130706434/");
+    QTest::newRow("denied, IPv4-mapped") << QByteArray("https://[::ffff:127.0.0.2]:8443/");
+    QTest::newRow("refused by default") << QByteArray("http://0.0.0.0:1/");
 }
 
 void TestHookApi::addressesThatAreNotDeliveredToAreRefused()
 {
     QFETCH(const QByteArray, endpoint);
-    for (const RawResponse &response : {m_client->put("/app/a/web-hooks/h", hookBody("h", endpoint)),
-                                        m_client->post("/app/a/web-hooks", hookBody("h", endpoint))}) {
+    NodeProcess node;
+    QVERIFY2(node.start({u"--hook-deny"_s, u"127.0.0.2"_s}), node.log());
+    RestClient client(node.port());
+    for (const RawResponse &response : {client.put("/app/a/web-hooks/h", hookBody("h", endpoint)),
+                                        client.post("/app/a/web-hooks", hookBody("h", endpoint))}) {
         QCOMPARE(response.status, 400);
         QCOMPARE(problemType(response), QByteArray("bad-endpoint"));
         QCOMPARE(jsonOf(response)["pointer"_L1].toString(), u"/endpoint"_s);
         QVERIFY(response.body.contains("--hook-allow"));
     }
-    QCOMPARE(m_client->get("/app/a/web-hooks/h").status, 404);
+    QCOMPARE(client.get("/app/a/web-hooks/h").status, 404);
 }
 
 void TestHookApi::theOptionsSayWhatIsDeliveredTo()
 {
     NodeProcess node;
-    QVERIFY2(node.start({u"--hook-allow"_s, u"127.0.0.0/8,169.254.0.0/16"_s, u"--hook-deny"_s, u"127.0.0.2"_s}),
+    QVERIFY2(node.start({u"--hook-allow"_s, u"127.0.0.0/24,127.0.1.1"_s, u"--hook-deny"_s, u"127.0.0.2"_s}),
              node.log());
     RestClient client(node.port());
     QCOMPARE(client.put("/app/a/web-hooks/h", hookBody("h", "http://127.0.0.1/")).status, 201);
-    QCOMPARE(client.put("/app/a/web-hooks/h", hookBody("h", "http://169.254.169.254/")).status, 200);
+    QCOMPARE(client.put("/app/a/web-hooks/h", hookBody("h", "http://127.0.1.1/")).status, 200);
     QCOMPARE(client.put("/app/a/web-hooks/h", hookBody("h", "http://127.0.0.2/")).status, 400);
-    QCOMPARE(client.put("/app/a/web-hooks/h", hookBody("h", "http://10.0.0.1/")).status, 400);
+    QCOMPARE(client.put("/app/a/web-hooks/h", hookBody("h", "http://127.0.2.1/")).status, 400);
 }
 
 QTEST_GUILESS_MAIN(TestHookApi)

@@ -518,9 +518,8 @@ void TestHookSender::aReceiverMayHaveAnIPv6Address()
 
 void TestHookSender::aNameWithoutAHostIsUnreachable()
 {
-    HookSender sender(settings(3000));
-    const HookResponse response = send(sender, "http://missing.invalid/"); // RFC 6761: no name server knows it.
-    QVERIFY(response.kind == Kind::Unreachable || response.kind == Kind::TimedOut); // If no name server responds.
+    HookSender sender(settings());
+    QCOMPARE(send(sender, "http://missing.invalid/").kind, Kind::Unreachable);
 }
 
 void TestHookSender::aClosedPortIsUnreachable()

@@ -151,7 +151,8 @@ void ClusterClientTest::usesTheFirstNodeThatResponds()
     ClusterClient client;
     QTcpServer silent;
     QVERIFY(silent.listen(QHostAddress::LocalHost));
-    client.connectTo({{u"127.0.0.1"_s, silent.serverPort()}, {u"127.0.0.1"_s, 1}, addressOf(a)});
+    client.connectTo(
+        {{u"missing.invalid"_s}, {u"127.0.0.1"_s, silent.serverPort()}, {u"127.0.0.1"_s, 1}, addressOf(a)});
     QVERIFY(waitForPhase(client, Phase::Online));
     QCOMPARE(client.state().node, addressOf(a));
 }

@@ -319,7 +319,7 @@ void TokensPageTest::replacementNamesWhatTheTokenMayNotChange()
     auto *dialog = openDialog<BulkDialog>(*page);
     QVERIFY(dialog);
     QVERIFY(waitFor([&] { return button(*dialog, u"send"_s)->isEnabled(); }));
-    const auto &items = child<QTreeWidget>(*dialog, u"items"_s);
+    auto &items = child<QTreeWidget>(*dialog, u"items"_s);
     QCOMPARE(items.topLevelItem(0)->text(0), u"/app/mail"_s);
     QCOMPARE(items.topLevelItem(0)->text(1), u"Your token has no right to change it."_s);
     QCOMPARE(items.topLevelItem(1)->text(0), u"/app/shop"_s);
