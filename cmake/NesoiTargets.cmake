@@ -4,7 +4,7 @@
 # nesoi_options(NAME): the warnings, sanitizers and definitions of every library and program of the project.
 function(nesoi_options name)
     target_compile_options(${name} PRIVATE -Wall -Wextra -Wpedantic -Wconversion)
-    # In a unity build, these two warnings are about the other files of a batch. scripts/includes sees each file alone.
+    # In a unity build, these two warnings are about the other files of a batch. scripts/lint sees each file alone.
     if(CMAKE_UNITY_BUILD)
         target_compile_options(${name} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wshadow=local;-Wno-subobject-linkage>")
     else()
