@@ -181,7 +181,7 @@ void TestDiskFull::recoversByItself()
     fillDisk();
     QCOMPARE(statusOf(putUntilRefused()), 503);
     freeDisk();
-    QTRY_COMPARE(statusOf(request("GET", "/readyz")), 200);
+    QVERIFY(QTest::qWaitFor([&] { return statusOf(request("GET", "/readyz")) == 200; }, testPatienceMs));
     QCOMPARE(statusOf(put("after")), 201);
     QVERIFY(request("GET", "/metrics")->body.contains("\nnesoi_storage_ready 1\n"));
 }
@@ -191,7 +191,7 @@ void TestDiskFull::keepsWhatItAcknowledged()
     fillDisk();
     QCOMPARE(statusOf(putUntilRefused()), 503);
     freeDisk();
-    QTRY_COMPARE(statusOf(request("GET", "/readyz")), 200);
+    QVERIFY(QTest::qWaitFor([&] { return statusOf(request("GET", "/readyz")) == 200; }, testPatienceMs));
     QCOMPARE(statusOf(put("after")), 201);
     m_acknowledged.push_back("after");
     QCOMPARE(m_node->terminate(), 0);

@@ -211,7 +211,7 @@ void TestSlowDisk::afterFiveSecondsTheNodeSaysSo()
     QVERIFY(!writer.hasInput());
     letGo();
     QCOMPARE(statusOf(writer.readResponse()), 201);
-    QTRY_COMPARE(statusOf(client().request("GET", "/readyz")), 200);
+    QVERIFY(QTest::qWaitFor([&] { return statusOf(client().request("GET", "/readyz")) == 200; }, testPatienceMs));
     QCOMPARE(statusOf(client().request("GET", "/app/another")), 404);
 }
 
