@@ -17,16 +17,18 @@ namespace nesoi
 class ReservedPort
 {
 public:
-    ReservedPort()
+    /// Takes any free port, or that of a node that has ended.
+    explicit ReservedPort(quint16 port = 0)
     {
         const int on = 1;
         setsockopt(m_socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
         m_address.sin_family = AF_INET;
+        m_address.sin_port = htons(port);
         m_address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
         auto *address = reinterpret_cast<sockaddr *>(&m_address);
         socklen_t size = sizeof m_address;
         if (bind(m_socket, address, size) != 0 || getsockname(m_socket, address, &size) != 0)
-            qFatal("No port of 127.0.0.1 is free.");
+            qFatal("Cannot reserve port %d of 127.0.0.1.", port);
     }
     ~ReservedPort() { close(m_socket); }
     Q_DISABLE_COPY_MOVE(ReservedPort)

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "client/catalog.h"
-#include "keepport.h"
 #include "manyresources.h"
 #include "nodeprocess.h"
 #include "rejectingproxy.h"
+#include "reservedport.h"
 #include "restclient.h"
 #include "waitfor.h"
 
@@ -318,7 +318,7 @@ void CatalogTest::keepsDataWhileOffline()
     const Watch hosts(console.catalog.hosts());
 
     node = nullptr;
-    QVERIFY(keepPort(port));
+    const ReservedPort reserved(port);
     QVERIFY(waitFor([&] { return console.client.state().phase == ConnectionState::Phase::Offline; }));
     QCOMPARE(console.applications(), QByteArrayList{"dm"});
     node = std::make_unique<NodeProcess>(file);

@@ -3,9 +3,9 @@
 
 #include "access/clusterkeys.h"
 #include "client/clusterclient.h"
-#include "keepport.h"
 #include "nodeprocess.h"
 #include "rejectingproxy.h"
+#include "reservedport.h"
 #include "restclient.h"
 #include "waitfor.h"
 
@@ -165,7 +165,7 @@ void ClusterClientTest::reportsWhyNoNodeIsReachableAndRetries()
         QVERIFY(gone.start());
         port = gone.port();
     }
-    QVERIFY(keepPort(port));
+    const ReservedPort reserved(port);
     ClusterClient client;
     client.connectTo({{u"127.0.0.1"_s, port}});
     QVERIFY(waitForPhase(client, Phase::Offline));
@@ -279,7 +279,7 @@ void ClusterClientTest::requestsAReloadAfterARestart()
     client.connectTo({{u"127.0.0.1"_s, port}});
     QVERIFY(waitFor([&] { return reloadNeeded.size() == 1; }));
     node = nullptr;
-    QVERIFY(keepPort(port));
+    const ReservedPort reserved(port);
     QVERIFY(waitForPhase(client, Phase::Offline));
     node = std::make_unique<NodeProcess>(file);
     QVERIFY(node->start({u"--port"_s, QString::number(port)}));

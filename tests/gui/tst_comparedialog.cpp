@@ -3,13 +3,13 @@
 
 #include "consolefixture.h"
 #include "editor/diffview.h"
-#include "keepport.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
 #include "pages/places.h"
 #include "pages/resource/importdialog.h"
 #include "pages/resource/resourcebrowser.h"
+#include "reservedport.h"
 #include "shell/connection/connectionband.h"
 
 #include <QCheckBox>
@@ -246,7 +246,7 @@ void CompareDialogTest::waitsForTheOtherCluster()
     QVERIFY(fixture.begin());
     const quint16 port = fixture.production.port();
     fixture.production.kill();
-    QVERIFY(keepPort(port));
+    const ReservedPort reserved(port);
     CompareWithDialog *choice = fixture.choose();
     QVERIFY(choice);
     choice->findChild<QPushButton *>(u"compare"_s)->click();

@@ -7,7 +7,6 @@
 #include "consolefixture.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
-#include "keepport.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/places.h"
@@ -15,6 +14,7 @@
 #include "pages/resource/resourcebrowser.h"
 #include "pages/resource/resourceeditor.h"
 #include "pages/search/searchpage.h"
+#include "reservedport.h"
 #include "shell/connection/connectionband.h"
 #include "shell/connection/connectiondialog.h"
 #include "shell/connection/savedconnections.h"
@@ -179,7 +179,7 @@ void ConsoleTest::keepsTheLastStateWhileOffline()
 
     const quint16 port = fixture.node(0).port();
     fixture.node(0).kill();
-    QVERIFY(keepPort(port));
+    const ReservedPort reserved(port);
     QVERIFY(fixture.waitUntil([&] { return window.connectionState().phase == ShownConnection::Phase::Offline; }));
     QVERIFY(window.connectionState().knownAt.isValid());
     QVERIFY(page->isVisible());

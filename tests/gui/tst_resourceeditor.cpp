@@ -8,12 +8,12 @@
 #include "editor/pane/codepane.h"
 #include "editor/reviewdialog.h"
 #include "editor/text/jsontext.h"
-#include "keepport.h"
 #include "pages/resource/changedialog.h"
 #include "pages/resource/mergedialog.h"
 #include "pages/resource/resourceeditor.h"
 #include "pages/resource/unsavedguard.h"
 #include "pagewindow.h"
+#include "reservedport.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -401,7 +401,7 @@ void ResourceEditorTest::keepsTheTextWhileOffline()
     f.replaceWord("blue", u"green"_s);
     const quint16 port = f.node.port();
     f.node.kill();
-    QVERIFY(keepPort(port));
+    const ReservedPort reserved(port);
     f.editor->save();
     QVERIFY(sendReviewed(f.window));
     QVERIFY(waitFor([&] {
