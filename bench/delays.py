@@ -11,12 +11,13 @@ import argparse
 import json
 import os
 import resource
+import select
 import socket
 import sys
 import tempfile
 import time
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from api import Request
@@ -95,17 +96,60 @@ def beside_idle_connections(node: Node) -> float:
     return milliseconds(node.get)
 
 
+def beside_refused_clients(node: Node) -> float:
+    for _ in range(300):
+        expect(node.send(b"no request\r\n\r\n"), 400)
+        expect(node.send(request("GET /app", f"A: {'b' * 20_000}\r\n")), 431)
+        expect(node.send(b"PUT /app/a HTTP/1.1\r\nHost: node\r\nContent-Length: 999999999\r\n\r\n"), 413)
+    return milliseconds(node.get)
+
+
 def refuse_slow_sender(node: Node) -> float:
     return milliseconds(lambda: expect(node.send(b"GET /app HT"), 408))
 
 
-def time_out_hook(node: Node) -> float:
-    with socket.create_server(("127.0.0.1", 0)) as silent:
-        node.put("/app/a/web-hooks/h", endpoint=f"http://127.0.0.1:{silent.getsockname()[1]}/")
-        attempt = json.loads(node.ask(Request("POST", "/app/a/web-hooks/h/test")))
-    if attempt["outcome"] != "timeout":
-        raise BenchError(f"The web-hook has not timed out: {attempt}")
-    return float(attempt["duration_ms"])
+def start_deliveries(node: Node, receiver: socket.socket, count: int = 1) -> list[socket.socket]:
+    """Tests new web-hooks of this receiver, all at once. Returns the clients that wait for the results."""
+    port = receiver.getsockname()[1]
+    hooks = [f"/app/a/web-hooks/h{port}-{i}" for i in range(count)]
+    for hook in hooks:
+        node.put(hook, endpoint=f"http://127.0.0.1:{port}/")
+    return [node.send(request(f"POST {hook}/test", "Connection: close\r\n")) for hook in hooks]
+
+
+def longest_delivery(clients: list[socket.socket], outcome: str) -> float:
+    attempts = [json.loads(client.makefile("rb").read().partition(b"\r\n\r\n")[2]) for client in clients]
+    for attempt in attempts:
+        if attempt.get("outcome") != outcome:
+            raise BenchError(f"The outcome of a delivery is not {outcome}: {attempt}")
+    return max(float(attempt["duration_ms"]) for attempt in attempts)
+
+
+def time_out_hooks(node: Node) -> float:
+    with socket.create_server(("127.0.0.1", 0), backlog=200) as silent:
+        return longest_delivery(start_deliveries(node, silent, 100), "timeout")
+
+
+def closed_port_beside_silent_receiver(node: Node) -> float:
+    with socket.create_server(("127.0.0.1", 0), backlog=200) as silent, socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        start_deliveries(node, silent, 100)
+        return longest_delivery(start_deliveries(node, closed), "unreachable")
+
+
+def cut_off_endless_response(node: Node) -> float:
+    def respond(connection: socket.socket) -> None:
+        with connection, suppress(OSError):
+            connection.recv(65536)
+            connection.sendall(b"HTTP/1.1 500 Endless\r\n\r\n")
+            while True:
+                connection.sendall(b"x" * 65536)
+
+    with socket.create_server(("127.0.0.1", 0)) as receiver:
+        clients = start_deliveries(node, receiver)
+        while receiver in select.select([receiver, *clients], [], [], 60)[0]:
+            respond(receiver.accept()[0])
+        return longest_delivery(clients, "refused")
 
 
 def wait_for_change(node: Node) -> float:
@@ -137,8 +181,11 @@ LIMITS = (
     ("GET beside 1,000 pipelined writes", beside_pipelined_writes, 200),
     ("GET beside 50 clients that do not read 8 MB", beside_unread_responses, 1000),
     ("GET beside 10,000 idle connections", beside_idle_connections, 1000),
+    ("GET beside 900 refused clients", beside_refused_clients, 1000),
     ("408 with --request-timeout 1", refuse_slow_sender, 3000),
-    ("End of a delivery with --hook-timeout 1", time_out_hook, 1900),
+    ("End of 100 deliveries with --hook-timeout 1", time_out_hooks, 1900),
+    ("Delivery to a closed port beside 100 that hang", closed_port_beside_silent_receiver, 500),
+    ("Delivery with an endless response", cut_off_endless_response, 500),
     ("Processor time of a long poll of 2 s", wait_for_change, 300),
     ("Stop beside 100 idle connections", stop_beside_idle_clients, 1000),
     ("Stop beside an event stream", stop_beside_event_stream, 9000),
