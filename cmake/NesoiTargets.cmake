@@ -16,9 +16,6 @@ function(nesoi_options name)
     endif()
     if(NESOI_SANITIZE)
         target_compile_options(${name} PRIVATE -fsanitize=${NESOI_SANITIZE} -fno-omit-frame-pointer)
-        # GCC is faster if it collects its garbage later, and if it calls the checks instead of inlining them.
-        target_compile_options(${name} PRIVATE
-            "$<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576;--param=asan-instrumentation-with-call-threshold=0>")
         target_link_options(${name} PRIVATE -fsanitize=${NESOI_SANITIZE})
     endif()
     if(NESOI_FUZZ)
