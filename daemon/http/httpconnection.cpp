@@ -109,6 +109,7 @@ void HttpConnection::onEvents(quint32 events)
     const bool isReset = (events & (EPOLLHUP | EPOLLERR)) != 0 && m_state != State::Reading;
     const bool hasLeft = (events & EPOLLRDHUP) != 0 && m_state == State::Streaming;
     if (isReset || hasLeft) {
+        checkDeadline(Clock::now()); // Counts a slow reader that the kernel has given up first.
         close();
         return;
     }

@@ -24,6 +24,7 @@
 #include <vector>
 
 #include <netinet/in.h>
+#include <poll.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -131,6 +132,8 @@ public:
     {
         wasEarly = wasEarly || !due || now < *due || Clock::now() < *due;
         due.reset();
+        if (onDeadline)
+            onDeadline();
         m_log.note("deadlineReached");
     }
     void drain() override
@@ -149,6 +152,7 @@ public:
     // On the worker's thread
     std::optional<Clock::time_point> due;
     bool wasEarly = false;
+    std::function<void()> onDeadline;
     std::function<void()> onDrain;
 
 private:
@@ -256,12 +260,14 @@ public:
     HttpBudget budget;
     std::unique_ptr<HttpWorker> worker;
     std::atomic<TestHandler *> handler{nullptr};
+    int newestSocket = -1; ///< The worker owns it.
 
 private:
     void accept()
     {
         budget.connections.fetch_add(1);
-        worker->adopt(accept4(m_listening, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC), false);
+        newestSocket = accept4(m_listening, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
+        worker->adopt(newestSocket, false);
     }
 
     int m_listening;
@@ -320,6 +326,7 @@ private Q_SLOTS:
     void whatIsSentBehindALargeBeginningComesBehindIt();
     void anEndComesBehindARest();
     void slowReadersAreClosed();
+    void slowReadersCountIfTheKernelClosesFirst();
     void streamsWithNothingToReadAreNot();
     void restsBeyondTheBudgetAreClosed();
 
@@ -510,6 +517,26 @@ void TestHttpWorker::slowReadersAreClosed()
     QCOMPARE(stage.openStreams(), 0U);
     QVERIFY(client.waitForEnd() != RawClient::End::StillOpen);
     QCOMPARE(stage.log.count("writable"), 0);
+}
+
+void TestHttpWorker::slowReadersCountIfTheKernelClosesFirst()
+{
+    Stage stage({.requestTimeoutMs = 200});
+    RawClient client = stage.connect();
+    const quint64 token = beginStream(stage, client);
+    stage.run([&] {
+        // This is the end of a turn, so the worker sees the error before it checks the deadlines of connections.
+        stage.handler.load()->due = Clock::now();
+        stage.handler.load()->onDeadline = [&stage, token] {
+            std::ignore = stage.worker->stream(token, QByteArray(tooMuch, 'x'));
+            pollfd connection{.fd = stage.newestSocket, .events = 0, .revents = 0};
+            if (poll(&connection, 1, testPatienceMs) == 1)
+                stage.log.note("closed by the kernel");
+        };
+    });
+    QVERIFY(stage.log.next("closed by the kernel"));
+    QCOMPARE(stage.log.next("gone"), token);
+    QCOMPARE(stage.refusals(Refusal::SlowReader), 1U);
 }
 
 void TestHttpWorker::streamsWithNothingToReadAreNot()
