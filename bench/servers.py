@@ -123,6 +123,7 @@ class Server:
 
     def resume(self) -> None:
         os.killpg(self._process.pid, signal.SIGCONT)
+        self.await_ready(time.perf_counter())  # Writes are refused until one that was frozen has ended.
 
     def check_alive(self) -> None:
         status = self._process.poll()
