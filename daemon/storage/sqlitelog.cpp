@@ -554,14 +554,14 @@ bool SqliteLog::mustPrune() const
 
 std::optional<StorageError> SqliteLog::prune(int maxRows)
 {
-    const std::vector<qint64> excess = d->history.excess(d->historyBudget, size_t(maxRows));
-    std::vector<qint64> sequences = d->outdated;
-    sequences.insert(sequences.end(), excess.begin(), excess.end());
+    std::vector<qint64> sequences = d->history.excess(d->historyBudget, size_t(maxRows));
+    const size_t excess = sequences.size();
+    sequences.insert(sequences.begin(), d->outdated.begin(), d->outdated.end());
     if (sequences.empty())
         return std::nullopt;
     if (auto error = d->removeNow(sequences))
         return error;
-    d->history.removeExcess(excess.size());
+    d->history.removeExcess(excess);
     d->outdated.clear();
     return std::nullopt;
 }
