@@ -84,7 +84,7 @@ class Recorder:
         requests = []
         for (*addresses, _ports), parts in streams.items():
             rest = b"".join(parts[position] for position in sorted(parts))
-            while head := re.match(rb"POST (\S+) .*?\r\nContent-Length: (\d+)\r\n.*?\r\n\r\n", rest, re.S):
+            while head := re.match(rb"POST (\S+) .*?\r\nContent-Length: (\d+).*?\r\n\r\n", rest, re.S | re.I):
                 body, rest = rest[head.end():head.end() + int(head[2])], rest[head.end() + int(head[2]):]
                 if len(body) == int(head[2]):  # The recording can end within a request.
                     requests.append(Message(*addresses, body, head[1].decode()))
