@@ -83,7 +83,7 @@ void fuzzHead(QByteArrayView input)
 struct Decoded {
     int status = 0; ///< Of the problem; 0: there was none.
     bool isComplete = false;
-    QByteArray bytes;
+    QByteArray bytes{};
     qsizetype left = 0; ///< Bytes of the input after the body.
 
     bool operator==(const Decoded &) const = default;
