@@ -19,9 +19,9 @@
 #include "live/eventbuffer.h"
 #include "live/expirythread.h"
 #include "live/liveness.h"
+#include "rest/access/tokenindex.h"
 #include "rest/nodecontext.h"
 #include "rest/restapi.h"
-#include "rest/tokenindex.h"
 #include "storage/writer.h"
 #include "store/store.h"
 

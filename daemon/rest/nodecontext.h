@@ -7,7 +7,7 @@
 #include "http/httpworker.h"
 #include "live/eventbuffer.h"
 #include "live/liveness.h"
-#include "rest/tokenindex.h"
+#include "rest/access/tokenindex.h"
 #include "storage/writer.h"
 #include "store/store.h"
 

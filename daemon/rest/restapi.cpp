@@ -3,8 +3,8 @@
 
 #include "rest/restapi.h"
 
-#include "rest/metricspage.h"
-#include "rest/prometheustargets.h"
+#include "rest/handlers/metricspage.h"
+#include "rest/handlers/prometheustargets.h"
 
 #include <QHttpServerRequest>
 

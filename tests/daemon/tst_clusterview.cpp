@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "prometheustext.h"
-#include "rest/clusterhandler.h"
-#include "rest/metricspage.h"
+#include "rest/handlers/clusterhandler.h"
+#include "rest/handlers/metricspage.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -4,7 +4,7 @@
 #include "fuzzing.h"
 #include "history/historycodec.h"
 #include "rest/exportfile.h"
-#include "rest/historyhandler.h"
+#include "rest/handlers/historyhandler.h"
 #include "rest/routing.h"
 
 using namespace nesoi;

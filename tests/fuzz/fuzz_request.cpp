@@ -9,12 +9,12 @@
 #include "http/requesthead.h"
 #include "resource/canonicaljson.h"
 #include "resource/resourcepath.h"
-#include "rest/eventfilter.h"
-#include "rest/eventstreams.h"
+#include "rest/handlers/textsearch.h"
 #include "rest/nodecontext.h"
 #include "rest/read.h"
+#include "rest/streams/eventfilter.h"
+#include "rest/streams/eventstreams.h"
 #include "rest/target.h"
-#include "rest/textsearch.h"
 
 #include <algorithm>
 #include <array>

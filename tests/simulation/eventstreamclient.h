@@ -4,7 +4,7 @@
 #pragma once
 
 #include "cluster.h"
-#include "rest/eventfilter.h"
+#include "rest/streams/eventfilter.h"
 
 namespace nesoi::simulation
 {

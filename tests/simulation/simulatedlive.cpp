@@ -3,7 +3,7 @@
 
 #include "simulatedlive.h"
 
-#include "rest/recordhandler.h"
+#include "rest/handlers/recordhandler.h"
 #include "simulatednode.h"
 
 #include <algorithm>

@@ -6,10 +6,10 @@
 #include "live/eventbuffer.h"
 #include "live/liveness.h"
 #include "random.h"
-#include "rest/collectionhandler.h"
-#include "rest/eventstreams.h"
-#include "rest/longpolls.h"
+#include "rest/handlers/collectionhandler.h"
 #include "rest/nodecontext.h"
+#include "rest/streams/eventstreams.h"
+#include "rest/streams/longpolls.h"
 #include "timeline.h"
 
 #include <functional>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/eventstreams.h"
 #include "rest/nodecontext.h"
+#include "rest/streams/eventstreams.h"
 
 #include <QTest>
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/longpolls.h"
 #include "rest/nodecontext.h"
+#include "rest/streams/longpolls.h"
 
 #include <QTest>
 

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "http/requesthandler.h"
+#include "rest/handlers/recordhandler.h"
 #include "rest/nodecontext.h"
-#include "rest/recordhandler.h"
 #include "rest/target.h"
 #include "rest/workerinbox.h"
 #include "storage/writer.h"

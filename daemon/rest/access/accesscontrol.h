@@ -5,10 +5,10 @@
 
 #include "http/requesthead.h"
 #include "resource/problem.h"
+#include "rest/access/tokenindex.h"
 #include "rest/nodecontext.h"
 #include "rest/routing.h"
 #include "rest/target.h"
-#include "rest/tokenindex.h"
 #include "result.h"
 
 #include <QByteArray>

@@ -5,7 +5,7 @@
 
 #include "http/requesthandler.h"
 #include "live/eventbuffer.h"
-#include "rest/eventfilter.h"
+#include "rest/streams/eventfilter.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "http/requesthandler.h"
+#include "rest/access/tokenindex.h"
+#include "rest/handlers/textsearch.h"
 #include "rest/target.h"
-#include "rest/textsearch.h"
-#include "rest/tokenindex.h"
 #include "store/store.h"
 
 #include <QByteArray>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/applicationhandler.h"
+#include "rest/handlers/applicationhandler.h"
 
 #include "history/historyservice.h"
 #include "resource/application.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/tokenindex.h"
+#include "rest/access/tokenindex.h"
 
 #include <algorithm>
 #include <utility>

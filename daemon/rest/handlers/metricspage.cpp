@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/metricspage.h"
+#include "rest/handlers/metricspage.h"
 
 #include "discovery/dnsserver.h"
 #include "gossip/clusterlogger.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/prometheustargets.h"
+#include "rest/handlers/prometheustargets.h"
 
 #include "discovery/serviceendpoint.h"
 #include "resource/canonicaljson.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/eventstreams.h"
+#include "rest/streams/eventstreams.h"
 
 #include "resource/canonicaljson.h"
 #include "resource/pathfilter.h"

@@ -6,8 +6,8 @@
 #include "http/requesthandler.h"
 #include "live/eventbuffer.h"
 #include "resource/problem.h"
+#include "rest/access/tokenindex.h"
 #include "rest/target.h"
-#include "rest/tokenindex.h"
 #include "result.h"
 
 #include <QByteArray>

@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/searchhandler.h"
+#include "rest/handlers/searchhandler.h"
 
 #include "http/httpworker.h"
 #include "resource/pathfilter.h"
-#include "rest/eventfilter.h"
+#include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
-#include "rest/recordhandler.h"
+#include "rest/streams/eventfilter.h"
 #include "store/entitytag.h"
 
 #include <QJsonObject>

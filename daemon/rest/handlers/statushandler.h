@@ -4,8 +4,8 @@
 #pragma once
 
 #include "http/response.h"
+#include "rest/access/tokenindex.h"
 #include "rest/nodecontext.h"
-#include "rest/tokenindex.h"
 
 namespace nesoi
 {

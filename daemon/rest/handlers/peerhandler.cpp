@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/peerhandler.h"
+#include "rest/handlers/peerhandler.h"
 
 #include "access/peersecurity.h"
 #include "clocks.h"

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "http/response.h"
+#include "rest/access/tokenindex.h"
 #include "rest/nodecontext.h"
 #include "rest/target.h"
-#include "rest/tokenindex.h"
 
 namespace nesoi
 {

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/accesscontrol.h"
+#include "rest/access/accesscontrol.h"
 
 #include "http/requesthandler.h"
 #include "logging.h"
-#include "rest/eventfilter.h"
+#include "rest/streams/eventfilter.h"
 
 #include <QHostInfo>
 #include <QSysInfo>

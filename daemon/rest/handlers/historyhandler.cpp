@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/historyhandler.h"
+#include "rest/handlers/historyhandler.h"
 
 #include "gossip/gossipservice.h"
 #include "http/httpworker.h"
 #include "resource/pathfilter.h"
-#include "rest/eventfilter.h"
 #include "rest/exportfile.h"
+#include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
-#include "rest/recordhandler.h"
+#include "rest/streams/eventfilter.h"
 #include "store/entitytag.h"
 
 #include <QDateTime>

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/importhandler.h"
+#include "rest/handlers/importhandler.h"
 
 #include "http/httpworker.h"
 #include "resource/application.h"
-#include "rest/accesscontrol.h"
+#include "rest/access/accesscontrol.h"
 #include "rest/exportfile.h"
 #include "rest/jsontext.h"
 #include "store/version.h"

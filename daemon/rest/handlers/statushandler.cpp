@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/statushandler.h"
+#include "rest/handlers/statushandler.h"
 
 #include "gossip/gossipservice.h"
 #include "rest/jsontext.h"

@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/hookhandler.h"
+#include "rest/handlers/hookhandler.h"
 
 #include "hooks/hookservice.h"
 #include "resource/canonicaljson.h"
 #include "resource/hookregistration.h"
-#include "rest/collectionhandler.h"
+#include "rest/handlers/collectionhandler.h"
+#include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
-#include "rest/recordhandler.h"
 #include "store/hybridclock.h"
 
 #include <QCryptographicHash>

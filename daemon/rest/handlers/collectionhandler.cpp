@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/collectionhandler.h"
+#include "rest/handlers/collectionhandler.h"
 
 #include "access/token.h"
 #include "resource/canonicaljson.h"
+#include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
-#include "rest/recordhandler.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/recordhandler.h"
+#include "rest/handlers/recordhandler.h"
 
 #include "access/token.h"
 #include "hooks/checkpoint.h"
