@@ -41,6 +41,7 @@ struct HookResponse {
     QString reason{}; ///< A sentence that explains why it was not received; empty if it was.
     qint64 startedAtMs = 0; ///< Wall clock, since 1970.
     qint64 durationUs = 0; ///< Including the time to look up the host's name.
+    qint64 retryAfterMs = 0; ///< The wait that the receiver asks for with Retry-After; 0: none.
 
     static constexpr qsizetype maxExcerpt = 512;
 };
