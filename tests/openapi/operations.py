@@ -1,0 +1,350 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Sends each operation of the API to real nodes. ApiTest.send() checks each exchange against the description."""
+
+import contextlib
+import gzip
+import http.client
+import http.server
+import json
+import queue
+import re
+import subprocess
+import threading
+from collections.abc import Iterator
+
+from description import Description, Response, parse_events
+from patience import eventually
+from processes import LIMIT, ClientTest, Node, clean_environment
+
+APPLICATION = {"name": "shop", "config": {"currency": "EUR"}}
+HOST = {"name": "web1", "endpoints": {"metrics": "http://127.0.0.1:9100/stats"}, "master": True, "ttl": 600, "reap": 60}
+TOKEN = {"name": "ci", "allow": {"/app/shop": "read", "/srv": "none"}, "expires": "2999-01-31 12:00:00"}
+SECRET = "correct horse battery staple"
+SUBJECTS = {"/app/shop": ("/app/shop", APPLICATION), "/srv/shop": ("/srv/shop/web1", HOST)}
+PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history")
+OTHER_TAG = '"0000000000000001-0000000000000001"'
+
+
+def example_of(template: str) -> str:
+    return re.sub(r"\{\w+\}", "x", template)
+
+
+def envelope(kind: int = 1, ticket: bytes = bytes(8)) -> bytes:
+    """Returns a message of docs/wire-format.md whose content is no valid request."""
+    return b"NE" + bytes([kind]) + bytes(24) + ticket + bytes(4) + b"?" * 32
+
+
+class Receiver(http.server.BaseHTTPRequestHandler):
+    """Passes each notification to the test, and responds with the status that the test passes back."""
+
+    def do_POST(self) -> None:
+        self.server.notifications.put((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
+        self.send_response(self.server.statuses.get(timeout=LIMIT))
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
+    def log_message(self, *_arguments) -> None:
+        pass
+
+
+class ApiTest(ClientTest):
+    description: Description | None = None
+    node: Node
+
+    def use(self, node: Node) -> None:
+        self.node = node
+        ApiTest.description = ApiTest.description or Description(node.get("/openapi.json"))
+
+    @contextlib.contextmanager
+    def open(self, method: str, target: str, body: bytes, fields: dict[str, str]) -> Iterator[http.client.HTTPResponse]:
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=LIMIT)) as connection:
+            token = {"Authorization": f"Bearer {self.node.token}"} if self.node.token else {}
+            connection.request(method, target, body or None, token | fields)
+            with connection.getresponse() as response:
+                yield response
+
+    def send_unchecked(self, method: str, target: str, body: bytes = b"", fields: dict | None = None) -> Response:
+        with self.open(method, target, body, fields or {}) as response:
+            return Response(response.status, response.headers, response.read())
+
+    def send(self, status: int, method: str, target: str, body: object = b"", fields: dict | None = None) -> Response:
+        body = body if isinstance(body, bytes) else json.dumps(body).encode()
+        response = self.send_unchecked(method, target, body, fields)
+        try:
+            self.assertEqual(response.status, status)
+            self.description.check(method, target, fields or {}, body, response)
+        except AssertionError as error:
+            error.add_note(f"{method} {target}: {response.status}\n{response.fields}{response.body[:2000]!r}")
+            raise
+        return response
+
+    def read_conditionally(self, target: str) -> None:
+        tag = self.send(200, "GET", target, fields={"If-Match": "*", "Prefer": "wait=1"}).fields["ETag"]
+        self.send(304, "GET", target, fields={"If-None-Match": tag, "Prefer": "wait=0"})
+        self.send(412, "GET", target, fields={"If-Match": OTHER_TAG})
+
+    def read_collection(self, path: str) -> None:
+        """Needs two members."""
+        first, second = list(self.send(200, "GET", path).json())[:2]
+        self.assertIn('rel="next"', self.send(200, "GET", f"{path}?limit=1").fields["Link"])
+        self.assertIn(second, self.send(200, "GET", f"{path}?after={first}&prefix={second}").json())
+        self.read_conditionally(path)
+        self.send(400, "GET", f"{path}?limit=0")
+
+    def write_and_read(self, path: str, first: object, second: object) -> None:
+        """Creates a resource, replaces it, and reads it and its history."""
+        self.send(404, "GET", path, fields={"Prefer": "wait=0"})
+        old = self.send(201, "PUT", path, first, {"If-None-Match": "*"}).fields["ETag"]
+        self.send(412, "PUT", path, second, {"If-None-Match": "*"})
+        new = self.send(200, "PUT", path, second, {"If-Match": old}).fields["ETag"].strip('"')
+        self.read_conditionally(f"{path}?seen={new}")
+        self.assertIn("Link", self.send(200, "GET", f"{path}/history?limit=1").fields)
+        self.assertEqual(self.send(200, "GET", f"{path}/history?before={new}").json()[0]["etag"], old)
+        self.assertEqual(self.send(200, "GET", f"{path}/history/previous").fields["ETag"], old)
+        self.send(200, "GET", f"{path}/history/{new}")
+        self.send(404, "GET", f"{path}/history/" + OTHER_TAG.strip('"'))
+
+    def delete(self, path: str) -> None:
+        self.send(412, "DELETE", path, fields={"If-Match": OTHER_TAG})
+        self.send(204, "DELETE", path, fields={"If-Match": "*", "If-None-Match": OTHER_TAG})
+        self.send(404, "DELETE", path)
+        self.assertEqual(self.send(200, "GET", f"{path}/history").json()[0]["event"], "deleted")
+
+    def assert_both_refuse(self, method: str, path: str, *documents: dict) -> None:
+        """Asserts that the node and the description refuse each document."""
+        for document in documents:
+            self.send(400, method, path, document)
+            with self.assertRaises(AssertionError, msg=f"The description allows {document}."):
+                self.description.check_request_body(method, path, json.dumps(document).encode())
+
+
+class OpenNode(ApiTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.use(self.start_node("--hook-timeout", int(LIMIT)))
+
+    def start_receiver(self) -> http.server.HTTPServer:
+        server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver))
+        server.notifications, server.statuses = queue.Queue(), queue.Queue()
+        server.hook = {"name": "mine", "endpoint": f"http://127.0.0.1:{server.server_port}/"}
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        self.addCleanup(server.shutdown)
+        eventually("the node leads", lambda: self.node.get("/cluster")["leader"])
+        return server
+
+    def receive(self, receiver: http.server.HTTPServer) -> dict:
+        fields, body = receiver.notifications.get(timeout=LIMIT)
+        self.description.check_notification(fields, body)
+        return json.loads(body)
+
+    def test_node_describes_itself(self) -> None:
+        for path in ("/livez", "/readyz", "/metrics"):
+            self.send(200, "GET", path)
+        index = self.send(200, "GET", "/").json()
+        self.assertIn("/openapi.json", index["resources"])
+        self.assertLessEqual(set(index["resources"]), set(self.description.document["paths"]))
+        self.assertEqual(self.send(200, "GET", "/openapi.json").json()["info"]["version"], index["version"])
+
+    def test_cluster_of_two(self) -> None:
+        self.start_node("--seed", f"127.0.0.1:{self.node.port}")
+        eventually("both are members", lambda: len(self.send(200, "GET", "/cluster").json()["members"]) == 2)
+
+    def test_applications(self) -> None:
+        self.write_and_read("/app/shop", APPLICATION, {"name": "shop", "config": None, "for": {"web1": {"a": 1}}})
+        self.send(201, "PUT", "/app/bank", {"name": "bank", "config": []})
+        self.read_collection("/app")
+        self.delete("/app/shop")
+        self.assert_both_refuse("PUT", "/app/shop", {"name": "shop"}, {"config": 1}, {"name": 1, "config": 1},
+                                {"name": "shop", "config_file": {"nesoi_file": 1, "format": "yaml"}})
+
+    def test_files(self) -> None:
+        self.write_and_read("/app/shop/config", b"[1] // one", b"[2]")
+        schemas = self.description.document["components"]["schemas"]
+        for name in schemas["Format"]["enum"]:
+            self.send(200, "PUT", f"/app/shop/config?format={name}", b"{}" if name == "json" else b"a=1\n")
+            self.assertEqual(self.send(200, "GET", "/app/shop/config").fields["Nesoi-Format"], name)
+        for encoding in schemas["File"]["properties"]["encoding"]["enum"]:
+            text = ("\ufeff" if encoding.endswith("-bom") else "") + "caf\u00e9 au lait\n"
+            stored = self.send(200, "PUT", "/app/shop/config", text.encode(encoding.removesuffix("-bom"))).json()
+            self.assertEqual(stored["config_file"]["encoding"], encoding)
+        self.send(200, "PUT", "/app/shop", APPLICATION | {"config_file": "mine"})
+        self.send(409, "PUT", "/app/shop/config", b"{}")
+
+    def test_file_that_disagrees_with_config(self) -> None:
+        document = {"name": "shop", "config_file": {"nesoi_file": 1, "format": "yaml", "text": "a: 1\n"}}
+        document = self.send(201, "PUT", "/app/shop", document).json() | {"config": {"a": 2}}
+        self.send(400, "PUT", "/app/shop", document)
+        self.send(200, "PUT", "/app/shop?restore=true", document)
+        self.assertIn("Nesoi-Warning", self.send(200, "GET", "/app/shop/config").fields)
+        file = {"nesoi_export": 1, "resources": {"/app/shop": document | {"config": 3}}}
+        self.assertIn("Nesoi-Warning", self.send(200, "POST", "/import", file).fields)
+
+    def test_services(self) -> None:
+        self.write_and_read("/srv/shop/web1", HOST | {"master": False}, HOST)
+        self.send(201, "PUT", "/srv/shop/web2", {"name": "web2", "endpoints": {}})
+        self.send(201, "PUT", "/srv/bank/web1", HOST)
+        self.read_collection("/srv")
+        self.read_collection("/srv/shop")
+        self.assertEqual(list(self.send(200, "GET", "/srv/shop?alive=true&master=true").json()), ["web1"])
+        self.assertEqual(len(self.send(200, "GET", "/discovery/prometheus?service=shop&endpoint=metrics").json()), 1)
+        self.delete("/srv/shop/web1")
+        self.assert_both_refuse("PUT", "/srv/shop/web1", {"name": "web1"}, HOST | {"endpoints": {"http": 80}},
+                                HOST | {"ttl": 0}, HOST | {"reap": 315360001}, HOST | {"master": "yes"})
+
+    def test_web_hooks(self) -> None:
+        hook = self.start_receiver().hook
+        for subject in SUBJECTS:
+            hooks = f"{subject}/web-hooks"
+            self.write_and_read(f"{hooks}/mine", hook, hook | {"secret": SECRET, "refreshes": True})
+            self.send(409, "POST", hooks, hook)
+            other = hook | {"name": "history"}  # Its path also matches /srv/{name}/{host}/history.
+            self.send(201, "POST", hooks, other, {"If-None-Match": "*"})
+            self.send(412, "POST", hooks, other, {"If-None-Match": "*"})
+            self.send(200, "GET", f"{hooks}/history")
+            self.read_collection(hooks)
+            self.read_collection("/web-hooks")
+            self.delete(f"{hooks}/mine")
+            self.send(404, "GET", f"{hooks}/mine/deliveries")
+            self.send(404, "POST", f"{hooks}/mine/test")
+            self.assert_both_refuse("POST", hooks, {"name": "mine"}, hook | {"name": ".."}, hook | {"secret": 1},
+                                    hook | {"endpoint": "ftp://127.0.0.1/"}, hook | {"refreshes": 1})
+
+    def test_notifications(self) -> None:
+        receiver = self.start_receiver()
+        for subject, (path, document) in SUBJECTS.items():
+            hook = f"{subject}/web-hooks/mine"
+            self.send(201, "PUT", hook, receiver.hook | {"secret": SECRET})
+            for status, outcome in ((500, "refused"), (204, "received")):
+                receiver.statuses.put(status)
+                self.assertEqual(self.send(200, "POST", f"{hook}/test").json()["outcome"], outcome)
+                self.assertEqual(self.receive(receiver)["event"], "test")
+            self.send(201, "PUT", path, document)
+            self.assertEqual(self.receive(receiver)["uri"], self.node.url + subject)
+            self.send(409, "POST", f"{hook}/test")  # The receiver has not responded yet.
+            receiver.statuses.put(500)
+            self.receive(receiver)
+            self.assertEqual(self.send(200, "GET", hook).json()["failures"], 1)
+            receiver.statuses.put(204)
+            eventually("it is delivered", lambda: self.send(200, "GET", hook).json()["failures"] == 0)
+            self.assertEqual(len(self.send(200, "GET", f"{hook}/deliveries").json()), 4)
+
+    def test_export_import_history_and_search(self) -> None:
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        time = self.send(201, "PUT", "/srv/shop/web1", HOST).json()["updated_at"].replace(" ", "T")
+        self.send(201, "PUT", "/app/bank/web-hooks/mine", self.start_receiver().hook | {"secret": SECRET})
+        file = self.send(200, "GET", "/export?path=/app&path=/srv").json()
+        self.assertEqual(len(file["resources"]), 3)
+        self.send(204, "DELETE", "/app/shop")
+        for target in ("/import?dry_run=true", "/import"):
+            self.assertEqual(self.send(200, "POST", target, file).json(), {"/app/shop": "created"})
+        self.assert_both_refuse("POST", "/import", {"resources": {}}, file | {"resources": {"/tokens/ci": TOKEN}})
+
+        newest = self.send(200, "GET", "/history?path=/&limit=1").json()[0]["etag"].strip('"')
+        self.assertEqual(len(self.send(200, "GET", f"/history?before={newest}").json()), 4)
+        self.assertEqual(len(self.send(200, "GET", f"/history?at={time}Z").json()["resources"]), 2)
+        after = self.send(200, "GET", "/search?q=name&limit=1&case=true&path=/").json()["next"]
+        self.assertEqual(len(self.send(200, "GET", f"/search?q=name&after={after}").json()["resources"]), 2)
+        self.send(400, "GET", "/search")
+
+    def test_events(self) -> None:
+        target, fields = "/events?path=/srv/&refreshes=true", {"Last-Event-ID": "of-another-node"}
+        with self.open("GET", target, b"", fields) as stream:
+            self.send(201, "PUT", "/srv/shop/web1", HOST)
+            self.send(200, "PUT", "/srv/shop/web1", HOST | {"ttl": 0.1, "reap": 0.5})
+            body = b""
+            while b"event: deleted" not in body or not body.endswith(b"\n\n"):
+                line = stream.readline()
+                self.assertTrue(line, body)
+                body += line
+        self.description.check("GET", target, fields, b"", Response(stream.status, stream.headers, body))
+        events = {event["event"] for event in parse_events(body.decode())}
+        self.assertLessEqual({"reset", "position", "created", "replaced", "deleted"}, events)
+
+    def test_messages_of_nodes(self) -> None:
+        for path in PEER_PATHS:
+            ticket = self.send(200, "POST", path, envelope()).body[27:35]
+            self.send(400, "POST", path, envelope(ticket=ticket))
+            self.send(403, "POST", path, b"no envelope")
+
+    def test_general_problems(self) -> None:
+        for method, template, _ in self.description.operations():
+            self.send(400, method, example_of(template) + "?broken=%")
+        self.send(403, "PUT", "/tokens/ci", TOKEN)
+        self.send(403, "PUT", "/app/shop", APPLICATION, {"Origin": "http://127.0.0.1"})
+        self.send(403, "PUT", "/app/shop", APPLICATION, {"webhook-id": "msg_1"})
+        self.send(413, "PUT", "/srv/shop/web1", gzip.compress(bytes(2 << 20)), {"Content-Encoding": "gzip"})
+        self.send(415, "PUT", "/app/shop", APPLICATION, {"Content-Encoding": "br"})
+        self.send(417, "GET", "/app", fields={"Expect": "wonders"})
+        self.send(421, "GET", "/app", fields={"Host": "other.example", "Accept-Language": "en"})
+        self.send(431, "GET", "/app", fields={f"Field-{number}": "1" for number in range(101)})
+        self.send(501, "GET", "/app", fields={"Transfer-Encoding": "gzip, chunked"})
+        self.send(503, "GET", "/app/shop?seen=" + OTHER_TAG.strip('"'))
+
+    def test_paths_allow_the_described_methods(self) -> None:
+        problem = {"headers": {"Allow": {"required": True, "schema": {}}},
+                   "content": {"application/problem+json": {"schema": {"$ref": "#/components/schemas/Problem"}}}}
+        for template in self.description.document["paths"]:
+            with self.subTest(template):
+                methods = {method for method, other, _ in self.description.operations() if other == template}
+                options = self.send_unchecked("OPTIONS", example_of(template))
+                self.assertEqual((options.status, set(options.fields["Allow"].split(", "))),
+                                 (204, methods | {"OPTIONS"} | ({"HEAD"} if "GET" in methods else set())))
+                for method in {"GET", "PUT", "POST", "DELETE"} - methods:
+                    response = self.send_unchecked(method, example_of(template))
+                    self.assertEqual((response.status, response.fields["Allow"]), (405, options.fields["Allow"]))
+                    self.description.check_response(problem, response)
+
+    def test_check_notices_a_response_that_differs(self) -> None:
+        real = self.send(201, "PUT", "/app/shop", APPLICATION)
+        without_tag = http.client.HTTPMessage()
+        with_other_field = http.client.HTTPMessage()
+        for name, value in [*real.fields.items(), ("Other", "1")]:
+            with_other_field[name] = value
+            if name not in ("ETag", "Other"):
+                without_tag[name] = value
+        changes = ({"other": 1}, {"updated_at": "today"})
+        for response in (Response(202, real.fields, real.body), Response(201, without_tag, real.body),
+                         Response(201, with_other_field, real.body),
+                         *(Response(201, real.fields, json.dumps(real.json() | new).encode()) for new in changes)):
+            with self.assertRaises(AssertionError):
+                self.description.check("PUT", "/app/shop", {}, json.dumps(APPLICATION).encode(), response)
+
+
+class NodeWithKey(ApiTest):
+    def setUp(self) -> None:
+        super().setUp()
+        key = self.folder / "cluster.key"
+        self.run_nesoid("--new-cluster-key", key)
+        node = self.start_node("--cluster-key-file", key)
+        node.token = self.run_nesoid("--cluster-key-file", key, "--admin-token")
+        self.use(node)
+
+    def run_nesoid(self, *arguments: object) -> str:
+        return subprocess.run([self.nesoid, *arguments], check=True, capture_output=True, text=True, timeout=LIMIT,
+                              env=clean_environment()).stdout.strip()
+
+    def test_tokens(self) -> None:
+        self.write_and_read("/tokens/ci", TOKEN, TOKEN | {"allow": {"/app/shop*": "write"}})
+        self.send(201, "PUT", "/tokens/anonymous", {"name": "anonymous", "allow": {}})
+        self.read_collection("/tokens")
+        self.delete("/tokens/ci")
+        self.assert_both_refuse("PUT", "/tokens/ci", {"name": "ci"}, TOKEN | {"other": 1}, TOKEN | {"expires": "soon"},
+                                TOKEN | {"allow": {"/app": "all"}}, TOKEN | {"allow": {"app": "read"}})
+
+    def test_only_operations_without_security_work_without_a_token(self) -> None:
+        self.node.token = None
+        for method, template, operation in self.description.operations():
+            is_public = operation.get("security") == []
+            self.send(401 if not is_public else 403 if template in PEER_PATHS else 200, method, example_of(template))
+
+    def test_token_without_rights_reads_only_about_the_node(self) -> None:
+        self.node.token = self.send(201, "PUT", "/tokens/ci", {"name": "ci", "allow": {}}).json()["token"]
+        for method, template, _ in self.description.operations():
+            is_allowed = template in ("/", "/openapi.json", "/cluster", "/livez", "/readyz")
+            self.send(200 if is_allowed else 403, method, example_of(template))
+
+    def test_message_with_another_key_gets_a_refusal(self) -> None:
+        for path in PEER_PATHS:
+            self.assertEqual(self.send(403, "POST", path, envelope(kind=17)).body[:2], b"NE")
