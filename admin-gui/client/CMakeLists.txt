@@ -22,8 +22,8 @@ add_library(nesoi-console-client STATIC
     jobs/copyjob.cpp
     jobs/deletionjob.cpp
     jobs/deliveries.cpp
-    jobs/exportdocument.cpp
     jobs/exportjob.cpp
+    jobs/exportparser.cpp
     jobs/importjob.cpp
     jobs/recordsreader.cpp
     jobs/resourcetexts.cpp

@@ -3,12 +3,12 @@
 
 #pragma once
 
-#include "access/token.h"
 #include "client/changeevent.h"
 #include "client/clusterstatus.h"
 #include "client/collectionwatch.h"
 #include "client/eventfeed.h"
 #include "client/httpclient.h"
+#include "resource/token.h"
 
 #include <QDateTime>
 #include <QList>

@@ -3,46 +3,17 @@
 
 #pragma once
 
-#include "access/rules.h"
-#include "resource/document.h"
-
-#include <QByteArray>
-#include <QByteArrayView>
-
-#include <limits>
-#include <optional>
+// The former place of this header, for daemon/rest.
+#include "resource/token.h"
 
 namespace nesoi
 {
 
-/// Name of the token whose rules hold for requests without a token. It has no secret.
-inline constexpr QByteArrayView anonymousToken("anonymous");
-
-/// A token as it is stored: /tokens/NAME.
-struct Token {
-    QByteArray name;
-    AccessRules rules;
-    qint64 expires = std::numeric_limits<qint64>::max(); ///< In microseconds since 1970.
-    QByteArray hash{}; ///< hashOf() its secret; empty for `anonymous`.
-
-    bool operator==(const Token &) const = default;
-};
-
-/// Returns what is stored of a secret: its SHA-256.
-[[nodiscard]] QByteArray hashOf(QByteArrayView secret);
-
-/// Parses the body of a PUT to a Token. Checks `name`, `allow` and `expires`, and accepts no other members, because a
-/// misspelt `expires` would be dangerous. secret: for the case that the token does not exist yet.
-[[nodiscard]] Result<Document, Problem> parseTokenDocument(const ResourcePath &path, QByteArrayView body,
-                                                           const DocumentLimits &limits, const QByteArray &secret);
-/// Gives the text of a Document the secret of the current one. A token keeps its secret when its rules change.
-void keepSecret(QByteArray &text, QByteArrayView currentText);
-
-/// Parses a stored text. Returns nothing if this node does not understand it.
-[[nodiscard]] std::optional<Token> parseToken(QByteArrayView text);
-
-/// Returns the text that clients see: without the hash of the secret. newSecret: shown in the response that creates the
-/// token; empty otherwise.
-[[nodiscard]] QByteArray shownToken(QByteArrayView text, const QByteArray &newSecret = {});
+[[nodiscard]] inline Result<Document, Problem> parseTokenDocument(const ResourcePath &path, QByteArrayView body,
+                                                                  const DocumentLimits &limits,
+                                                                  const QByteArray &secret)
+{
+    return parseDocument(path, body, limits, {.newSecret = secret});
+}
 
 } // namespace nesoi

@@ -130,14 +130,15 @@ Problem suggestFileRoute(Problem problem, const ResourcePath &path)
 
 } // namespace
 
-Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits)
+Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,
+                                           const DocumentContext &)
 {
     const bool isLarge = body.size() > limits.maxJsonBytes;
     const bool isLargeJson = isLarge && !body.contains("nesoi_file");
     constexpr qint64 roomForUpdatedAt = 64;
     if (isLargeJson && qint64(compactJsonSize(asStd(body))) - roomForUpdatedAt > limits.maxJsonBytes)
         return jsonTooLarge(limits); // Without the time and memory for parsing it.
-    auto object = parseCanonicalObject(body, limits.maxDepth, KeyOrder::Application);
+    auto object = parseCanonicalObject(body, limits.maxDepth, path.traits().keyOrder);
     if (!object)
         return isLargeJson ? jsonTooLarge(limits) : suggestFileRoute(object.error(), path);
     const auto file = markedFile(*object);

@@ -11,9 +11,8 @@
 namespace nesoi
 {
 
-/// Implements parseDocument() for an application. If it has a file, `config` gets the values of the file.
-[[nodiscard]] Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayView body,
-                                                         const DocumentLimits &limits);
+/// Checks `config`, any JSON, or a `config_file`, or both if they agree. `config` gets the values of the file.
+KindTraits::Parse parseApplication;
 
 /// The members `config` and `config_file` of a file that was parsed and checked.
 struct FileMembers {

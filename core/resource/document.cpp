@@ -3,13 +3,11 @@
 
 #include "resource/document.h"
 
-#include "resource/application.h"
 #include "resource/hookregistration.h"
 
 #include <QUrl>
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <cstring>
 #include <optional>
@@ -23,11 +21,6 @@ namespace
 constexpr QByteArrayView unstamped("0000-00-00 00:00:00.000000");
 constexpr double maxSeconds = 10.0 * 365 * 24 * 3600;
 constexpr qsizetype maxEndpointBytes = 2048;
-
-/// Members that are not taken from a client: those that responses add to a hook, and those that are stored but not
-/// shown. So a client can write back what it has read.
-constexpr std::array<QByteArrayView, 7> ownHookMembers{"_seen",       "failing",  "failures",  "last_delivery",
-                                                       "last_status", "next_try", "updated_at"};
 
 using Type = JsonMember::Type;
 
@@ -157,48 +150,13 @@ std::optional<Problem> checkHook(const CanonicalObject &object)
     return std::nullopt;
 }
 
-std::optional<Problem> check(const CanonicalObject &object, const ResourcePath &path, const DocumentLimits &limits)
+/// Parses an object whose `name` must equal the path's name.
+Result<CanonicalObject, Problem> parseNamed(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits)
 {
-    if (auto problem = checkName(object, path))
-        return problem;
-    switch (path.kind()) {
-    case ResourcePath::Kind::Host:
-        return checkHost(object, limits);
-    case ResourcePath::Kind::Hook:
-        return checkHook(object);
-    case ResourcePath::Kind::Application:
-    case ResourcePath::Kind::Applications:
-    case ResourcePath::Kind::Services:
-    case ResourcePath::Kind::Service:
-    case ResourcePath::Kind::Hooks:
-    case ResourcePath::Kind::AllHooks:
-    case ResourcePath::Kind::Tokens:
-    case ResourcePath::Kind::Token:
-        break;
-    }
-    return Problem{400, "not-a-document",
-                   "Write to an application, a host or a web-hook: " + path.text() + " is none."};
-}
-
-Result<Document, Problem> makeHook(const ResourcePath &path, CanonicalObject object, const HookContext &context)
-{
-    if (auto problem = resolveSecret(object, context.currentSecret))
+    auto object = parseCanonicalObject(body, limits.maxDepth);
+    if (auto problem = object ? checkName(*object, path) : std::nullopt)
         return *std::move(problem);
-    for (const QByteArrayView member : ownHookMembers)
-        object.remove(member);
-    const QByteArray seen = QByteArray::number(context.seen, 16).rightJustified(16, '0');
-    object.set({"_seen", Type::String, jsonString(seen), seen});
-    return Document{path, object.print()};
-}
-
-Result<Document, Problem> makeDocument(const ResourcePath &path, CanonicalObject object, const DocumentLimits &limits,
-                                       const HookContext &hook)
-{
-    if (auto problem = check(object, path, limits))
-        return *std::move(problem);
-    if (path.kind() == ResourcePath::Kind::Hook)
-        return makeHook(path, std::move(object), hook);
-    return printDocument(path, std::move(object));
+    return object;
 }
 
 } // namespace
@@ -211,18 +169,42 @@ void Document::stamp(QByteArrayView updatedAt)
 }
 
 Result<Document, Problem> parseDocument(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,
-                                        const HookContext &hook)
+                                        const DocumentContext &context)
 {
-    if (path.kind() == ResourcePath::Kind::Application)
-        return parseApplication(path, body, limits);
-    Result<CanonicalObject, Problem> object = parseCanonicalObject(body, limits.maxDepth);
-    if (!object)
+    if (path.isRecord() && !(path.traits().hasIssuedSecret && context.newSecret.isEmpty()))
+        return path.traits().parse(path, body, limits, context);
+    if (const auto object = parseNamed(path, body, limits); !object)
         return object.error();
-    return makeDocument(path, *std::move(object), limits, hook);
+    return Problem{400, "not-a-document",
+                   "Write to an application, a host or a web-hook: " + path.text() + " is none."};
+}
+
+Result<Document, Problem> parseHostDocument(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,
+                                            const DocumentContext &)
+{
+    auto object = parseNamed(path, body, limits);
+    if (auto problem = object ? checkHost(*object, limits) : object.error())
+        return *std::move(problem);
+    return printDocument(path, *std::move(object));
+}
+
+Result<Document, Problem> parseHookDocument(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,
+                                            const DocumentContext &context)
+{
+    auto object = parseNamed(path, body, limits);
+    if (auto problem = object ? checkHook(*object) : object.error())
+        return *std::move(problem);
+    if (auto problem = resolveSecret(*object, context.currentSecret))
+        return *std::move(problem);
+    for (const QByteArrayView member : path.traits().addedMembers)
+        object->remove(member);
+    const QByteArray seen = QByteArray::number(context.seen, 16).rightJustified(16, '0');
+    object->set({"_seen", Type::String, jsonString(seen), seen});
+    return Document{path, object->print()};
 }
 
 Result<Document, Problem> parseNewHook(const ResourcePath &hooks, QByteArrayView body, const DocumentLimits &limits,
-                                       const HookContext &hook)
+                                       const DocumentContext &context)
 {
     Result<CanonicalObject, Problem> object = parseCanonicalObject(body, limits.maxDepth);
     if (!object)
@@ -236,7 +218,7 @@ Result<Document, Problem> parseNewHook(const ResourcePath &hooks, QByteArrayView
         problem.pointer = "/name";
         return problem;
     }
-    return makeDocument(*path, *std::move(object), limits, hook);
+    return parseDocument(*path, body, limits, context);
 }
 
 std::optional<Problem> checkName(const CanonicalObject &object, const ResourcePath &path)

@@ -20,7 +20,7 @@ namespace nesoi
 struct Document {
     ResourcePath path;
     /// The text to store, with 26 placeholder bytes for updated_at. GET returns it unchanged, except for a hook
-    /// (shownHook()).
+    /// and a token (KindTraits::show).
     QByteArray text;
     qsizetype updatedAtOffset = -1; ///< Position of the placeholder in text; −1 for a hook, which has no updated_at.
     QByteArray newSecret{}; ///< Of a Token: its secret if this creates it. The text contains only the hash.
@@ -37,26 +37,27 @@ struct DocumentLimits {
     bool acceptsMismatch = false;
 };
 
-/// Parts of a web-hook's document that do not come from its client.
-struct HookContext {
+/// Parts of a document that do not come from its client.
+struct DocumentContext {
     QByteArray currentSecret{}; ///< Secret of the hook that is replaced; `"secret": true` keeps it.
     quint64 seen = 0; ///< HookRegistration::seen.
+    QByteArray newSecret{}; ///< For a token, in case that it does not exist yet. Without one, a token is refused.
 };
+using HookContext = DocumentContext;
 
-/// Parses the body of a PUT to an Application, a Host or a Hook. (Tokens: parseToken().) Checks the members that the
-/// API defines:
-///  - `name` a string that equals the path's name;
-///  - Application: `config` any JSON, or a `config_file`, or both if they agree;
-///  - Host: `endpoints` an object of strings; `master` true or false where present; `ttl` and `reap` numbers above 0
-///    where present;
-///  - Hook: `endpoint` an absolute http or https URI with a host; `refreshes` true or false where present; `secret` a
-///    text that signingKey() accepts, true (keeps the current secret) or false (no secret).
+/// Parses the body of a PUT to a record of any kind. Its `name` must equal the path's name.
 [[nodiscard]] Result<Document, Problem> parseDocument(const ResourcePath &path, QByteArrayView body,
-                                                      const DocumentLimits &limits, const HookContext &hook = {});
+                                                      const DocumentLimits &limits,
+                                                      const DocumentContext &context = {});
+/// Checks `endpoints`, an object of strings; if present `master`, true or false, and `ttl` and `reap`, numbers above 0.
+KindTraits::Parse parseHostDocument;
+/// Checks `endpoint`, an absolute http or https URI with a host; if present `refreshes`, true or false, and `secret`: a
+/// text that signingKey() accepts, true (keeps the current secret) or false (no secret).
+KindTraits::Parse parseHookDocument;
 
 /// Parses the body of a POST to Hooks. The path of the new Hook comes from `name`.
 [[nodiscard]] Result<Document, Problem> parseNewHook(const ResourcePath &hooks, QByteArrayView body,
-                                                     const DocumentLimits &limits, const HookContext &hook = {});
+                                                     const DocumentLimits &limits, const DocumentContext &context = {});
 
 /// Returns what is wrong with the member `name`, which must equal the path's name.
 [[nodiscard]] std::optional<Problem> checkName(const CanonicalObject &object, const ResourcePath &path);

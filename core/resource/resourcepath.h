@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "resource/kinds.h"
 #include "resource/problem.h"
 #include "result.h"
 
@@ -39,18 +40,7 @@ namespace nesoi
 class ResourcePath
 {
 public:
-    enum class Kind : quint8 {
-        Applications,
-        Application,
-        Services,
-        Service,
-        Host,
-        Hooks,
-        Hook,
-        AllHooks,
-        Tokens,
-        Token
-    };
+    using Kind = ResourceKind;
 
     /// Parses the path of a request, which must already be percent-decoded. Ignores one trailing slash. An invalid name
     /// is a 400 Problem, an unknown path a 404 Problem.
@@ -64,10 +54,10 @@ public:
 
     [[nodiscard]] static bool isName(QByteArrayView name);
 
-    [[nodiscard]] static ResourcePath applications();
-    [[nodiscard]] static ResourcePath services();
-    [[nodiscard]] static ResourcePath allHooks();
-    [[nodiscard]] static ResourcePath tokens();
+    [[nodiscard]] static ResourcePath applications() { return ResourcePath(Kind::Applications); }
+    [[nodiscard]] static ResourcePath services() { return ResourcePath(Kind::Services); }
+    [[nodiscard]] static ResourcePath allHooks() { return ResourcePath(Kind::AllHooks); }
+    [[nodiscard]] static ResourcePath tokens() { return ResourcePath(Kind::Tokens); }
 
     /// Returns the path of a member of this collection: an application of Applications, a service of Services, a host
     /// of a Service, a hook of Hooks, a token of Tokens. An invalid name, or a call on a path that is no collection, is
@@ -78,8 +68,9 @@ public:
     [[nodiscard]] QByteArrayView keyOf(QByteArrayView member) const;
 
     [[nodiscard]] Kind kind() const { return m_kind; }
+    [[nodiscard]] const KindTraits &traits() const { return traitsOf(m_kind); }
     [[nodiscard]] const QByteArray &text() const { return m_text; } ///< Canonical: no trailing slash.
-    [[nodiscard]] bool isRecord() const; ///< Application, Host, Hook or Token: stored as a record of its own.
+    [[nodiscard]] bool isRecord() const { return traits().parse != nullptr; } ///< Stored as a record of its own.
     [[nodiscard]] bool isOfHooks() const; ///< Hook, Hooks or AllHooks: shown with delivery states.
 
     /// Returns the name of the application, the service, the host, the hook or the token. Empty for the other
@@ -111,6 +102,7 @@ public:
     }
 
 private:
+    explicit ResourcePath(Kind root);
     ResourcePath(Kind kind, QByteArray text);
 
     QByteArray m_text;

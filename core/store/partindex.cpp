@@ -22,7 +22,7 @@ Fingerprint fingerprintOf(const Record &record)
 
 qint64 TombstoneGrace::oldFrom(const Record &tombstone) const
 {
-    if (tombstone.pathKind() == ResourcePath::Kind::Token)
+    if (tombstone.traits().keepsTombstone)
         return std::numeric_limits<qint64>::max();
     const bool isShort = tombstone.kind == Record::Kind::ShortLivedTombstone;
     return periodOf(tombstone.time.toMicroseconds()) + (isShort ? shortGrace : grace) + 1;

@@ -74,10 +74,16 @@ public:
 
     [[nodiscard]] ResourcePath path() const { return ResourcePath::restore(m_pathKind, pathText().toByteArray()); }
     [[nodiscard]] ResourcePath::Kind pathKind() const { return m_pathKind; }
+    [[nodiscard]] const KindTraits &traits() const { return traitsOf(m_pathKind); }
     [[nodiscard]] QByteArrayView pathText() const { return {texts(), m_pathSize}; }
     [[nodiscard]] QByteArrayView name() const { return pathText().last(m_nameSize); } ///< ResourcePath::name().
     /// The canonical text that GET returns; empty for a tombstone.
     [[nodiscard]] QByteArrayView body() const { return {texts() + m_pathSize + m_clientSize, m_bodySize}; }
+    /// Returns the body as clients see it, without stored secrets. newSecret: see shownToken().
+    [[nodiscard]] QByteArray shownBody(const QByteArray &newSecret = {}) const
+    {
+        return traits().show ? traits().show(body(), newSecret) : body().toByteArray();
+    }
     /// Who requested the write: the name of a token; in open mode, the address of the client; "nesoi" for a reaped
     /// host.
     [[nodiscard]] QByteArrayView client() const { return {texts() + m_pathSize, m_clientSize}; }

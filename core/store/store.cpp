@@ -153,9 +153,10 @@ Services Store::services(const Selection &selection) const
     std::vector<RecordPointer> hosts; // Names are copied after the lock was released.
     {
         const std::shared_lock lock(m_mutex);
+        const Collections &all = collectionsOf(Kind::Host);
         const QByteArray root = ResourcePath::services().text() + '/';
         services.more = walk(
-            selection, m_services.end(), [&](const QByteArray &name) { return m_services.lower_bound(root + name); },
+            selection, all.end(), [&](const QByteArray &name) { return all.lower_bound(root + name); },
             [&](auto place) { return QByteArrayView(place->first).sliced(root.size()); },
             [&](auto place) {
                 for (const RecordPointer &host : place->second.members)
@@ -203,8 +204,6 @@ Change Store::apply(const RecordPointer &record)
             m_tombstones.erase(record->pathText());
         addToCollections(record, live);
     }
-    m_size.services = static_cast<qsizetype>(m_services.size());
-    m_size.tombstones = m_tombstones.size();
     if (record->isTombstone())
         return {Change::Kind::Deleted, current, record};
     return {live ? Change::Kind::Replaced : Change::Kind::Created, current, record};
@@ -230,8 +229,6 @@ void Store::drop(std::span<const RecordPointer> records)
         m_parts.remove(*record);
         m_size.stored -= storedSize(record->pathText(), record->body());
     }
-    m_size.services = static_cast<qsizetype>(m_services.size());
-    m_size.tombstones = m_tombstones.size();
 }
 
 Fingerprint Store::fingerprint(qint64 period) const
@@ -253,39 +250,26 @@ quint64 Store::changesOf(const ResourcePath &subject) const
 Store::Size Store::size() const
 {
     const std::shared_lock lock(m_mutex);
-    return m_size;
+    Size size = m_size;
+    size.services = std::ssize(collectionsOf(Kind::Host));
+    size.tombstones = m_tombstones.size();
+    return size;
 }
 
 const Store::NamedCollection *Store::collectionOf(const ResourcePath &path) const
 {
-    if (path.kind() == Kind::Applications)
-        return &m_applications;
-    if (path.kind() == Kind::Tokens)
-        return &m_tokens;
-    if (path.kind() != Kind::Service && path.kind() != Kind::Hooks)
+    const std::optional<Kind> member = path.traits().member;
+    if (!member)
         return nullptr;
-    const Collections &collections = path.kind() == Kind::Service ? m_services : m_hooks;
-    const auto found = collections.find(path.text());
-    return found == collections.end() ? nullptr : &found->second;
-}
-
-const Store::NamedCollection *Store::collectionAround(const ResourcePath &member) const
-{
-    if (member.kind() == Kind::Application)
-        return &m_applications;
-    if (member.kind() == Kind::Token)
-        return &m_tokens;
-    const Collections &collections = member.kind() == Kind::Host ? m_services : m_hooks;
-    const auto found = collections.find(collectionText(member.text()));
-    return found == collections.end() ? nullptr : &found->second;
+    const auto found = collectionsOf(*member).find(path.text());
+    return found == collectionsOf(*member).end() ? nullptr : &found->second;
 }
 
 RecordPointer Store::findLive(const ResourcePath &path) const
 {
-    if (!path.isRecord())
-        return {};
-    const NamedCollection *collection = collectionAround(path);
-    return collection ? collection->members.find(path.name()) : RecordPointer();
+    const Collections &collections = collectionsOf(path.kind()); // Empty if the path is no record.
+    const auto found = collections.find(QByteArrayView(path.text()).chopped(path.name().size() + 1));
+    return found == collections.end() ? RecordPointer() : found->second.members.find(path.name());
 }
 
 /// Adds a live record to its collections. replaced: the record that it replaces; null: none.
@@ -293,11 +277,10 @@ void Store::addToCollections(const RecordPointer &record, const RecordPointer &r
 {
     const Kind kind = record->pathKind();
     const QByteArrayView path = record->pathText();
-    NamedCollection &collection = kind == Kind::Application ? m_applications
-        : kind == Kind::Token                               ? m_tokens
-        : kind == Kind::Host                                ? m_services[collectionText(path).toByteArray()]
-                                                            : m_hooks[collectionText(path).toByteArray()];
-    collection.insert(record, replaced);
+    Collections &collections = m_collections[size_t(kind)];
+    const auto found = collections.find(collectionText(path)); // Avoids a copy of the text.
+    (found == collections.end() ? collections[collectionText(path).toByteArray()] : found->second)
+        .insert(record, replaced);
     if (kind == Kind::Hook)
         m_allHooks.insert(record, replaced);
     if (kind == Kind::Host && !replaced)
@@ -311,18 +294,14 @@ void Store::removeFromCollections(const RecordPointer &record)
 {
     const Kind kind = record->pathKind();
     count(*record, -1);
-    if (kind == Kind::Application || kind == Kind::Token) {
-        (kind == Kind::Token ? m_tokens : m_applications).erase(*record);
-        return;
-    }
-    Collections &collections = kind == Kind::Host ? m_services : m_hooks;
+    Collections &collections = m_collections[size_t(kind)];
     const auto found = collections.find(collectionText(record->pathText()));
     found->second.erase(*record);
     if (found->second.members.isEmpty())
         collections.erase(found);
     if (kind == Kind::Host)
         m_servicesHash.remove(record->pathText());
-    else
+    if (kind == Kind::Hook)
         m_allHooks.erase(*record);
 }
 

@@ -9,6 +9,7 @@
 #include "store/sortedrecords.h"
 #include "store/writepreferringmutex.h"
 
+#include <array>
 #include <map>
 #include <mutex>
 #include <shared_mutex>
@@ -169,8 +170,8 @@ private:
     using NamedCollection = Collection<nameOf>;
     using Collections = std::map<QByteArray, NamedCollection, std::less<>>;
 
+    [[nodiscard]] const Collections &collectionsOf(ResourceKind member) const { return m_collections[size_t(member)]; }
     [[nodiscard]] const NamedCollection *collectionOf(const ResourcePath &path) const;
-    [[nodiscard]] const NamedCollection *collectionAround(const ResourcePath &member) const;
     [[nodiscard]] RecordPointer findLive(const ResourcePath &path) const;
     void addToCollections(const RecordPointer &record, const RecordPointer &replaced);
     void removeFromCollections(const RecordPointer &record);
@@ -178,11 +179,9 @@ private:
 
     const TombstoneGrace m_grace;
     mutable WritePreferringMutex m_mutex;
-    NamedCollection m_applications;
-    NamedCollection m_tokens;
-    Collections m_services; ///< By the text of the Service's path; none is empty.
+    /// By the kind of their members, then by the text of their path. None is empty.
+    std::array<Collections, kindCount> m_collections;
     CollectionHash m_servicesHash;
-    Collections m_hooks; ///< By the text of the Hooks' path; none is empty.
     Collection<textOf> m_allHooks; ///< All web-hooks.
     SortedRecords<textOf> m_tombstones;
     mutable PartIndex m_parts;

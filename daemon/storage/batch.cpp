@@ -3,7 +3,7 @@
 
 #include "storage/batch.h"
 
-#include "access/token.h"
+#include "resource/token.h"
 #include "store/expiryindex.h"
 
 namespace nesoi
@@ -92,7 +92,7 @@ void Batch::add(WriteRequest &&request)
 void Batch::add(const RecordPointer &record)
 {
     m_context.clock.observe(record->time, m_context.now);
-    const bool isAccepted = m_context.acceptsTokens || record->pathKind() != ResourcePath::Kind::Token;
+    const bool isAccepted = m_context.acceptsTokens || !record->traits().needsClusterKey;
     const RecordPointer before = current(record->path());
     if (!isAccepted || (before && !supersedes(*record, *before))) {
         ++m_stale;
@@ -140,7 +140,7 @@ std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordP
         return preconditionFailed(path);
     if (request.operation == Operation::Create && live)
         return conflict(path);
-    if (path.kind() == ResourcePath::Kind::Token && !m_context.acceptsTokens)
+    if (path.traits().needsClusterKey && !m_context.acceptsTokens)
         return tokensNotAccepted();
     return std::nullopt;
 }
@@ -170,7 +170,7 @@ RecordPointer Batch::write(WriteRequest &request, const RecordPointer &current)
         return append(Record::create(document.path, time, m_context.author, tombstoneOf(*current), {}, {},
                                      request.client, replaces));
 
-    if (document.path.kind() == ResourcePath::Kind::Token && current && !current->isTombstone())
+    if (document.path.traits().hasIssuedSecret && current && !current->isTombstone())
         keepSecret(document.text, current->body());
     const bool isRefresh = repeatsHost(request, current) && isWithinTtl(*current, time);
     document.stamp(time.toUpdatedAt());

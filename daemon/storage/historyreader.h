@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "access/rules.h"
+#include "resource/rules.h"
 #include "result.h"
 #include "storage/database.h"
 #include "store/version.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "access/token.h"
 #include "faultyvfs.h"
+#include "resource/token.h"
 #include "writerfixture.h"
 
 #include <QDir>
@@ -132,7 +132,8 @@ private Q_SLOTS:
         node.hold();
         std::vector<quint64> requests;
         for (const char *secret : {"first", "second"}) {
-            Document document = *parseTokenDocument(path("/tokens/ci"), R"({"name": "ci", "allow": {}})", {}, secret);
+            Document document
+                = *parseDocument(path("/tokens/ci"), R"({"name": "ci", "allow": {}})", {}, {.newSecret = secret});
             std::ignore = node.writer->submit(
                 {Operation::Put, std::move(document), {}, &node.collector, requests.emplace_back(++node.token)});
         }

@@ -3,9 +3,9 @@
 
 // Fuzzes the parsers of tokens. The first byte chooses the parser, the rest is its input.
 
-#include "access/token.h"
 #include "fuzzing.h"
 #include "resource/resourcepath.h"
+#include "resource/token.h"
 
 #include <tuple>
 
@@ -51,7 +51,7 @@ void fuzzRules(QByteArrayView input)
 void fuzzDocument(QByteArrayView input)
 {
     const ResourcePath path = *ResourcePath::parse("/tokens/ci");
-    auto document = parseTokenDocument(path, input, {}, "first secret");
+    auto document = parseDocument(path, input, {}, {.newSecret = "first secret"});
     std::ignore = parseToken(input);
     std::ignore = shownToken(input);
     if (!document) {
@@ -63,7 +63,7 @@ void fuzzDocument(QByteArrayView input)
     require(token && token->name == "ci" && token->hash == hashOf("first secret"), "a token can be found");
     const QByteArray shown = shownToken(document->text);
     require(!shown.contains(token->hash.toHex()), "the hash is not shown");
-    auto again = parseTokenDocument(path, shown, {}, "second secret");
+    auto again = parseDocument(path, shown, {}, {.newSecret = "second secret"});
     require(again.ok(), "what clients see can be written back");
     keepSecret(again->text, document->text);
     require(parseToken(again->text) == token, "a token keeps its secret and its rules");

@@ -7,6 +7,7 @@
 #include "client/jobs/deletionjob.h"
 #include "client/jobs/deliveries.h"
 #include "client/jobs/exportjob.h"
+#include "client/jobs/exportparser.h"
 #include "client/jobs/importjob.h"
 #include "client/jobs/resourcetexts.h"
 #include "client/metricsreader.h"
@@ -324,13 +325,13 @@ void JobsTest::parsesItsOwnFiles()
                                     "{\n  \"config\": {\n    \"a\": [\n      1.10\n    ]\n  },\n"
                                     "  \"name\": \"dm\"\n}\n"},
                                    {"/srv/web/h", "{\n  \"endpoints\": {},\n  \"name\": \"h\"\n}\n"}}};
-    const auto read = ExportDocument::parse(document.print());
+    const auto read = parseExportFile(document.print());
     QVERIFY(read);
     QCOMPARE(*read, document);
     QCOMPARE(read->print(), document.print());
     const auto canonical = parseCanonicalObject(document.print(), 100);
     QCOMPARE(canonical->print(), document.print()); // It has the canonical format.
-    QCOMPARE(*ExportDocument::parse(ExportDocument{"", ""}.print()), (ExportDocument{"", ""}));
+    QCOMPARE(*parseExportFile(ExportDocument{"", ""}.print()), (ExportDocument{"", ""}));
 }
 
 void JobsTest::rejectsInvalidFiles_data()
@@ -374,7 +375,7 @@ void JobsTest::importsAnExportIntoAnotherCluster()
     QVERIFY(apply(job));
     QCOMPARE(job.count(ImportJob::Result::Done), 3);
 
-    const auto content = [](const QByteArray &text) { return ExportDocument::parse(text)->resources; };
+    const auto content = [](const QByteArray &text) { return parseExportFile(text)->resources; };
     QCOMPARE(content(exported(to.client, selection)), content(file));
     ImportJob again(to.client, file);
     QVERIFY(plan(again));
@@ -487,10 +488,10 @@ void JobsTest::exportsThousandsOfResources()
         selection.append(pathOf("/app/a" + QByteArray::number(i)));
     selection.append(pathOf("/app/gone"));
     const QByteArray file = exported(cluster.client, selection);
-    const auto document = ExportDocument::parse(file);
+    const auto document = parseExportFile(file);
     QVERIFY(document);
-    QCOMPARE(document->resources.size(), applications / 2);
-    QCOMPARE(document->resources.first().text,
+    QCOMPARE(std::ssize(document->resources), applications / 2);
+    QCOMPARE(document->resources.begin()->second,
              *storedText(ResourcePath::Kind::Application, cluster.rest().get("/app/a0").body));
     ImportJob job(cluster.client, file);
     QVERIFY(plan(job));
@@ -624,7 +625,7 @@ void JobsTest::parsesFilesFromWindows()
     const ExportDocument document{"nesoi", "now", {{"/app/a", "{\n  \"config\": \"# é\",\n  \"name\": \"a\"\n}\n"}}};
     const QByteArray text = "# Staging\r\n" + document.print().replace("\n", "\r\n");
     for (const Encoding encoding : {Encoding::Utf8Bom, Encoding::Utf16LeBom, Encoding::Utf16BeBom, Encoding::Utf16Le}) {
-        const auto parsed = ExportDocument::parse(QByteArray::fromStdString(*encodeText(text.toStdString(), encoding)));
+        const auto parsed = parseExportFile(QByteArray::fromStdString(*encodeText(text.toStdString(), encoding)));
         QVERIFY(parsed && *parsed == document);
     }
 }

@@ -3,10 +3,12 @@
 
 #include "client/jobs/comparisonjob.h"
 
-#include "client/jobs/exportdocument.h"
+#include "client/jobs/exportparser.h"
 #include "client/jobs/resourcetexts.h"
 
 #include <algorithm>
+#include <iterator>
+#include <map>
 #include <utility>
 
 using namespace std::chrono_literals;
@@ -20,11 +22,11 @@ namespace
 constexpr RequestLimits limits{.timeout = 60s, .maxResponseBytes = 512 << 20};
 
 /// Returns the text without members that nodes add. A file that was edited may have them.
-QByteArray comparableText(const ExportDocument::Resource &resource)
+QByteArray comparableText(const std::pair<const QByteArray, QByteArray> &resource)
 {
-    const auto path = ResourcePath::fromRecordText(resource.path);
-    const auto text = path ? storedText(path->kind(), resource.text) : std::nullopt;
-    return text.value_or(resource.text);
+    const auto path = ResourcePath::fromRecordText(resource.first);
+    const auto text = path ? storedText(path->kind(), resource.second) : std::nullopt;
+    return text.value_or(resource.second);
 }
 
 } // namespace
@@ -81,29 +83,31 @@ void ComparisonJob::compareIfComplete()
 
 ComparisonJob::Result ComparisonJob::compare(const Files &files)
 {
-    std::array<QList<ExportDocument::Resource>, 2> resources;
+    std::array<std::map<QByteArray, QByteArray>, 2> resources;
     for (size_t i = 0; i < files.size(); ++i) {
-        const auto document = ExportDocument::parse(files.at(i));
+        auto document = parseExportFile(files.at(i));
         if (!document)
             return {document.error()};
-        resources.at(i) = document->resources;
+        resources.at(i) = std::move(document->resources);
     }
-    // Both lists are sorted by path.
+    // Both are sorted by path.
     Result result;
     auto left = resources[0].cbegin();
     auto right = resources[1].cbegin();
     while (left != resources[0].cend() || right != resources[1].cend()) {
-        const bool isLeft = right == resources[1].cend() || (left != resources[0].cend() && left->path <= right->path);
-        const bool isRight = left == resources[0].cend() || (right != resources[1].cend() && right->path <= left->path);
+        const bool isLeft
+            = right == resources[1].cend() || (left != resources[0].cend() && left->first <= right->first);
+        const bool isRight
+            = left == resources[0].cend() || (right != resources[1].cend() && right->first <= left->first);
         Difference difference{
-            isLeft ? left->path : right->path,
+            isLeft ? left->first : right->first,
             {isLeft ? comparableText(*left) : QByteArray(), isRight ? comparableText(*right) : QByteArray()}};
         if (difference.texts[0] == difference.texts[1])
             ++result.equalCount;
         else
             result.differences.append(std::move(difference));
-        left += isLeft ? 1 : 0;
-        right += isRight ? 1 : 0;
+        std::advance(left, isLeft ? 1 : 0);
+        std::advance(right, isRight ? 1 : 0);
     }
     return result;
 }

@@ -24,7 +24,6 @@ ExportJob::ExportJob(ClusterClient &client, QObject *parent)
 
 void ExportJob::start(const QList<ResourcePath> &selection)
 {
-    m_texts.clear();
     m_document = {};
     m_reader.start(selection);
 }
@@ -37,7 +36,7 @@ void ExportJob::cancel()
 void ExportJob::addRecord(const ResourcePath &path, const QByteArray &text)
 {
     if (auto stored = text.isNull() ? std::nullopt : storedText(path.kind(), text))
-        m_texts.insert(path.text(), *std::move(stored));
+        m_document.resources.insert_or_assign(path.text(), *std::move(stored));
     Q_EMIT progressed(m_reader.done(), m_reader.total());
 }
 
@@ -45,9 +44,6 @@ void ExportJob::complete()
 {
     m_document.cluster = m_client.status().cluster.toUtf8();
     m_document.exportedAt = QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd HH:mm:ss.zzz'000'"_s).toLatin1();
-    for (auto text = m_texts.cbegin(); text != m_texts.cend(); ++text)
-        m_document.resources.append({text.key(), text.value()});
-    m_texts.clear();
     Q_EMIT finished();
 }
 

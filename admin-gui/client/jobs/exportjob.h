@@ -3,10 +3,9 @@
 
 #pragma once
 
-#include "client/jobs/exportdocument.h"
 #include "client/jobs/recordsreader.h"
+#include "store/exportdocument.h"
 
-#include <QMap>
 #include <QObject>
 
 namespace nesoi
@@ -40,7 +39,6 @@ private:
 
     ClusterClient &m_client;
     RecordsReader m_reader;
-    QMap<QByteArray, QByteArray> m_texts; ///< Keys are paths.
     ExportDocument m_document;
 };
 

@@ -4,6 +4,7 @@
 #include "client/jobs/importjob.h"
 
 #include "client/jobs/applicationfile.h"
+#include "client/jobs/exportparser.h"
 #include "client/jobs/resourcetexts.h"
 #include "resource/document.h"
 
@@ -52,18 +53,18 @@ void ImportJob::plan()
 
 ImportJob::Content ImportJob::parse(const QByteArray &file)
 {
-    const auto document = ExportDocument::parse(file);
+    const auto document = parseExportFile(file);
     if (!document)
         return {document.error()};
     Content content;
-    for (const ExportDocument::Resource &resource : document->resources) {
-        Item item{resource.path};
-        Detail detail{ResourcePath::fromRecordText(resource.path), resource.text};
-        item.reason = detail.path ? refusalReason(*detail.path, resource.text)
+    for (const auto &[path, written] : document->resources) {
+        Item item{path};
+        Detail detail{ResourcePath::fromRecordText(path), written};
+        item.reason = detail.path ? refusalReason(*detail.path, written)
                                   : tr("This is the path of no application, host or web-hook.");
         if (!item.reason.isEmpty())
             detail.path.reset();
-        else if (auto text = storedText(detail.path->kind(), resource.text))
+        else if (auto text = storedText(detail.path->kind(), written))
             detail.text = *std::move(text);
         content.items.append(std::move(item));
         content.details.append(std::move(detail));

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "client/jobs/exportdocument.h"
 #include "client/jobs/recordsreader.h"
 
 #include <QObject>

@@ -3,7 +3,6 @@
 
 #include "client/jobs/resourcetexts.h"
 
-#include "client/keyorder.h"
 #include "resource/canonicaljson.h"
 
 #include <cstring>
@@ -18,16 +17,11 @@ constexpr int maxDepth = 64; // Default limit of the nodes. They refuse deeper d
 
 std::optional<CanonicalObject> storedObject(ResourcePath::Kind kind, QByteArrayView text)
 {
-    auto object = parseCanonicalObject(text, maxDepth, keyOrderOf(kind));
+    auto object = parseCanonicalObject(text, maxDepth, traitsOf(kind).keyOrder);
     if (!object)
         return std::nullopt;
-    object->remove("updated_at");
-    if (kind == ResourcePath::Kind::Token)
-        object->remove("token");
-    if (kind == ResourcePath::Kind::Hook) {
-        for (const char *key : {"failing", "failures", "last_delivery", "last_status", "next_try"})
-            object->remove(key);
-    }
+    for (const QByteArrayView member : traitsOf(kind).addedMembers)
+        object->remove(member);
     return *std::move(object);
 }
 

@@ -3,8 +3,8 @@
 
 #include "editor/text/jsontext.h"
 
-#include "client/keyorder.h"
 #include "resource/canonicaljson.h"
+#include "resource/resourcepath.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -353,7 +353,7 @@ QByteArray replaceInPlainText(const QByteArray &content, const QByteArray &text,
 QByteArray canonicalJson(const QByteArray &json, const QByteArray &path)
 {
     const auto resource = ResourcePath::fromRecordText(path);
-    const KeyOrder order = resource ? keyOrderOf(resource->kind()) : KeyOrder::Sorted;
+    const KeyOrder order = resource ? resource->traits().keyOrder : KeyOrder::Sorted;
     const Result<CanonicalObject, Problem> object = parseCanonicalObject(json, maxDepth, order);
     return object ? object->print() : json;
 }

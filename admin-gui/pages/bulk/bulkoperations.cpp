@@ -44,7 +44,7 @@ protected:
             refuse(index, BulkOperations::tr("It has been deleted."));
             return;
         }
-        if (item.path.kind() == ResourcePath::Kind::Token) {
+        if (!item.path.traits().isBulkEditable) {
             refuse(index, BulkOperations::tr("Change the rights of a token on the page Tokens."));
             return;
         }
@@ -130,7 +130,7 @@ private:
             setText(index, {});
         else if (change.before.isEmpty())
             refuse(index, BulkOperations::tr("Its earlier content is not known."));
-        else if (change.path.kind() == ResourcePath::Kind::Token && items().at(index).now.etag.isEmpty())
+        else if (change.path.traits().hasIssuedSecret && items().at(index).now.etag.isEmpty())
             refuse(index, BulkOperations::tr("Restore it alone: its secret will be new, and is shown only once."));
         else
             readEarlier(index, change.before, [this, index](const QByteArray &text) { setText(index, text); });

@@ -3,11 +3,11 @@
 
 #include "pages/compare/comparedialog.h"
 
-#include "client/jobs/exportdocument.h"
 #include "editor/diffview.h"
 #include "pages/resource/importdialog.h"
 #include "shell/connection/connectionband.h"
 #include "shell/look/label.h"
+#include "store/exportdocument.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -284,7 +284,7 @@ void CompareDialog::copyTo(size_t to)
     const Side &side = m_sides.at(to);
     ExportDocument document;
     for (const Difference &difference : selectedFor(to))
-        document.resources.append({difference.path, difference.texts.at(1 - to)});
+        document.resources.emplace(difference.path, difference.texts.at(1 - to));
     const QString title = side.shown.title;
     //: Title of a dialog. %1: name of a cluster.
     auto *review = new ImportDialog(

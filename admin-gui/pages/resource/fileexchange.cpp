@@ -98,7 +98,7 @@ void FileExchange::exportTo(const QString &file, const QList<ResourcePath> &path
     connect(job, &ExportJob::finished, this, [this, job, file] {
         job->deleteLater();
         m_context.banners.remove(u"export"_s);
-        write(file, job->document().print(), job->document().resources.size());
+        write(file, job->document().print(), std::ssize(job->document().resources));
     });
     job->start(paths);
 }

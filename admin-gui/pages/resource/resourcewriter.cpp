@@ -45,8 +45,8 @@ void ResourceWriter::written(const ApiResponse &response)
         fail(response);
         return;
     }
-    const bool isToken = m_path.kind() == ResourcePath::Kind::Token;
-    const QByteArray secret = isToken ? plainText(topLevelMember(response.body, "token")) : QByteArray();
+    const QByteArray secret
+        = m_path.traits().hasIssuedSecret ? plainText(topLevelMember(response.body, "token")) : QByteArray();
     Q_EMIT finished({.kind = Kind::Written, .now = *now, .secret = QString::fromLatin1(secret)});
 }
 
@@ -64,10 +64,10 @@ void ResourceWriter::theirsRead(const ApiResponse &response)
     }
     const std::optional<ResourceSnapshot> theirs = response.ok() ? parseSnapshot(m_path, response) : std::nullopt;
     // The secret of a new token was in the lost response, so the user must create another one.
-    const bool isNewToken = m_path.kind() == ResourcePath::Kind::Token && m_base.etag.isEmpty();
+    const bool isSecretLost = m_path.traits().hasIssuedSecret && m_base.etag.isEmpty();
     if (!theirs) {
         fail(response);
-    } else if (theirs->text == canonicalJson(m_text, m_path.text()) && !isNewToken) {
+    } else if (theirs->text == canonicalJson(m_text, m_path.text()) && !isSecretLost) {
         Q_EMIT finished({.kind = Kind::Written, .now = *theirs});
     } else if (theirs->text == m_base.text && m_attempts < maxAttempts) {
         m_base = *theirs;

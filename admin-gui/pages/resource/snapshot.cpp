@@ -3,7 +3,6 @@
 
 #include "pages/resource/snapshot.h"
 
-#include "access/token.h"
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "client/timeparser.h"
@@ -48,13 +47,11 @@ std::optional<Problem> findProblem(const ResourcePath &path, const QByteArray &t
 {
     if (hasConfigFile(path, text))
         return checkFileChange(path, text, base ? base->text : QByteArray());
-    HookContext hook;
+    DocumentContext context{.newSecret = "any secret"};
     // Nodes do not show the secret. For these rules, it only matters whether there is one.
     if (base && topLevelMember(base->text, "secret") == "true")
-        hook.currentSecret = "a secret that is not shown";
-    const Result<Document, Problem> document = path.kind() == ResourcePath::Kind::Token
-        ? parseTokenDocument(path, text, {}, "any secret")
-        : parseDocument(path, text, {}, hook);
+        context.currentSecret = "a secret that is not shown";
+    const Result<Document, Problem> document = parseDocument(path, text, {}, context);
     return document ? std::nullopt : std::optional(document.error());
 }
 

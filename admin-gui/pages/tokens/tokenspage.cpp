@@ -3,7 +3,6 @@
 
 #include "pages/tokens/tokenspage.h"
 
-#include "access/token.h"
 #include "client/catalog.h"
 #include "client/collectionparser.h"
 #include "client/jobs/resourcetexts.h"
@@ -17,6 +16,7 @@
 #include "pages/resource/resourceoperations.h"
 #include "pages/tokens/tokenform.h"
 #include "resource/canonicaljson.h"
+#include "resource/token.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"

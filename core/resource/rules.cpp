@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "access/rules.h"
+#include "resource/rules.h"
 
 #include "resource/resourcepath.h"
 
@@ -14,8 +14,6 @@ namespace nesoi
 
 namespace
 {
-
-using Kind = ResourcePath::Kind;
 
 constexpr QByteArrayView everythingElse("/"); ///< All but the tokens.
 constexpr QByteArrayView tokens("/tokens");

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "access/token.h"
+#include "resource/token.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>
@@ -21,8 +21,6 @@ using Type = JsonMember::Type;
 constexpr int maxDepth = 3;
 constexpr QByteArrayView hashMember("_sha256");
 constexpr std::array<QByteArrayView, 3> clientMembers{"allow", "expires", "name"};
-/// Members of responses and of the stored text. They are ignored, so that a client can write back what it has read.
-constexpr std::array<QByteArrayView, 3> ownMembers{hashMember, "token", "updated_at"};
 
 /// Parses "YYYY-MM-DD HH:MM:SS", UTC. Returns microseconds since 1970.
 std::optional<qint64> parseTime(const QByteArray &text)
@@ -67,12 +65,13 @@ QByteArray hashOf(QByteArrayView secret)
 }
 
 Result<Document, Problem> parseTokenDocument(const ResourcePath &path, QByteArrayView body,
-                                             const DocumentLimits &limits, const QByteArray &secret)
+                                             const DocumentLimits &limits, const DocumentContext &context)
 {
     auto object = parseCanonicalObject(body, limits.maxDepth);
     if (!object)
         return object.error();
-    for (const QByteArrayView member : ownMembers)
+    object->remove(hashMember);
+    for (const QByteArrayView member : path.traits().addedMembers)
         object->remove(member);
     for (const auto &problem : {checkPath(path), checkName(*object, path), checkMembers(*object)}) {
         if (problem)
@@ -86,12 +85,12 @@ Result<Document, Problem> parseTokenDocument(const ResourcePath &path, QByteArra
         return Problem{400, "bad-rules", "Requests without a token must not read or write tokens: leave /tokens out.",
                        "/allow/~1tokens"};
     if (!isAnonymous) {
-        const QByteArray hash = hashOf(secret).toHex();
+        const QByteArray hash = hashOf(context.newSecret).toHex();
         object->set({hashMember.toByteArray(), Type::String, jsonString(hash), hash});
     }
     Document document = printDocument(path, *std::move(object));
     if (!isAnonymous)
-        document.newSecret = secret;
+        document.newSecret = context.newSecret;
     return document;
 }
 

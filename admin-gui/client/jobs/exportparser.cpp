@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "client/jobs/exportparser.h"
+
+#include "resource/canonicaljson.h"
+#include "resource/document.h"
+
+#include <QCoreApplication>
+
+namespace nesoi
+{
+
+namespace
+{
+
+QString exportErrorText(const ExportError &error)
+{
+    if (!error.syntax.isEmpty())
+        return QString::fromUtf8(error.syntax);
+    if (error.version.isEmpty())
+        return QCoreApplication::translate("nesoi::ExportDocument", "This is not a Nesoi export file.");
+    return QCoreApplication::translate("nesoi::ExportDocument",
+                                       "The file is of version %1 of the format, which this console does not know.")
+        .arg(QString::fromUtf8(error.version));
+}
+
+} // namespace
+
+Result<ExportDocument, QString> parseExportFile(QByteArrayView file)
+{
+    const int depth = DocumentLimits().maxDepth;
+    auto document = ExportDocument::parse(file, depth);
+    if (!document)
+        return exportErrorText(document.error());
+    for (auto &[key, text] : document->resources) {
+        const auto path = ResourcePath::fromRecordText(key);
+        const auto resource = parseCanonicalObject(text, depth, path ? path->traits().keyOrder : KeyOrder::Sorted);
+        // The import reports values that are no objects, like other invalid resources.
+        text = resource ? resource->print() : text + '\n';
+    }
+    return *std::move(document);
+}
+
+} // namespace nesoi

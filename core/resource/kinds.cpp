@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "resource/kinds.h"
+
+#include "resource/application.h"
+#include "resource/document.h"
+#include "resource/hookregistration.h"
+#include "resource/token.h"
+
+namespace nesoi
+{
+
+namespace
+{
+
+using Kind = ResourceKind;
+
+constexpr std::array<QByteArrayView, 1> addedToAll{"updated_at"};
+constexpr std::array<QByteArrayView, 2> addedToTokens{"token", "updated_at"};
+constexpr std::array<QByteArrayView, 6> addedToHooks{"failing",     "failures", "last_delivery",
+                                                     "last_status", "next_try", "updated_at"};
+
+} // namespace
+
+constexpr std::array<KindTraits, kindCount> resourceKinds{{
+    {.kind = Kind::Applications, .root = "/app", .member = Kind::Application},
+    {.kind = Kind::Application,
+     .hasHooks = true,
+     .parse = parseApplication,
+     .keyOrder = KeyOrder::Application,
+     .addedMembers = addedToAll,
+     .isExported = true},
+    {.kind = Kind::Services, .root = "/srv", .member = Kind::Service},
+    {.kind = Kind::Service, .member = Kind::Host, .hasHooks = true},
+    {.kind = Kind::Host, .parse = parseHostDocument, .addedMembers = addedToAll, .isExported = true},
+    {.kind = Kind::Hooks, .member = Kind::Hook},
+    {.kind = Kind::Hook,
+     .parse = parseHookDocument,
+     .show = [](QByteArrayView stored, const QByteArray &) { return shownHook(stored); },
+     .addedMembers = addedToHooks,
+     .isExported = true},
+    {.kind = Kind::AllHooks, .root = "/web-hooks"},
+    {.kind = Kind::Tokens, .root = "/tokens", .member = Kind::Token},
+    {.kind = Kind::Token,
+     .parse = parseTokenDocument,
+     .show = shownToken,
+     .addedMembers = addedToTokens,
+     .isBulkEditable = false,
+     .hasIssuedSecret = true,
+     .needsClusterKey = true,
+     .keepsTombstone = true},
+}};
+
+} // namespace nesoi

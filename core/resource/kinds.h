@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "resource/canonicaljson.h"
+#include "resource/problem.h"
+#include "result.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <array>
+#include <optional>
+#include <span>
+
+namespace nesoi
+{
+
+class ResourcePath;
+struct Document;
+struct DocumentContext;
+struct DocumentLimits;
+
+/// What a ResourcePath addresses. The numbers are neither stored nor sent.
+enum class ResourceKind : quint8 {
+    Applications,
+    Application,
+    Services,
+    Service,
+    Host,
+    Hooks,
+    Hook,
+    AllHooks,
+    Tokens,
+    Token
+};
+inline constexpr size_t kindCount = 10;
+
+/// All that depends on the kind of a resource or a collection: one row of the table in kinds.cpp.
+struct KindTraits {
+    using Parse = Result<Document, Problem>(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,
+                                            const DocumentContext &context);
+
+    ResourceKind kind;
+    QByteArrayView root{}; ///< Its path if it is at the top, such as "/app".
+    std::optional<ResourceKind> member{}; ///< What a name below it stands for.
+    bool hasHooks = false; ///< "web-hooks" below it stands for its Hooks.
+
+    // Only for records:
+    Parse *parse = nullptr; ///< Implements parseDocument().
+    QByteArray (*show)(QByteArrayView stored, const QByteArray &newSecret) = nullptr; ///< Null: shown as stored.
+    KeyOrder keyOrder = KeyOrder::Sorted;
+    std::span<const QByteArrayView> addedMembers{}; ///< Members that nodes add to responses, and ignore in requests.
+    bool isExported = false; ///< Export files contain it, and imports accept it.
+    bool isBulkEditable = true; ///< The console may replace text in many at once.
+    bool hasIssuedSecret = false; ///< A node makes a secret when it creates one, shows it once, and keeps it.
+    bool needsClusterKey = false; ///< A node in open mode refuses it and drops what it has.
+    bool keepsTombstone = false; ///< Nodes never forget a deletion, so no old copy can come back.
+};
+
+extern const std::array<KindTraits, kindCount> resourceKinds; ///< In the order of ResourceKind.
+
+[[nodiscard]] inline const KindTraits &traitsOf(ResourceKind kind)
+{
+    return resourceKinds[static_cast<size_t>(kind)];
+}
+
+} // namespace nesoi

@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "resource/canonicaljson.h"
+#include "resource/problem.h"
+#include "result.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <vector>
+
+namespace nesoi
+{
+
+/// What a rule allows. Each right includes those before it.
+enum class Right : quint8 { None, Read, Write };
+[[nodiscard]] QByteArrayView toText(Right right); ///< "none", …
+
+/// The rules of a token: what it may do at which paths.
+///
+/// The path of a rule covers this path and all below it, but "/" does not cover "/tokens". With "*" at its end, it
+/// covers every path that begins so. Of all rules that cover a path, the longest one decides. Without one, nothing is
+/// allowed.
+class AccessRules
+{
+public:
+    static constexpr size_t maxRules = 100;
+
+    /// Parses the member `allow` of a token, such as {"/app/shop": "write", "/srv": "read"}.
+    [[nodiscard]] static Result<AccessRules, Problem> parse(const JsonMember &allow);
+    /// Returns the rules of an administrator, who may do everything.
+    [[nodiscard]] static AccessRules everything();
+
+    // path: ResourcePath::text(), "/metrics", or "/" for all resources.
+
+    [[nodiscard]] bool allows(Right right, QByteArrayView path) const;
+    /// Returns whether the right holds for everything below a path.
+    [[nodiscard]] bool allowsAllBelow(QByteArrayView path, Right right) const;
+    /// Returns whether the right could hold for something below a path, whether or not it exists.
+    [[nodiscard]] bool allowsSomeBelow(QByteArrayView path, Right right) const;
+
+    [[nodiscard]] QByteArray print() const; ///< The inverse of parse().
+    bool operator==(const AccessRules &) const = default;
+
+private:
+    struct Rule {
+        QByteArray path; ///< Without "*".
+        bool isPrefix = false; ///< It had a "*".
+        Right right = Right::None;
+
+        [[nodiscard]] bool covers(QByteArrayView other) const;
+        bool operator==(const Rule &) const = default;
+    };
+
+    void add(Rule rule);
+    [[nodiscard]] Right rightAt(QByteArrayView path) const;
+
+    std::vector<Rule> m_rules; ///< The longest path first, so the first rule that covers a path decides.
+};
+
+} // namespace nesoi

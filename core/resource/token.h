@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "resource/document.h"
+#include "resource/rules.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <limits>
+#include <optional>
+
+namespace nesoi
+{
+
+/// Name of the token whose rules hold for requests without a token. It has no secret.
+inline constexpr QByteArrayView anonymousToken("anonymous");
+
+/// A token as it is stored: /tokens/NAME.
+struct Token {
+    QByteArray name;
+    AccessRules rules;
+    qint64 expires = std::numeric_limits<qint64>::max(); ///< In microseconds since 1970.
+    QByteArray hash{}; ///< hashOf() its secret; empty for `anonymous`.
+
+    bool operator==(const Token &) const = default;
+};
+
+/// Returns what is stored of a secret: its SHA-256.
+[[nodiscard]] QByteArray hashOf(QByteArrayView secret);
+
+/// Checks `allow` and `expires`, and accepts no other members, because a misspelt `expires` would be dangerous.
+KindTraits::Parse parseTokenDocument;
+/// Gives the text of a Document the secret of the current one. A token keeps its secret when its rules change.
+void keepSecret(QByteArray &text, QByteArrayView currentText);
+
+/// Parses a stored text. Returns nothing if this node does not understand it.
+[[nodiscard]] std::optional<Token> parseToken(QByteArrayView text);
+
+/// Returns the text that clients see: without the hash of the secret. newSecret: shown in the response that creates the
+/// token; empty otherwise.
+[[nodiscard]] QByteArray shownToken(QByteArrayView text, const QByteArray &newSecret = {});
+
+} // namespace nesoi

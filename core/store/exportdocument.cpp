@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "store/exportdocument.h"
+
+#include "resource/canonicaljson.h"
+#include "resource/hookregistration.h"
+#include "resource/pathfilter.h"
+#include "store/store.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr QByteArrayView exportVersion("1");
+constexpr int deepestHook = 1000; ///< Texts were accepted with this depth at most (--max-depth).
+
+/// Returns the text without `updated_at`. It is a line of its own, and never the first member.
+QByteArray withoutUpdatedAt(const QByteArray &text)
+{
+    const QByteArrayView value = topLevelMember(text, "updated_at");
+    if (value.isNull())
+        return text;
+    const qsizetype begin = text.lastIndexOf('\n', value.data() - text.constData()); // The end of the line before.
+    const qsizetype end = value.data() + value.size() - text.constData();
+    if (text.at(end) == ',')
+        return text.first(begin) + text.sliced(end + 1);
+    return text.first(begin - 1) + text.sliced(end); // The last member: no comma before it.
+}
+
+} // namespace
+
+void ExportDocument::add(const Record &record)
+{
+    resources.insert_or_assign(record.pathText().toByteArray(), withoutUpdatedAt(record.shownBody()));
+}
+
+QByteArray ExportDocument::print() const
+{
+    QByteArray out = "{\n  \"cluster\": " + jsonString(cluster) + ",\n  \"exported_at\": " + jsonString(exportedAt)
+        + ",\n  \"nesoi_export\": " + exportVersion.toByteArray() + ",\n  \"resources\": {";
+    QByteArrayView separator("\n");
+    for (const auto &[path, text] : resources) {
+        out.append(separator).append("    " + jsonString(path) + ": " + text.chopped(1).replace('\n', "\n    "));
+        separator = ",\n";
+    }
+    return out + (resources.empty() ? "}\n}\n" : "\n  }\n}\n");
+}
+
+Result<ExportDocument, ExportError> ExportDocument::parse(QByteArrayView file, int maxDepth)
+{
+    const auto object = parseCanonicalObject(normalizeJsonFile(file), maxDepth + 2, KeyOrder::Kept);
+    if (!object) {
+        ExportError error{object.error(), object.error().detail};
+        if (error.problem.type == "not-an-object")
+            error.problem.detail = "Send what GET /export has returned: a JSON object. Exports of other programs, such "
+                                   "as the list of `consul kv export`, cannot be imported.";
+        return error;
+    }
+    const JsonMember *format = object->find("nesoi_export");
+    const JsonMember *resources = object->find("resources");
+    const bool isExport = format && resources && resources->type == JsonMember::Type::Object;
+    if (!isExport || format->text != exportVersion)
+        return ExportError{.problem
+                           = {400, "bad-export",
+                              "Send what GET /export has returned: an object with `nesoi_export`: 1 and `resources`."},
+                           .version = isExport ? format->text : QByteArray()};
+    const auto list = parseCanonicalObject(resources->text, maxDepth + 1, KeyOrder::Kept);
+    if (!list)
+        return ExportError{list.error(), list.error().detail};
+    const auto string = [](const JsonMember *member) { return member ? member->string : QByteArray(); };
+    ExportDocument document{string(object->find("cluster")), string(object->find("exported_at"))};
+    for (const JsonMember &member : list->members)
+        document.resources.emplace_hint(document.resources.end(), member.key, member.text);
+    return document;
+}
+
+QByteArray writableText(const Store &store, const ResourcePath &path, const QByteArray &text)
+{
+    if (path.kind() != ResourceKind::Hook)
+        return text;
+    const RecordPointer current = store.find(path);
+    if (current && !parseHook(current->body()).secret.isEmpty())
+        return text;
+    auto object = parseCanonicalObject(text, deepestHook);
+    const JsonMember *secret = object ? object->find("secret") : nullptr;
+    if (!secret || secret->text != "true")
+        return text;
+    object->remove("secret");
+    return object->print();
+}
+
+std::vector<RecordPointer> recordsToExport(const Store &store, std::span<const QByteArray> paths)
+{
+    std::vector<RecordPointer> records;
+    const auto add = [&](const ResourcePath &collection) {
+        std::ranges::copy_if(store.members(collection, {}).records, std::back_inserter(records),
+                             [paths](const RecordPointer &record) { return anySelects(paths, record->path()); });
+    };
+    add(ResourcePath::applications());
+    add(ResourcePath::allHooks());
+    for (const ServiceSummary &service : store.services({}).services)
+        add(*ResourcePath::services().member(service.name));
+    return records;
+}
+
+} // namespace nesoi

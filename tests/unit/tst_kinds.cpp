@@ -1,0 +1,189 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "resource/document.h"
+#include "resource/kinds.h"
+#include "store/exportdocument.h"
+#include "store/store.h"
+
+#include <QTest>
+
+#include <map>
+
+namespace tst_kinds
+{
+
+using namespace nesoi;
+using Kind = ResourceKind;
+
+class TestKinds : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void rowsAreInTheOrderOfTheKinds();
+    void everyKindHasAPathThatLeadsBack();
+    void whatClientsSeeHasNoSecretAndCanBeWrittenBack();
+    void addedMembersAreNotTakenFromClients();
+    void aTokenIsRefusedWithoutASecret();
+    void anExportHasExactlyTheExportedKinds();
+    void saysWhyAFileIsNoExport();
+};
+
+namespace
+{
+
+const QByteArray secret("0123456789abcdef");
+
+/// Returns all paths that the table allows if every name is "x".
+std::vector<ResourcePath> allPaths()
+{
+    std::vector<ResourcePath> paths;
+    for (const KindTraits &traits : resourceKinds) {
+        if (!traits.root.isEmpty())
+            paths.push_back(*ResourcePath::parse(traits.root));
+    }
+    for (size_t i = 0; i < paths.size(); ++i) {
+        const ResourcePath path = paths[i];
+        if (path.traits().member)
+            paths.push_back(*path.member("x"));
+        if (path.traits().hasHooks)
+            paths.push_back(path.hooks());
+    }
+    return paths;
+}
+
+std::vector<ResourcePath> recordPaths()
+{
+    std::vector<ResourcePath> paths = allPaths();
+    std::erase_if(paths, [](const ResourcePath &path) { return !path.isRecord(); });
+    return paths;
+}
+
+/// Returns a valid body. more: further members, each with a comma before it.
+QByteArray bodyOf(Kind kind, const QByteArray &more = {})
+{
+    const std::map<Kind, QByteArray> members{
+        {Kind::Application, R"("config": {"b": 1, "a": 2})"},
+        {Kind::Host, R"("endpoints": {})"},
+        {Kind::Hook, R"("endpoint": "http://127.0.0.1:1/", "secret": ")" + secret + '"'},
+        {Kind::Token, R"("allow": {})"},
+    };
+    return R"({"name": "x", )" + members.at(kind) + more + '}';
+}
+
+/// Returns the text to store, or the reason why there is none.
+QByteArray stored(const ResourcePath &path, const QByteArray &body)
+{
+    const auto document = parseDocument(path, body, {}, {.currentSecret = secret, .newSecret = secret});
+    return document ? document->text : document.error().detail;
+}
+
+RecordPointer recordAt(const ResourcePath &path)
+{
+    return RecordPointer(Record::create(path, {1}, {1}, Record::Kind::Value, stored(path, bodyOf(path.kind()))));
+}
+
+} // namespace
+
+void TestKinds::rowsAreInTheOrderOfTheKinds()
+{
+    for (size_t i = 0; i < resourceKinds.size(); ++i)
+        QCOMPARE(size_t(resourceKinds.at(i).kind), i);
+}
+
+void TestKinds::everyKindHasAPathThatLeadsBack()
+{
+    QByteArrayList texts;
+    std::map<Kind, int> kinds;
+    for (const ResourcePath &path : allPaths()) {
+        texts << path.text();
+        ++kinds[path.kind()];
+        QCOMPARE(ResourcePath::parse(path.text())->kind(), path.kind());
+        const ResourcePath above = path.collection();
+        QCOMPARE(ResourcePath::parse(above.text())->kind(), above.kind());
+        QCOMPARE(above == path, !path.traits().root.isEmpty());
+    }
+    QCOMPARE(kinds.size(), kindCount);
+    QCOMPARE(texts.join(' '),
+             "/app /srv /web-hooks /tokens /app/x /srv/x /tokens/x /app/x/web-hooks /srv/x/x /srv/x/web-hooks "
+             "/app/x/web-hooks/x /srv/x/web-hooks/x");
+}
+
+void TestKinds::whatClientsSeeHasNoSecretAndCanBeWrittenBack()
+{
+    QCOMPARE(recordPaths().size(), size_t(5));
+    for (const ResourcePath &path : recordPaths()) {
+        const RecordPointer record = recordAt(path);
+        const QByteArray shown = record->shownBody();
+        QVERIFY2(shown.contains(R"("name": "x")"), shown);
+        QVERIFY2(!shown.contains(secret) && !shown.contains("\"_"), shown);
+        QCOMPARE(stored(path, shown), record->body().toByteArray());
+        QCOMPARE(parseCanonicalObject(shown, 64, path.traits().keyOrder)->print(), shown);
+        QCOMPARE(record->shownBody(secret).contains(secret), path.traits().hasIssuedSecret);
+    }
+}
+
+void TestKinds::addedMembersAreNotTakenFromClients()
+{
+    for (const ResourcePath &path : recordPaths()) {
+        QVERIFY(!path.traits().addedMembers.empty());
+        for (const QByteArrayView member : path.traits().addedMembers)
+            QCOMPARE(stored(path, bodyOf(path.kind(), ", " + jsonString(member) + ": 7")),
+                     stored(path, bodyOf(path.kind())));
+    }
+}
+
+void TestKinds::aTokenIsRefusedWithoutASecret()
+{
+    const auto document = parseDocument(*ResourcePath::parse("/tokens/x"), bodyOf(Kind::Token), {});
+    QVERIFY(!document);
+    QCOMPARE(document.error().type, "not-a-document");
+}
+
+void TestKinds::anExportHasExactlyTheExportedKinds()
+{
+    Store store;
+    for (const ResourcePath &path : recordPaths())
+        store.apply(recordAt(path));
+    ExportDocument document{"nesoi", "now"};
+    const std::vector<QByteArray> everything{"/app/", "/srv/", "/tokens/"};
+    for (const RecordPointer &record : recordsToExport(store, everything))
+        document.add(*record);
+    const QByteArray file = document.print();
+    QVERIFY2(!file.contains(secret) && !file.contains("updated_at"), file);
+    QCOMPARE(parseCanonicalObject(file, 64, KeyOrder::Kept)->print(), file);
+
+    const auto parsed = ExportDocument::parse(file, 64);
+    QVERIFY(parsed);
+    QCOMPARE(parsed->cluster + parsed->exportedAt, "nesoinow");
+    for (const ResourcePath &path : recordPaths()) {
+        QCOMPARE(parsed->resources.contains(path.text()), path.traits().isExported);
+        if (!path.traits().isExported)
+            continue;
+        const QByteArray text = parsed->resources.at(path.text());
+        QCOMPARE(stored(path, writableText(store, path, text)), store.find(path)->body().toByteArray());
+        QVERIFY(parseDocument(path, writableText(Store(), path, text), {})); // No secret is there to keep.
+    }
+}
+
+void TestKinds::saysWhyAFileIsNoExport()
+{
+    const auto errorOf = [](const char *file) {
+        const auto document = ExportDocument::parse(file, 1);
+        const ExportError error = document ? ExportError() : document.error();
+        return error.problem.type + '|' + error.syntax.left(18) + '|' + error.version;
+    };
+    QCOMPARE(errorOf(R"({"nesoi_export": 1, "resources": {"/app/x": {}}})"), "||");
+    QCOMPARE(errorOf("[]"), "not-an-object|Send a JSON object|");
+    QCOMPARE(errorOf(R"({"nesoi_export": 1})"), "bad-export||");
+    QCOMPARE(errorOf(R"({"nesoi_export": 2, "resources": []})"), "bad-export||");
+    QCOMPARE(errorOf(R"({"nesoi_export": 2, "resources": {}})"), "bad-export||2");
+    QVERIFY(!ExportDocument::parse(R"({"nesoi_export": 1, "resources": {"/app/x": {"a": {}}}})", 1));
+}
+
+QTEST_APPLESS_MAIN(TestKinds)
+
+} // namespace tst_kinds
+
+#include "tst_kinds.moc"
