@@ -6,6 +6,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
 list(REMOVE_ITEM sources main.cpp)
 add_library(nesoi-daemon STATIC ${sources})
 nesoi_target(nesoi-daemon)
+qt_add_resources(nesoi-daemon openapi PREFIX / BASE ${PROJECT_SOURCE_DIR}/docs FILES ${PROJECT_SOURCE_DIR}/docs/openapi.json)
 target_include_directories(nesoi-daemon PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-daemon
     PUBLIC nesoi-core Qt6::Network Qt6::HttpServer Threads::Threads

@@ -20,6 +20,7 @@
 #include "live/expirythread.h"
 #include "live/liveness.h"
 #include "rest/access/tokenindex.h"
+#include "rest/handlers/collectionhandler.h"
 #include "rest/nodecontext.h"
 #include "rest/restapi.h"
 #include "storage/writer.h"

@@ -12,6 +12,7 @@
 #include <sys/socket.h>
 #include <sys/uio.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <tuple>
@@ -70,11 +71,10 @@ QByteArray clientAddress(int connection)
     return inet_ntop(ipv4 ? AF_INET : AF_INET6, ipv4 ? ipv4 : &ipv6, text.data(), text.size());
 }
 
-/// Returns whether a request is from another node, which encrypts it itself, or a health check, which has no secret.
-bool isAllowedWithoutTls(const RequestHead &head)
+quint8 methodIndex(QByteArrayView method)
 {
-    return (head.method == "POST" && head.target.startsWith("/cluster/"))
-        || (head.method == "GET" && head.target == "/livez");
+    const auto &all = HttpMetrics::methods; // The last one stands for all others.
+    return static_cast<quint8>(std::find(all.begin(), all.end() - 1, method) - all.begin());
 }
 
 } // namespace
@@ -211,6 +211,43 @@ qsizetype HttpConnection::consume(QByteArrayView input)
     return position;
 }
 
+/// Passes a request to QHttpServer, and calls a function with the Request that it has routed.
+template <typename Receive>
+HttpServer::Responder HttpConnection::route(const RequestHead &head, const Target &target, QByteArrayView body,
+                                            Receive receive)
+{
+    const auto handler = [&](const QHttpServerRequest &message, std::optional<size_t> rule) {
+        receive(Request{.message = message,
+                        .rule = rule,
+                        .head = head,
+                        .target = target,
+                        .client = m_client,
+                        .mailbox = m_worker.m_mailbox,
+                        .token = m_id,
+                        .isAlone = m_worker.servesOnlyOne()});
+    };
+    return m_worker.m_server->deliver(head, body, std::cref(handler));
+}
+
+/// Returns what the route of a request allows, with at least the usual size of a body.
+Allowance HttpConnection::allowance(const RequestHead &head)
+{
+    Allowance allowed;
+    if (const auto target = Target::parse(head.target))
+        route(head, *target, {}, [&](const Request &request) { allowed = m_worker.m_handler->allowance(request); });
+    allowed.maxBody = std::max(allowed.maxBody, m_worker.m_budget.limits.maxBody);
+    return allowed;
+}
+
+/// Returns why the handler does not want the body of a request.
+std::optional<Problem> HttpConnection::refusal(const RequestHead &head)
+{
+    std::optional<Problem> problem;
+    if (const auto target = Target::parse(head.target))
+        route(head, *target, {}, [&](const Request &request) { problem = m_worker.m_handler->refuse(request); });
+    return problem;
+}
+
 /// Handles the request at the position. Returns whether it was complete and another one may follow.
 bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
 {
@@ -231,13 +268,13 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
     auto *head = std::get_if<RequestHead>(&parsed);
     if (!head)
         return false;
-    if (m_needsTls && !m_channel.isEncrypted() && !isAllowedWithoutTls(*head)) {
+    if (m_needsTls && !m_channel.isEncrypted() && !allowance(*head).isPlainHttp) {
         refuse({400, "https-required", "This node needs HTTPS: begin its address with https://."}, Refusal::Tls, rest);
         return false;
     }
     const bool isComplete = !head->isChunked && rest.size() >= head->size + head->contentLength;
     if (!isComplete) {
-        if (const auto problem = m_worker.m_handler->refuse(*head, m_client)) {
+        if (const auto problem = refusal(*head)) {
             refuse(*problem, Refusal::Access, rest);
             return false;
         }
@@ -247,11 +284,11 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
         if (head->expectsContinue && position == input.size())
             sendContinue();
         m_chunked = std::make_unique<ChunkedRequest>(rest.first(head->size).toByteArray(),
-                                                     ChunkedBody(limits.maxBodyOf(*head), limits.maxHead));
+                                                     ChunkedBody(allowance(*head).maxBody, limits.maxHead));
         return advanceChunked(input, position);
     }
-    if (head->contentLength > limits.maxBody && head->contentLength > limits.maxBodyOf(*head)) {
-        refuse(bodyTooLarge(limits.maxBodyOf(*head)), Refusal::BodyTooLarge, rest);
+    if (head->contentLength > limits.maxBody && head->contentLength > allowance(*head).maxBody) {
+        refuse(bodyTooLarge(allowance(*head).maxBody), Refusal::BodyTooLarge, rest);
         return false;
     }
     m_needed = head->size + head->contentLength;
@@ -294,7 +331,7 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body)
 {
     m_unfinished = false;
     if (std::exchange(head.isGzip, false) && !body.isEmpty()) {
-        const auto decompressed = decompressGzip(body, m_worker.m_budget.limits.maxBodyOf(head));
+        const auto decompressed = decompressGzip(body, allowance(head).maxBody);
         if (decompressed)
             return handleRequest(std::move(head), *decompressed);
         refuse(decompressed.error(), refusalOf(decompressed.error()), head.forwarded);
@@ -305,21 +342,30 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body)
     m_http10 = head.http10;
     m_closeAfter = !head.keepAlive;
     m_headOnly = head.method == "HEAD";
+    m_method = methodIndex(head.method);
+    m_handling = {};
     m_state = State::Handling;
-    HttpWorker::Exchange exchange{
-        .token = m_id, .head = std::move(head), .body = body, .client = m_client, .isAlone = m_worker.servesOnlyOne()};
-    if (!m_worker.deliver(exchange)) {
-        if (exchange.handled && (!exchange.answer || exchange.answer->isStream))
-            m_worker.m_disconnected.push_back(m_id);
-        refuse({400, "bad-request", "Nesoi does not understand this request: check its target and fields."},
-               Refusal::Parser, exchange.head.forwarded);
+    std::optional<Response> response;
+    if (const auto target = Target::parse(head.target)) {
+        m_responder = route(head, *target, body, [&](const Request &request) {
+            m_worker.m_lentSince.store(request.isAlone ? m_startedAt : Clock::time_point(), std::memory_order_relaxed);
+            response = m_worker.m_handler->handle(request, m_handling);
+            m_worker.m_lentSince.store({}, std::memory_order_relaxed);
+        });
+        if (!m_responder) {
+            refuse({431, "head-too-large", "A header field may hold at most 100 KiB, and all together 256 KiB."},
+                   Refusal::Parser, head.forwarded);
+            return false;
+        }
+    } else { // Qt would route by a path that is decoded differently.
+        response = Response::of(target.error());
+    }
+    if (!response) {
+        if (m_handling.isLongPoll || m_worker.m_server->isCrowded())
+            m_responder.reset();
         return false;
     }
-    m_route = exchange.route;
-    m_method = exchange.method;
-    if (!exchange.answer)
-        return false;
-    send(std::move(*exchange.answer));
+    send(*std::move(response));
     return m_state == State::Reading;
 }
 
@@ -398,6 +444,8 @@ void HttpConnection::resumeSoon()
 
 void HttpConnection::send(Response &&response)
 {
+    for (auto &field : std::exchange(m_handling.fields, {}))
+        response.fields.push_back(std::move(field));
     if (isBeyondBudget(response)) {
         m_worker.m_metrics.count(Refusal::OutputBudget);
         if (response.isStream) { // Closed, so that no other request uses this token when the handler is informed.
@@ -408,22 +456,26 @@ void HttpConnection::send(Response &&response)
                                                 "try again in a second, or ask for less with ?limit=."));
     }
     m_closeAfter = m_closeAfter || m_worker.m_draining || (m_http10 && response.isStream)
-        || (m_headOnly && response.hasBody()); // See printHead().
+        || (m_headOnly && response.hasBody()); // See ResponseHead.
     if (response.status == 413) // The API applies --max-body to applications.
         m_worker.m_metrics.count(Refusal::BodyTooLarge);
-    m_worker.m_metrics.count(m_route, m_method, response.status,
+    m_worker.m_metrics.count(m_handling.route, m_method, response.status,
                              std::chrono::duration<double>(Clock::now() - m_startedAt).count());
     response.isPrivate = m_worker.m_budget.isPrivate;
-    QByteArray head = printHead(response, m_worker.date(), m_closeAfter, m_http10, m_headOnly);
-    if (m_headOnly || !response.hasBody()) {
-        startSending(std::move(head), {});
-    } else if (response.isStream) {
+    const ResponseHead head(response, m_worker.date(), m_closeAfter, m_http10, m_headOnly);
+    const bool hasBody = response.hasBody() && !m_headOnly;
+    QByteArray body = hasBody ? std::move(response.body) : QByteArray();
+    HttpServer::Responder responder = std::move(m_responder);
+    if (hasBody && response.isStream) {
         m_worker.m_metrics.streamsBegun.add();
         m_state = State::Streaming;
         setTcpUserTimeout();
-        sendPart(std::move(head), std::move(response.body));
+        sendPart(head.print(), std::move(body));
+    } else if (responder) {
+        auto [written, shared] = HttpServer::write(std::move(responder), head, body);
+        startSending(std::move(written), std::move(shared));
     } else {
-        startSending(std::move(head), std::move(response.body));
+        startSending(head.print(), std::move(body));
     }
 }
 
@@ -557,7 +609,7 @@ void HttpConnection::refuse(const Problem &problem, Refusal reason, QByteArrayVi
     Response response = Response::refusal(problem);
     m_closeAfter = true;
     const bool toHead = request.startsWith("HEAD ");
-    QByteArray head = printHead(response, m_worker.date(), true, false, toHead);
+    QByteArray head = ResponseHead(response, m_worker.date(), true, false, toHead).print();
     startSending(std::move(head), toHead ? QByteArray() : std::move(response.body));
 }
 
@@ -619,6 +671,7 @@ void HttpConnection::close()
     if (isClosed())
         return;
     m_channel.close();
+    m_responder.reset();
     if (m_state == State::Streaming)
         m_worker.m_metrics.streamsEnded.add();
     if (m_state == State::Handling || m_state == State::Streaming)

@@ -8,6 +8,7 @@
 #include "http/httpmetrics.h"
 #include "http/outgoing.h"
 #include "http/requestbody.h"
+#include "http/requesthandler.h"
 #include "http/requesthead.h"
 #include "http/response.h"
 
@@ -22,8 +23,8 @@ namespace nesoi
 
 class HttpWorker;
 
-/// The connection of one client. It owns the descriptor, enforces the limits and sends the responses. It passes only
-/// complete requests to QHttpServer, in a form that no two parsers can understand differently.
+/// The guard of one client's connection. It owns the descriptor, enforces the limits and sends the responses. It passes
+/// only complete requests to QHttpServer, in a form that no two parsers can understand differently.
 ///
 /// Threads: its worker's.
 ///
@@ -35,8 +36,7 @@ class HttpWorker;
 ///     the unsent rest of one part of a stream.
 ///  3. When a client disconnects, its connection is removed at once, and a later response finds no connection with its
 ///     token. The RequestHandler is informed if it has not finished the response or the stream.
-///  4. While the RequestHandler prepares a response or a stream, a connection has no buffers except for pipelined
-///     requests.
+///  4. During a long poll or a stream, a connection has no buffers except for pipelined requests.
 class HttpConnection
 {
 public:
@@ -95,6 +95,10 @@ private:
     [[nodiscard]] bool advanceChunked(QByteArrayView input, qsizetype &position);
     void sendContinue();
     void updateInputState();
+    template <typename Receive>
+    HttpServer::Responder route(const RequestHead &head, const Target &target, QByteArrayView body, Receive receive);
+    [[nodiscard]] Allowance allowance(const RequestHead &head);
+    [[nodiscard]] std::optional<Problem> refusal(const RequestHead &head);
     [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body);
     void send(Response &&response);
     void setTcpUserTimeout() const;
@@ -118,7 +122,7 @@ private:
     std::atomic<int> &m_counter;
     Channel m_channel;
     const QByteArray m_client; ///< Its IP address.
-    const bool m_needsTls; ///< Plain HTTP is only for other nodes and /livez.
+    const bool m_needsTls; ///< Plain HTTP needs an Allowance.
     quint32 m_watched = 0;
     State m_state = State::Reading;
 
@@ -134,7 +138,8 @@ private:
     qint64 m_charged = 0; ///< How much these two use of the shared budget.
     qsizetype m_needed = 0; ///< Number of bytes that are needed before parsing again makes sense.
     Clock::time_point m_startedAt{}; ///< When the request being handled was complete.
-    Route m_route = Route::Other;
+    Handling m_handling;
+    HttpServer::Responder m_responder; ///< Null: ResponseHead prints the response.
     quint8 m_method = 0; ///< Index into HttpMetrics::methods.
     bool m_headOnly = false;
     bool m_http10 = false;

@@ -3,12 +3,7 @@
 
 #pragma once
 
-#include "http/requesthead.h"
-
-#include <QByteArrayView>
 #include <QtGlobal>
-
-#include <algorithm>
 
 namespace nesoi
 {
@@ -27,27 +22,6 @@ struct HttpLimits {
     qint64 maxInputBuffered = 64 * 1024 * 1024;
     /// Total bytes of responses that clients have not read yet; beyond: 503.
     qint64 maxOutputBuffered = 256 * 1024 * 1024;
-
-    /// Returns whether a target is /app/NAME.
-    [[nodiscard]] static bool isApplication(QByteArrayView target)
-    {
-        constexpr QByteArrayView prefix("/app/");
-        const QByteArrayView path(target.begin(), std::find(target.begin(), target.end(), '?'));
-        return path.startsWith(prefix) && path.chopped(1).lastIndexOf('/') == prefix.size() - 1;
-    }
-
-    /// Returns maxBody for this request. An import and messages between members may be larger than others. So may an
-    /// application, because the API applies maxBody to its file or to its compact JSON.
-    [[nodiscard]] qint64 maxBodyOf(const RequestHead &head) const
-    {
-        constexpr qint64 mebi = 1024 * 1024;
-        const auto absolute = parseAbsoluteForm(head.target);
-        const QByteArrayView target = absolute ? absolute->rest : head.target;
-        if (target.startsWith("/cluster/hooks") || target.startsWith("/cluster/history") || target.startsWith("/import")
-            || (head.method == "PUT" && isApplication(target)))
-            return std::max(maxBody, 16 * mebi);
-        return target.startsWith("/cluster/") ? std::max(maxBody, mebi) : maxBody;
-    }
 };
 
 } // namespace nesoi

@@ -11,41 +11,6 @@
 namespace nesoi
 {
 
-/// The kind of path that a request was for, as shown in the metrics.
-enum class Route : quint8 {
-    Other,
-    Index,
-    Applications,
-    Application,
-    ConfigFile,
-    Services,
-    Service,
-    Host,
-    Hooks,
-    Hook,
-    HookDeliveries,
-    HookTest,
-    AllHooks,
-    Tokens,
-    Token,
-    History,
-    AllHistory,
-    Export,
-    Import,
-    Search,
-    Cluster,
-    Compare,
-    HookPeers,
-    HistoryPeers,
-    Discovery,
-    Events,
-    Waiting, ///< A read of any kind that had to wait.
-    Livez,
-    Readyz,
-    Metrics,
-    Count
-};
-
 /// Why a connection or a request was refused before it reached the API.
 enum class Refusal : quint8 {
     BadRequest,
@@ -84,9 +49,9 @@ struct HttpMetrics {
     /// Upper bounds in seconds.
     static constexpr std::array latencyBounds{0.00005, 0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01,
                                               0.025,   0.05,   0.1,     0.25,   0.5,   1.0,    5.0};
-    static constexpr auto routeCount = static_cast<size_t>(Route::Count);
+    static constexpr size_t routeCount = 64; ///< Upper limit of Handling::route.
 
-    void count(Route route, size_t method, int status, double seconds);
+    void count(size_t route, size_t method, int status, double seconds);
     void count(Refusal refusal, quint64 times = 1) { refusals[static_cast<size_t>(refusal)].add(times); }
 
     std::array<std::array<std::array<Counter, statuses.size() + 1>, methods.size()>, routeCount> requests{};

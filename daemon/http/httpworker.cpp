@@ -3,10 +3,7 @@
 
 #include "http/httpworker.h"
 
-#include "http/httpserveradapter.h"
-
 #include <QDateTime>
-#include <QHttpServerRequest>
 #include <QLocale>
 
 #include <pthread.h>
@@ -29,28 +26,6 @@ constexpr auto checkInterval = std::chrono::milliseconds(500);
 constexpr auto maxSleep = std::chrono::milliseconds(3'600'000); ///< Fits into an int. Then the handler is asked again.
 constexpr auto maxHandshakes = std::chrono::milliseconds(2); ///< Maximum time for handshakes before other clients come.
 constexpr auto longLent = std::chrono::milliseconds(5); ///< A healthy disk never blocks a thread for this long.
-
-quint8 methodIndex(QHttpServerRequest::Method method)
-{
-    switch (method) {
-    case QHttpServerRequest::Method::Get:
-        return 0;
-    case QHttpServerRequest::Method::Put:
-        return 1;
-    case QHttpServerRequest::Method::Delete:
-        return 2;
-    case QHttpServerRequest::Method::Post:
-        return 3;
-    case QHttpServerRequest::Method::Head:
-        return 4;
-    case QHttpServerRequest::Method::Options:
-        return 5;
-    case QHttpServerRequest::Method::Patch:
-        return 6;
-    default:
-        return 7;
-    }
-}
 
 } // namespace
 
@@ -166,7 +141,7 @@ void HttpWorker::endStream(quint64 token)
 void HttpWorker::run()
 {
     m_handler = m_makeHandler(*this);
-    m_server = std::make_unique<HttpServerAdapter>([this](const QHttpServerRequest &message) { handle(message); });
+    m_server = std::make_unique<HttpServer>(m_handler->rules());
     m_ready.count_down();
     std::array<epoll_event, 128> events{};
     while (!m_stopping) {
@@ -194,6 +169,7 @@ void HttpWorker::run()
         connection->close();
     reportDisconnects();
     m_closedConnections.clear();
+    m_mailbox->close();
     m_server.reset();
     m_handler.reset();
 }
@@ -264,6 +240,7 @@ void HttpWorker::takeMessages()
         for (HttpConnection *connection : connections())
             connection->drain();
     }
+    m_mailbox->runTasks();
     m_handler->woken();
 }
 
@@ -290,34 +267,6 @@ std::vector<HttpConnection *> HttpWorker::connections() const
     for (const auto &[id, connection] : m_connections)
         connections.push_back(connection.get());
     return connections;
-}
-
-bool HttpWorker::deliver(Exchange &exchange)
-{
-    if (exchange.isAlone)
-        m_lentSince.store(HttpConnection::Clock::now(), std::memory_order_relaxed);
-    m_exchange = &exchange;
-    const bool accepted = m_server->deliver(exchange.head.forwarded) && exchange.handled;
-    m_exchange = nullptr;
-    if (exchange.isAlone)
-        m_lentSince.store({}, std::memory_order_relaxed);
-    return accepted;
-}
-
-/// Called by QHttpServer, from within deliver().
-void HttpWorker::handle(const QHttpServerRequest &message)
-{
-    if (!m_exchange || m_exchange->handled)
-        return; // QHttpServer parsed something else than HttpConnection. deliver() returns false.
-    m_exchange->handled = true;
-    m_exchange->method = methodIndex(message.method());
-    const Request request{.message = message,
-                          .head = m_exchange->head,
-                          .body = m_exchange->body,
-                          .client = m_exchange->client,
-                          .token = m_exchange->token,
-                          .isAlone = m_exchange->isAlone};
-    m_exchange->answer = m_handler->handle(request, m_exchange->route);
 }
 
 /// Returns whether there is one client, and other workers for new ones.

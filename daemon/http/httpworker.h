@@ -20,12 +20,8 @@
 #include <unordered_map>
 #include <vector>
 
-class QHttpServerRequest;
-
 namespace nesoi
 {
-
-class HttpServerAdapter;
 
 /// What all workers of a node share: limits, how much of them is used, and the certificate.
 struct HttpBudget {
@@ -44,14 +40,14 @@ struct HttpBudget {
 };
 
 /// A thread that serves connections. It waits for them with epoll, because Qt's event loop polls every descriptor in
-/// each iteration, which is slow with 10,000 connections. HttpConnection reads the requests, QHttpServer parses them,
+/// each iteration, which is slow with 10,000 connections. HttpConnection reads the requests, QHttpServer routes them,
 /// and the RequestHandler answers them.
 ///
 /// A worker with a single client also writes that client's data to disk (Request::isAlone). This saves waking two other
 /// threads. If the disk hangs, no other client has to wait: new clients are given to other workers.
 ///
-/// Threads: adopt(), noteTurnedAway(), hangs(), wake(), checkLoop(), drain() and metrics() can be called from any
-/// thread, the rest only on the worker's own.
+/// Threads: adopt(), noteTurnedAway(), hangs(), wake(), checkLoop(), drain(), metrics() and mailbox() can be called
+/// from any thread, the rest only on the worker's own.
 class HttpWorker
 {
 public:
@@ -81,10 +77,12 @@ public:
     void drain();
     [[nodiscard]] bool isIdle() const { return m_open.load(std::memory_order_relaxed) == 0; }
     [[nodiscard]] const HttpMetrics &metrics() const { return m_metrics; }
+    [[nodiscard]] const std::shared_ptr<Mailbox> &mailbox() const { return m_mailbox; }
 
     /// Sends the response to a request that handle() has not answered. Does nothing if its client has disconnected. The
     /// response may begin a stream.
     void answer(quint64 token, Response &&response);
+    [[nodiscard]] bool isConnected(quint64 token) const { return m_connections.contains(token); }
     /// Sends more of a stream (Response::isStream) as one chunk. Returns whether the kernel accepted all of it. If not,
     /// the rest is buffered, and nothing more must be sent before RequestHandler::writable(). Returns true if the
     /// client has disconnected. A connection is closed if its client reads nothing for HttpLimits::requestTimeoutMs, or
@@ -113,19 +111,6 @@ private:
     [[nodiscard]] std::vector<HttpConnection *> connections() const;
 
     // For HttpConnection
-    struct Exchange {
-        quint64 token = 0;
-        RequestHead head;
-        QByteArrayView body;
-        const QByteArray &client;
-        bool isAlone = false; ///< Request::isAlone.
-        bool handled = false; ///< The handler has processed it.
-        Route route = Route::Other;
-        quint8 method = 0; ///< Index into HttpMetrics::methods.
-        std::optional<Response> answer{}; ///< Nothing: the response follows later.
-    };
-    [[nodiscard]] bool deliver(Exchange &exchange);
-    void handle(const QHttpServerRequest &message);
     [[nodiscard]] bool servesOnlyOne() const;
     void watch(HttpConnection &connection, quint32 events, bool first) const;
     void handshakeEnded(HttpConnection &connection, quint32 events) const;
@@ -135,6 +120,7 @@ private:
     HttpBudget &m_budget;
     HandlerFactory m_makeHandler;
     HttpMetrics m_metrics;
+    const std::shared_ptr<Mailbox> m_mailbox = std::make_shared<Mailbox>(*this);
     std::atomic<int> m_open{0};
     /// Since when the thread has been writing a client's data; the epoch if it is not.
     std::atomic<HttpConnection::Clock::time_point> m_lentSince{};
@@ -154,9 +140,8 @@ private:
     std::atomic<bool> m_checkPending{false}; ///< The event loop has not run since checkLoop().
 
     // On the worker's thread only
-    std::unique_ptr<HttpServerAdapter> m_server;
+    std::unique_ptr<HttpServer> m_server;
     std::unique_ptr<RequestHandler> m_handler;
-    Exchange *m_exchange = nullptr; ///< The exchange in deliver().
     std::unordered_map<quint64, std::unique_ptr<HttpConnection>> m_connections;
     /// Freed when nothing on the stack uses them.
     std::vector<std::unique_ptr<HttpConnection>> m_closedConnections;

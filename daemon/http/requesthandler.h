@@ -3,28 +3,49 @@
 
 #pragma once
 
-#include "http/httpmetrics.h"
+#include "http/httpserver.h"
+#include "http/reply.h"
 #include "http/requesthead.h"
 #include "http/response.h"
+#include "http/target.h"
 
 #include <QByteArray>
 
 #include <chrono>
+#include <memory>
 #include <optional>
-
-class QHttpServerRequest;
+#include <vector>
 
 namespace nesoi
 {
 
 /// A request for the API. It is valid only during handle(): copy what is needed later.
 struct Request {
-    const QHttpServerRequest &message; ///< Method and fields (RequestHead::forwarded).
+    const QHttpServerRequest &message;
+    std::optional<size_t> rule; ///< Which of RequestHandler::rules() QHttpServer has picked; nothing: none takes it.
     const RequestHead &head;
-    QByteArrayView body;
+    const Target &target;
     const QByteArray &client; ///< Its IP address; empty if it had disconnected at once.
+    const std::shared_ptr<Mailbox> &mailbox; ///< The worker's.
     quint64 token = 0; ///< Identifies the exchange in HttpWorker::answer().
     bool isAlone = false; ///< This worker has no other client, so handle() may wait for the disk.
+
+    [[nodiscard]] std::optional<QByteArray> field(QByteArrayView name) const { return findField(message, name); }
+    [[nodiscard]] Reply reply() const { return {mailbox, token}; }
+};
+
+/// What the handler says about a request besides its response.
+struct Handling {
+    size_t route = 0; ///< For HttpMetrics.
+    HeaderFields fields{}; ///< They are added to the response, whenever it comes.
+    /// The response may take minutes. It gets no QHttpServerResponder, which would cost memory all that time.
+    bool isLongPoll = false;
+};
+
+/// What a route allows beyond HttpLimits.
+struct Allowance {
+    qint64 maxBody = 0; ///< Holds if it is more than HttpLimits::maxBody.
+    bool isPlainHttp = false; ///< Allowed even if the node has a certificate.
 };
 
 /// Handles the requests of one HttpWorker, on its thread.
@@ -33,18 +54,15 @@ class RequestHandler
 public:
     virtual ~RequestHandler() = default;
 
+    /// Returns the rules for QHttpServer. Called once. It tries them in this order.
+    [[nodiscard]] virtual std::vector<RouteRule> rules() const { return {}; }
+    /// Called before the body is read, if the request needs more than HttpLimits allow.
+    [[nodiscard]] virtual Allowance allowance(const Request &) const { return {}; }
     /// Returns why a request is refused, judging by its head alone. Called before the client has sent the whole body,
-    /// so that it need not send it. handle() must check the request again. client: see Request.
-    [[nodiscard]] virtual std::optional<Problem> refuse(const RequestHead &head, const QByteArray &client)
-    {
-        Q_UNUSED(head)
-        Q_UNUSED(client)
-        return std::nullopt;
-    }
-
-    /// Returns the response, or returns nothing and calls HttpWorker::answer() later, once. route: set it for the
-    /// metrics.
-    virtual std::optional<Response> handle(const Request &request, Route &route) = 0;
+    /// so that it need not send it. handle() must check the request again.
+    [[nodiscard]] virtual std::optional<Problem> refuse(const Request &) { return std::nullopt; }
+    /// Returns the response, or returns nothing and sends it later, once (Reply).
+    virtual std::optional<Response> handle(const Request &request, Handling &handling) = 0;
 
     /// Called on the worker's thread after HttpWorker::wake().
     virtual void woken() = 0;

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace nesoi
 {
@@ -18,18 +19,6 @@ constexpr int maxFields = 100;
 constexpr const char *lineEnds = "Lines of a request must end in CRLF.";
 constexpr qsizetype maxHost = 300;
 constexpr qsizetype maxLengthDigits = 18; // Always fits into a qint64.
-
-/// The fields that the API reads: RequestHead::forwarded.
-constexpr std::array<QByteArrayView, 10> essentialFields{"access-control-request-method",
-                                                         "if-match",
-                                                         "if-none-match",
-                                                         "last-event-id",
-                                                         "origin",
-                                                         "prefer",
-                                                         "webhook-id",
-                                                         "x-forwarded-host",
-                                                         "x-forwarded-prefix",
-                                                         "x-forwarded-proto"};
 
 /// The places where an octet is allowed (RFC 9110, 5.6.2 and 5.5; RFC 3986, 3.2).
 enum : quint8 { TokenOctet = 1, ValueOctet = 2, TargetOctet = 4, HostOctet = 8 };
@@ -122,6 +111,7 @@ struct Fields {
     std::optional<QByteArrayView> host;
     std::optional<QByteArray> transferEncoding;
     std::optional<QByteArray> contentEncoding;
+    bool hasAuthorization = false;
     bool close = false;
     bool keepAlive = false;
     bool upgrade = false;
@@ -149,33 +139,29 @@ std::optional<Problem> parseRequestLine(QByteArrayView line, RequestHead &head)
     if (version[5] != '1')
         return Problem{505, "http-version", "Nesoi speaks HTTP/1.1: use that version."};
     head.http10 = version[7] == '0';
-    head.forwarded.append(head.method).append(" / HTTP/1.1\r\n");
+    // Qt gets the origin-form. It would take the first segment of a path such as "//app" for a host.
+    const auto absolute = parseAbsoluteForm(head.target);
+    const QByteArrayView path = absolute ? absolute->rest : head.target;
+    head.forwarded.append(head.method).append(path.startsWith("//") ? " //node" : path.startsWith('/') ? " " : " /");
+    head.forwarded.append(path).append(' ').append(version).append("\r\n");
     return std::nullopt;
 }
 
-bool isEssential(QByteArrayView name)
+/// Notes a field that is not only for the transport, and forwards it.
+std::optional<Problem> forwardField(QByteArrayView name, QByteArrayView value, RequestHead &head, Fields &fields)
 {
-    return std::ranges::any_of(essentialFields, [name](QByteArrayView field) { return isSameToken(name, field); });
-}
-
-/// Notes the fields that say who sends the request.
-std::optional<Problem> noteClient(QByteArrayView name, QByteArrayView value, RequestHead &head)
-{
-    if (isSameToken(name, "authorization")) {
-        if (!head.authorization.isEmpty())
+    if (isSameToken(name, "host")) {
+        if (fields.host)
+            return badRequest("Host occurs twice: send it once.");
+        fields.host = value;
+    } else if (isSameToken(name, "authorization")) {
+        if (std::exchange(fields.hasAuthorization, !value.isEmpty()))
             return badRequest("Authorization occurs twice: send it once.");
-        head.authorization = value;
-    } else if (isSameToken(name, "content-type")) {
-        head.contentType = value;
-    } else if (isSameToken(name, "origin")) {
-        head.hasOrigin = true;
-    } else if (isSameToken(name, "accept-language")) {
-        head.hasLanguage = true;
-    } else if (isSameToken(name, "sec-fetch-mode")) {
-        head.hasFetchMode = true;
-    } else if (isSameToken(name, "sec-fetch-site")) {
-        head.fetchSite = value;
+    } else if (isSameToken(name, "cookie")) { // Nesoi sets none. Those of other programs can be too long for Qt.
+        return std::nullopt;
     }
+    head.forwarded.append(name).append(':').append(value).append("\r\n");
+    ++head.forwardedFields;
     return std::nullopt;
 }
 
@@ -189,10 +175,6 @@ std::optional<Problem> noteField(QByteArrayView name, QByteArrayView value, Requ
         addToList(fields.transferEncoding, value);
     } else if (isSameToken(name, "content-encoding")) {
         addToList(fields.contentEncoding, value);
-    } else if (isSameToken(name, "host")) {
-        if (fields.host)
-            return badRequest("Host occurs twice: send it once.");
-        fields.host = value;
     } else if (isSameToken(name, "connection")) {
         fields.close |= listHolds(value, "close");
         fields.keepAlive |= listHolds(value, "keep-alive");
@@ -205,7 +187,7 @@ std::optional<Problem> noteField(QByteArrayView name, QByteArrayView value, Requ
                            "The only expectation that Nesoi supports is 100-continue: leave Expect out."};
         head.expectsContinue = true;
     } else {
-        return noteClient(name, value, head);
+        return forwardField(name, value, head, fields);
     }
     return std::nullopt;
 }
@@ -216,8 +198,6 @@ std::optional<Problem> parseField(QByteArrayView line, RequestHead &head, Fields
     if (auto problem = checkField(line))
         return problem;
     const qsizetype colon = line.indexOf(':');
-    if (isEssential(line.first(colon)))
-        head.forwarded.append(line).append("\r\n");
     return noteField(line.first(colon), line.sliced(colon + 1).trimmed(), head, fields);
 }
 
@@ -314,6 +294,7 @@ ParsedHead parseRequestHead(QByteArrayView input, qint64 maxHead)
 
     RequestHead head;
     head.size = found + end.size();
+    head.forwarded.reserve(head.size);
     QByteArrayView lines = input.first(found + 2);
     Fields fields;
     for (int line = 0; !lines.isEmpty(); ++line) {
@@ -330,7 +311,6 @@ ParsedHead parseRequestHead(QByteArrayView input, qint64 maxHead)
     }
     if (auto problem = parseFields(fields, head))
         return *std::move(problem);
-    head.forwarded.append("\r\n");
     return head;
 }
 

@@ -22,24 +22,17 @@ struct RequestHead {
     /// The host of an absolute-form target, otherwise the Host field (letters, digits, ".-_:[]%" only). Empty if
     /// HTTP/1.0 has none.
     QByteArrayView host;
-    /// The request for QHttpServer, which is slow for each byte: "METHOD / HTTP/1.1", the fields that the API reads and
-    /// an empty line. The API gets the target and the body without QHttpServer.
+    /// The request line and the fields for QHttpServer, without the empty line. It lacks Cookie and the fields that
+    /// concern only the transport. Qt would act on some of them, such as Upgrade and Expect.
     QByteArray forwarded;
+    int forwardedFields = 0; ///< Their number.
     qsizetype size = 0; ///< Bytes of the head, the empty line at its end included.
     qint64 contentLength = 0; ///< Bytes of the body that follows; 0 if it is chunked.
-    QByteArrayView contentType; ///< The value of Content-Type; empty: there is none.
     bool isChunked = false; ///< A chunked body follows (see ChunkedBody).
     bool isGzip = false; ///< The body is compressed (see decompressGzip()).
     bool keepAlive = true; ///< The client wants to send more requests on this connection.
     bool http10 = false;
     bool expectsContinue = false; ///< The client waits for "100 Continue" before it sends the body.
-
-    // Who sends the request:
-    QByteArrayView authorization; ///< The value of Authorization; empty: there is none.
-    bool hasOrigin = false; ///< A web page sends it, to another origin or to write.
-    bool hasLanguage = false; ///< Accept-Language, which browsers always send.
-    bool hasFetchMode = false; ///< Sec-Fetch-Mode. No page can set fields that begin with "Sec-".
-    QByteArrayView fetchSite; ///< The value of Sec-Fetch-Site.
 
     /// Returns whether the method changes nothing: GET, HEAD or OPTIONS.
     [[nodiscard]] bool isReading() const { return method == "GET" || method == "HEAD" || method == "OPTIONS"; }

@@ -3,6 +3,8 @@
 
 #include "http/response.h"
 
+#include <charconv>
+
 namespace nesoi
 {
 
@@ -25,35 +27,45 @@ Response Response::refusal(const Problem &problem)
     return response;
 }
 
-void Response::addField(QByteArrayView name, QByteArrayView value)
+ResponseHead::ResponseHead(const Response &response, QByteArrayView date, bool close, bool http10, bool toHead)
+    : m_status(response.status)
 {
-    fields.append(name).append(": ").append(value).append("\r\n");
-}
-
-QByteArray printHead(const Response &response, QByteArrayView date, bool close, bool http10, bool toHead)
-{
-    QByteArray head;
-    head.reserve(256 + response.fields.size());
-    head.append("HTTP/1.1 ").append(QByteArray::number(response.status)).append(' ');
-    head.append(reasonPhrase(response.status)).append("\r\nDate: ").append(date).append("\r\n");
+    const auto add = [this](QByteArrayView name, QByteArrayView value) { m_fields.emplace_back(name, value); };
+    add("Date", date);
     if (response.hasBody()) {
-        head.append("Content-Type: ").append(response.contentType).append("\r\n");
+        add("Content-Type", response.contentType);
+        const char *const end = std::to_chars(m_length.begin(), m_length.end(), response.body.size()).ptr;
         if (!response.isStream && !toHead)
-            head.append("Content-Length: ").append(QByteArray::number(response.body.size())).append("\r\n");
+            add("Content-Length", QByteArrayView(m_length.data(), end));
         else if (response.isStream && !http10 && !toHead)
-            head.append("Transfer-Encoding: chunked\r\n");
+            add("Transfer-Encoding", "chunked");
     }
     if (!response.entityTag.isNull())
-        head.append("ETag: ").append(response.entityTag).append("\r\n");
+        add("ETag", response.entityTag);
     // Clients that cache a response must revalidate it with its ETag.
-    head.append(response.isPrivate ? "Cache-Control: private, no-cache\r\n" : "Cache-Control: no-cache\r\n");
-    head.append(response.fields);
-    if (close)
-        head.append("Connection: close\r\n");
-    else if (http10)
-        head.append("Connection: keep-alive\r\n");
-    head.append("\r\n");
-    return head;
+    add("Cache-Control", response.isPrivate ? "private, no-cache" : "no-cache");
+    for (const auto &[name, value] : response.fields)
+        add(name, value);
+    if (close || http10)
+        add("Connection", close ? "close" : "keep-alive");
+}
+
+qsizetype ResponseHead::maxSize() const
+{
+    qsizetype size = 96;
+    for (const auto &[name, value] : m_fields)
+        size += name.size() + value.size() + 4;
+    return size;
+}
+
+QByteArray ResponseHead::print() const
+{
+    QByteArray text;
+    text.reserve(maxSize());
+    text.append("HTTP/1.1 ").append(QByteArray::number(m_status)).append(' ').append(reasonPhrase(m_status));
+    for (const auto &[name, value] : m_fields)
+        text.append("\r\n").append(name).append(": ").append(value);
+    return std::move(text.append("\r\n\r\n"));
 }
 
 } // namespace nesoi

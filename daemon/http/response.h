@@ -6,17 +6,25 @@
 #include "resource/problem.h"
 
 #include <QByteArray>
+#include <QVarLengthArray>
+
+#include <array>
+#include <utility>
+#include <vector>
 
 namespace nesoi
 {
 
+/// Names and values. The names are literals.
+using HeaderFields = std::vector<std::pair<QByteArrayView, QByteArray>>;
+
 /// An HTTP response before it is serialized.
 struct Response {
     int status = 200;
-    QByteArray contentType{"application/json"};
+    QByteArray contentType = QByteArrayLiteral("application/json");
     QByteArray body{}; ///< Shared, never copied. The same for HEAD as for GET: the transport leaves it out.
     QByteArray entityTag{}; ///< With its quotes; null if there is none.
-    QByteArray fields{}; ///< Further header fields, each "Name: value\r\n".
+    HeaderFields fields{}; ///< Further ones.
     /// The body is only the beginning: HttpWorker::stream() sends more, endStream() ends it. (HTTP/1.1: in chunks;
     /// HTTP/1.0: until the connection closes.)
     bool isStream = false;
@@ -27,14 +35,30 @@ struct Response {
     [[nodiscard]] static Response refusal(const Problem &problem);
     [[nodiscard]] bool hasBody() const { return status != 204 && status != 304; }
 
-    void addField(QByteArrayView name, QByteArrayView value);
+    void addField(QByteArrayView name, QByteArray value) { fields.emplace_back(name, std::move(value)); }
 };
 
-/// Returns the status line and header fields of a response, the empty line included. date: an HTTP date (RFC 9110,
-/// 5.6.7). close: the connection is closed afterwards. http10: the client uses HTTP/1.0, which needs a Connection field
-/// to keep the connection and does not know chunks. toHead: the response to a HEAD. It has no Content-Length, because
-/// `curl -X HEAD` would wait for that many bytes. So the connection must be closed, which ends the response for such
-/// clients, too.
-[[nodiscard]] QByteArray printHead(const Response &response, QByteArrayView date, bool close, bool http10, bool toHead);
+/// The status and all header fields of a response, which must outlive it.
+class ResponseHead
+{
+public:
+    /// date: an HTTP date (RFC 9110, 5.6.7). close: the connection is closed afterwards. http10: the client uses
+    /// HTTP/1.0, which needs a Connection field to keep the connection and does not know chunks. toHead: the response
+    /// to a HEAD. It has no Content-Length, because `curl -X HEAD` would wait for that many bytes. So the connection
+    /// must be closed, which ends the response for such clients, too.
+    ResponseHead(const Response &response, QByteArrayView date, bool close, bool http10, bool toHead);
+    Q_DISABLE_COPY_MOVE(ResponseHead)
+
+    [[nodiscard]] int status() const { return m_status; }
+    [[nodiscard]] const auto &fields() const { return m_fields; }
+    [[nodiscard]] qsizetype maxSize() const; ///< Of its text.
+    /// Returns its text, the empty line included. This is for responses that have no QHttpServerResponder.
+    [[nodiscard]] QByteArray print() const;
+
+private:
+    int m_status;
+    std::array<char, 20> m_length{}; ///< The digits of Content-Length.
+    QVarLengthArray<std::pair<QByteArrayView, QByteArrayView>, 12> m_fields;
+};
 
 } // namespace nesoi

@@ -3,10 +3,7 @@
 
 #include "rest/read.h"
 
-#include "http/httpserveradapter.h"
-
 #include <QByteArray>
-#include <QHttpServerRequest>
 
 #include <algorithm>
 
@@ -133,8 +130,9 @@ std::optional<std::chrono::seconds> readSeconds(const QByteArray &digits)
 
 } // namespace
 
-Result<Read, Problem> Read::of(const ResourcePath &path, const Target &target, const Request &request)
+Result<Read, Problem> Read::of(const ResourcePath &path, const Request &request)
 {
+    const Target &target = request.target;
     Read read{.path = path};
     if (!path.isRecord()) {
         auto selection = target.selection();
@@ -152,11 +150,11 @@ Result<Read, Problem> Read::of(const ResourcePath &path, const Target &target, c
         if (!read.seen)
             return Problem{400, "bad-query", "?seen must be the ETag of an application, a host or a web-hook."};
     }
-    auto conditions = parseConditions(request.message);
+    auto conditions = parseConditions(request);
     if (!conditions)
         return conditions.error();
     read.conditions = *std::move(conditions);
-    read.wait = waitPreference(request.message.value("Prefer"));
+    read.wait = waitPreference(request.field("Prefer").value_or(QByteArray()));
     return read;
 }
 
@@ -197,17 +195,15 @@ bool Read::isUnchanged(const Response &response) const
     return known.matches(firstPart(response.entityTag)); // Only refreshes of hosts.
 }
 
-Result<Precondition, Problem> parseConditions(const QHttpServerRequest &message)
+Result<Precondition, Problem> parseConditions(const Request &request)
 {
     Precondition conditions;
-    const auto read = [&message](const char *field, std::optional<EntityTagList> &list) {
-        const QByteArray value = message.value(field);
+    const auto read = [&request](const char *field, std::optional<EntityTagList> &list) {
+        const auto value = request.field(field);
         // An empty field is invalid. Otherwise a client that has lost its tag would overwrite changes that it has never
         // seen.
-        if (value.isEmpty() && !hasHeader(message, field))
-            return true;
-        list = EntityTagList::parse(value);
-        return list.has_value();
+        list = value ? EntityTagList::parse(*value) : std::nullopt;
+        return list || !value;
     };
     if (!read("If-Match", conditions.ifMatch) || !read("If-None-Match", conditions.ifNoneMatch))
         return Problem{400, "bad-condition",

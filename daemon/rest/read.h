@@ -5,10 +5,10 @@
 
 #include "http/requesthandler.h"
 #include "http/response.h"
+#include "http/target.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"
 #include "rest/access/tokenindex.h"
-#include "rest/target.h"
 #include "result.h"
 #include "store/entitytag.h"
 #include "store/store.h"
@@ -19,8 +19,6 @@
 #include <iterator>
 #include <optional>
 #include <vector>
-
-class QHttpServerRequest;
 
 namespace nesoi
 {
@@ -39,14 +37,12 @@ struct Read {
     bool isOfFile = false; ///< Of an Application: only its bare file.
 
     Precondition conditions{};
-    QByteArray baseUrl{}; ///< The beginning of links: baseUrl().
-    QByteArray crossOrigin{}; ///< CrossOrigin::fields().
+    QByteArray baseUrl{}; ///< The beginning of links: ApiCall::baseUrl().
     std::optional<std::chrono::seconds> wait{}; ///< Prefer: wait.
     TokenPointer access{}; ///< The client's token. Members of a collection that it may not read are left out.
 
     /// Creates a read from a request. Returns a 400 Problem if the query or a condition is invalid.
-    [[nodiscard]] static Result<Read, Problem> of(const ResourcePath &path, const Target &target,
-                                                  const Request &request);
+    [[nodiscard]] static Result<Read, Problem> of(const ResourcePath &path, const Request &request);
 
     /// Returns whether the client may read all members of the collection.
     [[nodiscard]] bool mayReadAll() const;
@@ -75,7 +71,7 @@ template <typename Member>
 }
 
 /// Parses If-Match and If-None-Match. Returns a 400 Problem if one of them is malformed.
-[[nodiscard]] Result<Precondition, Problem> parseConditions(const QHttpServerRequest &message);
+[[nodiscard]] Result<Precondition, Problem> parseConditions(const Request &request);
 
 /// Evaluates the conditions of a GET, given the tag of its response. Returns a 304, a 412, or nothing if the response
 /// should be sent (RFC 9110, 13.2.2).

@@ -3,8 +3,8 @@
 
 #include "access/clusterkeys.h"
 #include "eventclient.h"
-#include "http/httpmetrics.h"
 #include "nodeprocess.h"
+#include "rest/routes.h"
 #include "restclient.h"
 #include "store/hybridclock.h"
 
@@ -160,42 +160,47 @@ Expectation fixed(const char *path, Statuses get, Statuses others, Statuses post
         {{"GET", get}, {"OPTIONS", all(204)}, {"PUT", others}, {"POST", post}, {"DELETE", others}, {"PATCH", others}}};
 }
 
-std::map<Route, Expectation> expectations()
+/// Returns an expectation for each pattern of the route table, and for a path without a route.
+std::map<QByteArray, Expectation> expectations()
 {
     Expectation hookTest = resource("/app/there/web-hooks/hook/test", 405, 200, 405);
     hookTest.methods["GET"] = readers(405);
+    Expectation noVersion = resource("/app/there/history/none", 405, 405, 405);
+    noVersion.methods["GET"] = readers(404);
     Expectation nothing = fixed("/nothing", anyToken(404), anyToken(404), anyToken(404));
     nothing.methods["OPTIONS"] = all(404);
     return {
-        {Route::Other, nothing},
-        {Route::Index, fixed("/", anyToken(200), anyToken(405), anyToken(405))},
-        {Route::Applications, resource("/app", 405, 405, 405)},
-        {Route::Application, resource("/app/there", 200, 405, 204)},
-        {Route::ConfigFile, resource("/app/there/config", 200, 405, 405)},
-        {Route::Services, resource("/srv", 405, 405, 405)},
-        {Route::Service, resource("/srv/there", 405, 405, 405)},
-        {Route::Host, resource("/srv/there/host", 200, 405, 204)},
-        {Route::Hooks, resource("/app/there/web-hooks", 405, 201, 405)},
-        {Route::Hook, resource("/app/there/web-hooks/hook", 200, 405, 204)},
-        {Route::HookDeliveries, resource("/app/there/web-hooks/hook/deliveries", 405, 405, 405)},
-        {Route::HookTest, hookTest},
-        {Route::AllHooks, resource("/web-hooks", 405, 405, 405)},
-        {Route::Tokens, ofTokens("/tokens", 405, 405)},
-        {Route::Token, ofTokens("/tokens/there", 200, 204)},
-        {Route::History, resource("/app/there/history", 405, 405, 405)},
-        {Route::AllHistory, fixed("/history", readers(200), readers(405), readers(405))},
-        {Route::Export, fixed("/export", readers(200), readers(405), readers(405))},
-        {Route::Import, fixed("/import", writers(405), writers(405), writers(400))},
-        {Route::Search, fixed("/search", readers(400), readers(405), readers(405))},
-        {Route::Cluster, fixed("/cluster", anyToken(200), anyToken(405), anyToken(405))},
-        {Route::Compare, fixed("/cluster/compare", all(405), all(405), all(403))},
-        {Route::HookPeers, fixed("/cluster/hooks", all(405), all(405), all(403))},
-        {Route::HistoryPeers, fixed("/cluster/history", all(405), all(405), all(403))},
-        {Route::Events, fixed("/events", readers(200), readers(405), readers(405))},
-        {Route::Discovery, fixed("/discovery/prometheus", readers(200), readers(405), readers(405))},
-        {Route::Livez, fixed("/livez", all(200), all(405), all(405))},
-        {Route::Readyz, fixed("/readyz", all(200), all(405), all(405))},
-        {Route::Metrics, fixed("/metrics", readers(200), readers(405), readers(405))},
+        {"other", nothing},
+        {"/", fixed("/", anyToken(200), anyToken(405), anyToken(405))},
+        {"/app", resource("/app", 405, 405, 405)},
+        {"/app/{name}", resource("/app/there", 200, 405, 204)},
+        {"/app/{name}/config", resource("/app/there/config", 200, 405, 405)},
+        {"/srv", resource("/srv", 405, 405, 405)},
+        {"/srv/{name}", resource("/srv/there", 405, 405, 405)},
+        {"/srv/{name}/{host}", resource("/srv/there/host", 200, 405, 204)},
+        {"/{subject}/web-hooks", resource("/app/there/web-hooks", 405, 201, 405)},
+        {"/{subject}/web-hooks/{hook}", resource("/app/there/web-hooks/hook", 200, 405, 204)},
+        {"/{subject}/web-hooks/{hook}/deliveries", resource("/app/there/web-hooks/hook/deliveries", 405, 405, 405)},
+        {"/{subject}/web-hooks/{hook}/test", hookTest},
+        {"/web-hooks", resource("/web-hooks", 405, 405, 405)},
+        {"/tokens", ofTokens("/tokens", 405, 405)},
+        {"/tokens/{name}", ofTokens("/tokens/there", 200, 204)},
+        {"/{resource}/history", resource("/app/there/history", 405, 405, 405)},
+        {"/{resource}/history/{version}", noVersion},
+        {"/openapi.json", fixed("/openapi.json", anyToken(200), anyToken(405), anyToken(405))},
+        {"/history", fixed("/history", readers(200), readers(405), readers(405))},
+        {"/export", fixed("/export", readers(200), readers(405), readers(405))},
+        {"/import", fixed("/import", writers(405), writers(405), writers(400))},
+        {"/search", fixed("/search", readers(400), readers(405), readers(405))},
+        {"/cluster", fixed("/cluster", anyToken(200), anyToken(405), anyToken(405))},
+        {"/cluster/compare", fixed("/cluster/compare", all(405), all(405), all(403))},
+        {"/cluster/hooks", fixed("/cluster/hooks", all(405), all(405), all(403))},
+        {"/cluster/history", fixed("/cluster/history", all(405), all(405), all(403))},
+        {"/events", fixed("/events", readers(200), readers(405), readers(405))},
+        {"/discovery/prometheus", fixed("/discovery/prometheus", readers(200), readers(405), readers(405))},
+        {"/livez", fixed("/livez", all(200), all(405), all(405))},
+        {"/readyz", fixed("/readyz", all(200), all(405), all(405))},
+        {"/metrics", fixed("/metrics", readers(200), readers(405), readers(405))},
     };
 }
 
@@ -295,21 +300,18 @@ bool TestAccess::awaitWaitingReads(int count) const
 
 void TestAccess::everyRequestNeedsItsRight_data()
 {
-    QTest::addColumn<int>("route");
+    QTest::addColumn<QByteArray>("pattern");
     const auto all = expectations();
-    for (int i = 0; i < int(Route::Count); ++i) {
-        const auto route = Route(i);
-        if (route == Route::Waiting) // These are reads of the other routes.
-            continue;
-        QVERIFY2(all.contains(route), "A route has no entry in expectations().");
-        QTest::newRow(all.at(route).path) << i;
-    }
+    for (const Route &route : routes())
+        QVERIFY2(all.contains(route.pattern), "A route has no entry in expectations().");
+    for (const auto &[pattern, expectation] : all)
+        QTest::newRow(expectation.path) << pattern;
 }
 
 void TestAccess::everyRequestNeedsItsRight()
 {
-    QFETCH(const int, route);
-    const Expectation expectation = expectations().at(Route(route));
+    QFETCH(const QByteArray, pattern);
+    const Expectation expectation = expectations().at(pattern);
     const std::array<QByteArray, clients.size()> tokens{"",
                                                         "nesoi_unknown",
                                                         m_node->createToken("powerless", R"({"/": "none"})"),

@@ -89,7 +89,7 @@ public:
     {
     }
 
-    std::optional<Response> handle(const Request &request, Route &) override
+    std::optional<Response> handle(const Request &request, Handling &) override
     {
         m_log.note("handle", request.token);
         if (m_isInTask)

@@ -707,7 +707,7 @@ void TestRest::headAnswersAsGetWithoutABody()
     m_client->put("/app/h/web-hooks/h", hookBody("h"));
     RawResponse got = m_client->get(target, fields);
     RawResponse headed = m_client->head(target, fields);
-    // The response to a HEAD has no Content-Length (see printHead()), and the connection is closed instead.
+    // The response to a HEAD has no Content-Length (see ResponseHead), and the connection is closed instead.
     const auto framesBody
         = [](const auto &field) { return field.first == "Content-Length" || field.first == "Connection"; };
     QCOMPARE(std::erase_if(got.fields, framesBody), std::erase_if(headed.fields, framesBody));

@@ -92,8 +92,10 @@ void TestStatus::theRootTellsWhatThereIs()
     QCOMPARE(jsonOf(root)["name"_L1].toString(), u"nesoi"_s);
     const QJsonArray resources = jsonOf(root)["resources"_L1].toArray();
     QVERIFY(resources.size() >= 6);
-    for (const QJsonValue &resource : resources)
-        QCOMPARE(m_client->head(resource.toString().toLatin1()).status, 200); // GET /events would not end.
+    for (const QJsonValue &resource : resources) { // GET /events would not end.
+        const QByteArray path = resource.toString().toLatin1();
+        QCOMPARE(m_client->head(path + "?q=text").status, path == "/import" ? 405 : 200);
+    }
 }
 
 void TestStatus::theNodeIsLiveAndReady_data()

@@ -5,7 +5,7 @@
 #include "history/historycodec.h"
 #include "rest/exportfile.h"
 #include "rest/handlers/historyhandler.h"
-#include "rest/routing.h"
+#include "rest/routes.h"
 
 using namespace nesoi;
 
@@ -45,11 +45,13 @@ void fuzzTime(QByteArrayView input)
         require(time->toUpdatedAt().first(10) == input.first(10), "the day stays");
 }
 
-/// Finds a version of a resource in a path.
+/// Finds the route and the resource of a path.
 void fuzzRoute(QByteArrayView input)
 {
-    const RouteMatch match = matchRoute('/' + input.toByteArray());
-    require(match.route != Route::History || (match.path && match.path->isRecord()), "only resources have versions");
+    const RouteMatch match = matchRoute(std::nullopt, '/' + input.toByteArray());
+    require((match.route == nullptr) == match.problem.has_value(), "a path has a route or a problem");
+    const bool isOfHistory = routeLabels().at(qsizetype(match.label)) == "/{resource}/history";
+    require(!isOfHistory || (match.resource && match.resource->isRecord()), "only resources have versions");
 }
 
 } // namespace

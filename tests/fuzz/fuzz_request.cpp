@@ -7,6 +7,7 @@
 #include "fuzzing.h"
 #include "http/requestbody.h"
 #include "http/requesthead.h"
+#include "http/target.h"
 #include "resource/canonicaljson.h"
 #include "resource/resourcepath.h"
 #include "rest/handlers/textsearch.h"
@@ -14,7 +15,6 @@
 #include "rest/read.h"
 #include "rest/streams/eventfilter.h"
 #include "rest/streams/eventstreams.h"
-#include "rest/target.h"
 
 #include <algorithm>
 #include <array>

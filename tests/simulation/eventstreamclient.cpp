@@ -3,8 +3,8 @@
 
 #include "eventstreamclient.h"
 
+#include "http/target.h"
 #include "resource/canonicaljson.h"
-#include "rest/target.h"
 #include "store/entitytag.h"
 
 namespace nesoi::simulation

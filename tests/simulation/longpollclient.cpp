@@ -3,7 +3,7 @@
 
 #include "longpollclient.h"
 
-#include "rest/target.h"
+#include "http/target.h"
 
 namespace nesoi::simulation
 {

@@ -193,7 +193,7 @@ void LongPollsTest::aReadThatIsNewsIsAnsweredAtOnce()
     const auto response = begin(1, "/app/a", 10s, "other");
     QVERIFY(response);
     QCOMPARE(response->status, 200);
-    QCOMPARE(response->fields, QByteArray("Preference-Applied: wait=10\r\n"));
+    QCOMPARE(response->fields, HeaderFields({{"Preference-Applied", "wait=10"}}));
     QCOMPARE(m_state->waitingReads, 0);
 }
 
@@ -220,7 +220,7 @@ void LongPollsTest::aReadIsAnsweredWhenItsPathChanges()
     ++m_numbers[path];
     change(changed);
     QCOMPARE(m_answers.at(1).status, 200);
-    QCOMPARE(m_answers.at(1).fields, QByteArray("Preference-Applied: wait=10\r\n"));
+    QCOMPARE(m_answers.at(1).fields, HeaderFields({{"Preference-Applied", "wait=10"}}));
     QCOMPARE(m_state->waitingReads, 0);
 }
 
@@ -286,7 +286,7 @@ void LongPollsTest::aReadEndsWhenItsTimeIsUp()
     QVERIFY(m_answers.empty());
     pass(1ms);
     QCOMPARE(m_answers.at(1).status, 304);
-    QCOMPARE(m_answers.at(1).fields, QByteArray("Preference-Applied: wait=3\r\n"));
+    QCOMPARE(m_answers.at(1).fields, HeaderFields({{"Preference-Applied", "wait=3"}}));
     QVERIFY(!m_reads->nextDeadline());
 }
 
@@ -424,7 +424,7 @@ void LongPollsTest::aVersionThatIsNotHereYetIsWaitedFor()
     QVERIFY(m_answers.empty());
     change("/app/a");
     QCOMPARE(m_answers.at(1).status, 200);
-    QCOMPARE(m_answers.at(1).fields, QByteArray());
+    QCOMPARE(m_answers.at(1).fields, HeaderFields());
     QCOMPARE(beginUnseen(2, "/app/a")->status, 200);
 }
 
@@ -447,7 +447,7 @@ void LongPollsTest::aVersionThatDoesNotComeIsWaitedForASecond()
     QVERIFY(m_answers.empty());
     pass(1ms);
     QCOMPARE(m_answers.at(1).status, 503);
-    QVERIFY(m_answers.at(1).fields.contains("Retry-After: 1\r\n"));
+    QCOMPARE(m_answers.at(1).fields.at(0), HeaderFields::value_type("Retry-After", "1"));
     QVERIFY(!m_reads->nextDeadline());
 }
 

@@ -51,8 +51,8 @@ private Q_SLOTS:
     void takesEveryFormOfTarget_data();
     void takesEveryFormOfTarget();
     void sizeEndsBeforeTheBody();
-    void theEssenceIsWhatTheApiReads();
-    void notesWhoSendsTheRequest();
+    void forwardsAllButTheFieldsOfTheTransport();
+    void refusesTwoAuthorizations();
     void aHeadIsIncompleteUntilItsLastByte();
     void refusesMalformedRequestLines_data();
     void refusesMalformedRequestLines();
@@ -134,27 +134,23 @@ void TestRequestHead::sizeEndsBeforeTheBody()
     QCOMPARE(head(text + "{}\r\n\r\n{GET / HTTP/1.1\r\n\r\n").size, text.size());
 }
 
-void TestRequestHead::theEssenceIsWhatTheApiReads()
+void TestRequestHead::forwardsAllButTheFieldsOfTheTransport()
 {
     const RequestHead parsed = head("PUT /app/dm?x HTTP/1.1\r\nHost: node\r\nUser-Agent: curl\r\nIF-match:  \"1\" \r\n"
                                     "If-Match:\r\nContent-Type: text/plain\r\nX-Forwarded-For: 10.0.0.9\r\n"
-                                    "X-Forwarded-Proto: https\r\ncontent-length: 3\r\n\r\n{} ");
+                                    "X-Forwarded-Proto: https\r\ncontent-length: 3\r\nExpect: 100-continue\r\n"
+                                    "Connection: Upgrade\r\nUpgrade: h2c\r\nCookie: a=b\r\n\r\n{} ");
     QCOMPARE(parsed.forwarded,
-             QByteArray("PUT / HTTP/1.1\r\nIF-match:  \"1\" \r\nIf-Match:\r\nX-Forwarded-Proto: https\r\n\r\n"));
-    QCOMPARE(head("GET /app HTTP/1.0\r\n\r\n").forwarded, QByteArray("GET / HTTP/1.1\r\n\r\n"));
+             QByteArray("PUT /app/dm?x HTTP/1.1\r\nHost:node\r\nUser-Agent:curl\r\nIF-match:\"1\"\r\nIf-Match:\r\n"
+                        "Content-Type:text/plain\r\nX-Forwarded-For:10.0.0.9\r\nX-Forwarded-Proto:https\r\n"));
+    QCOMPARE(parsed.forwardedFields, 7);
+    QCOMPARE(head("GET /app HTTP/1.0\r\n\r\n").forwarded, QByteArray("GET /app HTTP/1.0\r\n"));
+    QCOMPARE(head("GET http://node?x HTTP/1.0\r\n\r\n").forwarded, QByteArray("GET /?x HTTP/1.0\r\n"));
 }
 
-void TestRequestHead::notesWhoSendsTheRequest()
+void TestRequestHead::refusesTwoAuthorizations()
 {
-    const QByteArray text = requestWith("authorization:  Bearer x \r\nOrigin:\r\nAccept-Language:\r\n"
-                                        "Sec-Fetch-Mode: cors\r\nSec-Fetch-Site: none\r\n");
-    const RequestHead page = head(text);
-    QCOMPARE(page.authorization, "Bearer x");
-    QVERIFY(page.hasOrigin && page.hasLanguage && page.hasFetchMode);
-    QCOMPARE(page.fetchSite, "none");
-    const QByteArray plain = requestWith("");
-    const RequestHead curl = head(plain);
-    QVERIFY(curl.authorization.isEmpty() && !curl.hasOrigin && !curl.hasLanguage && !curl.hasFetchMode);
+    QCOMPARE(verdict(requestWith("Authorization: Bearer x\r\n")), 0);
     QCOMPARE(verdict(requestWith("Authorization: Bearer x\r\nAuthorization: Bearer x\r\n")), 400);
 }
 

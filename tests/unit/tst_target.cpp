@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/target.h"
+#include "http/target.h"
 
 #include "resource/resourcepath.h"
 

@@ -3,7 +3,6 @@
 
 #include "rest/access/accesscontrol.h"
 
-#include "http/requesthandler.h"
 #include "logging.h"
 #include "rest/streams/eventfilter.h"
 
@@ -86,13 +85,6 @@ QByteArrayList ownNames(const QByteArray &publicUrl)
             QUrl::fromEncoded(publicUrl).host(QUrl::EncodeUnicode).toLower().toUtf8()};
 }
 
-/// Returns whether everybody may send the request. Messages between nodes are protected by the cluster's key.
-bool isPublic(const RequestHead &head, Route route)
-{
-    return head.method == "OPTIONS" || route == Route::Livez || route == Route::Readyz || route == Route::Compare
-        || route == Route::HookPeers || route == Route::HistoryPeers;
-}
-
 QByteArray named(Right right, const QByteArray &path)
 {
     return '`' + toText(right).toByteArray() + "` on " + path;
@@ -114,18 +106,13 @@ std::optional<QByteArray> missingRightToWatch(const AccessRules &rules, const Re
 }
 
 /// Returns the right that is missing to access a resource or a collection.
-std::optional<QByteArray> missingRight(const AccessRules &rules, const RequestHead &head, const RouteMatch &match)
+std::optional<QByteArray> missingRight(const AccessRules &rules, const RequestHead &head, const ResourcePath &path)
 {
-    const ResourcePath &path = *match.path;
     const Right right = head.isReading() ? Right::Read : Right::Write;
     const bool isAllowed = path.isRecord() ? rules.allows(right, path.text())
         : head.isReading()                 ? rules.allowsSomeBelow(scopeOf(path), right)
                                            : rules.allowsAllBelow(scopeOf(path), right);
-    if (!isAllowed)
-        return named(right, path.text());
-    const bool isRegistration
-        = path.isOfHooks() && match.route != Route::HookTest && (head.method == "PUT" || head.method == "POST");
-    return isRegistration ? missingRightToWatch(rules, path.subject()) : std::nullopt;
+    return isAllowed ? std::nullopt : std::optional(named(right, path.text()));
 }
 
 /// Returns the right that is missing to read what a client selects with ?path=. mustBeAll: the client must be able to
@@ -146,26 +133,40 @@ std::optional<QByteArray> missingSelection(const AccessRules &rules, const Targe
     return std::nullopt;
 }
 
-std::optional<QByteArray> missingRight(const Token &token, const RequestHead &head, const Target &target,
-                                       const RouteMatch &match)
+std::optional<QByteArray> missingRight(const Token &token, const Request &request, Access needed,
+                                       const std::optional<ResourcePath> &resource)
 {
-    if (match.path)
-        return missingRight(token.rules, head, match);
-    if (match.route == Route::Events || match.route == Route::AllHistory || match.route == Route::Export
-        || match.route == Route::Search) {
-        // A backup without some resources would look complete.
-        const bool isBackup = match.route == Route::Export || (match.route == Route::AllHistory && target.value("at"));
-        return missingSelection(token.rules, target, isBackup);
+    const AccessRules &rules = token.rules;
+    const auto unless = [](bool isAllowed, Right right, const char *path) {
+        return isAllowed ? std::nullopt : std::optional(named(right, path));
+    };
+    switch (needed) {
+    case Access::Resource:
+    case Access::Registration: {
+        const auto missing = missingRight(rules, request.head, *resource);
+        const bool isRegistration = needed == Access::Registration && !request.head.isReading();
+        return isRegistration && !missing ? missingRightToWatch(rules, resource->subject()) : missing;
     }
-    if (match.route == Route::Import && !token.rules.allowsSomeBelow("/", Right::Write))
-        return named(Right::Write, "/");
-    if (match.route == Route::Discovery)
-        return token.rules.allowsSomeBelow("/srv", Right::Read) ? std::nullopt
-                                                                : std::optional(named(Right::Read, "/srv"));
-    const bool isForAllTokens = match.route != Route::Metrics && token.name != anonymousToken;
-    const QByteArray path = match.route == Route::Metrics ? "/metrics" : "/";
-    return isForAllTokens || token.rules.allows(Right::Read, path) ? std::nullopt
-                                                                   : std::optional(named(Right::Read, path));
+    case Access::Selection:
+    case Access::WholeSelection:
+        return missingSelection(rules, request.target, needed == Access::WholeSelection);
+    case Access::History:
+        return missingSelection(rules, request.target, request.target.value("at").has_value());
+    case Access::SomeHosts:
+        return unless(rules.allowsSomeBelow("/srv", Right::Read), Right::Read, "/srv");
+    case Access::Metrics:
+        return unless(rules.allows(Right::Read, "/metrics"), Right::Read, "/metrics");
+    case Access::SomeWrite:
+        if (!rules.allowsSomeBelow("/", Right::Write))
+            return named(Right::Write, "/");
+        break;
+    case Access::AnyToken:
+    case Access::Everybody: // These three need no token.
+    case Access::EverybodyWithoutTls:
+    case Access::Members:
+        break;
+    }
+    return unless(token.name != anonymousToken || rules.allows(Right::Read, "/"), Right::Read, "/");
 }
 
 /// Limits the log to maxLogged refused requests per second, so that no client can fill the disk.
@@ -205,32 +206,37 @@ AccessControl::AccessControl(const NodeContext &node)
 {
 }
 
-Result<TokenPointer, Problem> AccessControl::check(const RequestHead &head, const Target &target,
-                                                   const RouteMatch &match, const QByteArray &client)
+Result<TokenPointer, Problem> AccessControl::check(const Request &request, Access needed,
+                                                   const std::optional<ResourcePath> &resource)
 {
-    auto token = authorize(head, target, match);
+    auto token = authorize(request, needed, resource);
     if (!token && mayLog())
-        qCInfo(lcAccess, "Refused %s %s of %s: %s", head.method.toByteArray().left(16).constData(),
-               target.path.left(maxLoggedPath).constData(), client.constData(), token.error().detail.constData());
+        qCInfo(lcAccess, "Refused %s %s of %s: %s", request.head.method.toByteArray().left(16).constData(),
+               request.target.path.left(maxLoggedPath).constData(), request.client.constData(),
+               token.error().detail.constData());
     return token;
 }
 
-Result<TokenPointer, Problem> AccessControl::authorize(const RequestHead &head, const Target &target,
-                                                       const RouteMatch &match)
+Result<TokenPointer, Problem> AccessControl::authorize(const Request &request, Access needed,
+                                                       const std::optional<ResourcePath> &resource)
 {
-    if (head.hasOrigin && !head.isReading())
+    const RequestHead &head = request.head;
+    if (!head.isReading() && request.field("Origin"))
         return foreignPage();
     static const TokenPointer withoutRights = std::make_shared<const Token>();
-    const bool needsToken = !m_node.tokens.isOpen() && !isPublic(head, match.route);
-    const bool hasToken = needsToken && !head.authorization.isEmpty();
-    const TokenPointer token = needsToken ? findToken(head) : TokenPointer();
+    const bool isPublic = head.method == "OPTIONS" || needed == Access::Everybody
+        || needed == Access::EverybodyWithoutTls || needed == Access::Members;
+    const bool needsToken = !m_node.tokens.isOpen() && !isPublic;
+    const QByteArray authorization = needsToken ? request.field("Authorization").value_or(QByteArray()) : QByteArray();
+    const bool hasToken = !authorization.isEmpty();
+    const TokenPointer token = needsToken ? findToken(authorization) : TokenPointer();
     if (needsToken && !token)
         return hasToken ? unknownToken() : missingToken();
-    if (!hasToken && isMisdirected(head))
+    if (!hasToken && isMisdirected(request))
         return unknownHostName(head.host);
     if (!needsToken)
         return m_node.tokens.isOpen() ? TokenPointer() : withoutRights;
-    const auto missing = missingRight(*token, head, target, match);
+    const auto missing = missingRight(*token, request, needed, resource);
     if (!missing)
         return token;
     return hasToken ? forbidden(*token, *missing) : missingToken();
@@ -241,32 +247,33 @@ Result<TokenPointer, Problem> AccessControl::authorize(const RequestHead &head, 
 ///
 /// All browsers send Accept-Language. Other clients that send it can be told by fields that no page can set: the
 /// console by "Sec-Fetch-Site: none", and Node.js by Sec-Fetch-Mode alone.
-bool AccessControl::isMisdirected(const RequestHead &head) const
+bool AccessControl::isMisdirected(const Request &request) const
 {
-    const bool isBrowser
-        = head.hasLanguage && head.fetchSite != "none" && !(head.hasFetchMode && head.fetchSite.isEmpty());
-    if (!isBrowser || head.hasOrigin) // With an Origin, CrossOrigin decides what the page may read.
+    if (!request.field("Accept-Language") || request.field("Origin")) // With an Origin, CrossOrigin decides.
         return false;
-    const QByteArray name = dnsNameOf(head.host);
+    const QByteArray site = request.field("Sec-Fetch-Site").value_or(QByteArray());
+    if (site == "none" || (site.isEmpty() && request.field("Sec-Fetch-Mode")))
+        return false;
+    const QByteArray name = dnsNameOf(request.head.host);
     return !name.isEmpty() && !m_ownNames.contains(name);
 }
 
 /// Returns null if the token is unknown, or if there is none and requests need one.
-TokenPointer AccessControl::findToken(const RequestHead &head)
+TokenPointer AccessControl::findToken(const QByteArray &authorization)
 {
     update();
-    if (head.authorization.isEmpty())
+    if (authorization.isEmpty())
         return isValid(m_tokens->anonymous) ? m_tokens->anonymous : TokenPointer();
     // The time of this comparison does not depend on the content, so a token cannot be guessed byte by byte.
-    const bool isSame = head.authorization.size() == m_lastAuthorization.size()
-        && sodium_memcmp(head.authorization.data(), m_lastAuthorization.constData(),
+    const bool isSame = authorization.size() == m_lastAuthorization.size()
+        && sodium_memcmp(authorization.data(), m_lastAuthorization.constData(),
                          static_cast<size_t>(m_lastAuthorization.size()))
             == 0;
     if (!isSame) {
-        TokenPointer token = m_tokens->byHash.value(hashOf(secretOf(head.authorization)));
+        TokenPointer token = m_tokens->byHash.value(hashOf(secretOf(authorization)));
         if (!token)
             return {};
-        m_lastAuthorization = head.authorization.toByteArray();
+        m_lastAuthorization = authorization;
         m_lastToken = std::move(token);
     }
     return isValid(m_lastToken) ? m_lastToken : TokenPointer();

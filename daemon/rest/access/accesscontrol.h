@@ -3,12 +3,10 @@
 
 #pragma once
 
-#include "http/requesthead.h"
+#include "http/requesthandler.h"
 #include "resource/problem.h"
 #include "rest/access/tokenindex.h"
 #include "rest/nodecontext.h"
-#include "rest/routing.h"
-#include "rest/target.h"
 #include "result.h"
 
 #include <QByteArray>
@@ -18,6 +16,22 @@
 
 namespace nesoi
 {
+
+/// What a client needs for a route, if the node has a cluster key.
+enum class Access : quint8 {
+    Everybody,
+    EverybodyWithoutTls, ///< The same, and plain HTTP is allowed. Neither request nor response may hold a secret.
+    Members, ///< No token and no TLS: the handler opens the message with the cluster key.
+    AnyToken, ///< Any token. A request without one needs `read` on "/".
+    Resource, ///< `read` or `write`, by the method, on the resource or collection with which the path begins.
+    Registration, ///< The same, and for a write also `read` on all that the web-hook watches.
+    Selection, ///< `read` on something in each ?path=. The handler leaves out the rest.
+    WholeSelection, ///< `read` on everything in each ?path=. A backup without some resources would look complete.
+    History, ///< WholeSelection with ?at=, otherwise Selection.
+    SomeHosts, ///< `read` on something below /srv. The handler leaves out the rest.
+    SomeWrite, ///< `write` on something. The handler checks each resource.
+    Metrics, ///< `read` on /metrics.
+};
 
 /// Returns the right that a client with these rules lacks for a PUT of a resource.
 [[nodiscard]] std::optional<QByteArray> missingRightToPut(const AccessRules &rules, const ResourcePath &path);
@@ -33,19 +47,18 @@ class AccessControl
 public:
     explicit AccessControl(const NodeContext &node);
 
-    /// Returns the token of a request that is allowed, or why it is refused. A refused request is logged. client: its
-    /// IP address.
-    [[nodiscard]] Result<TokenPointer, Problem> check(const RequestHead &head, const Target &target,
-                                                      const RouteMatch &match, const QByteArray &client);
+    /// Returns the token of a request that is allowed, or why it is refused. A refused request is logged.
+    [[nodiscard]] Result<TokenPointer, Problem> check(const Request &request, Access needed,
+                                                      const std::optional<ResourcePath> &resource);
 
     /// Returns whether a token is still valid and has the same rules as before.
     [[nodiscard]] bool isCurrent(const TokenPointer &token);
 
 private:
-    [[nodiscard]] bool isMisdirected(const RequestHead &head) const;
-    [[nodiscard]] Result<TokenPointer, Problem> authorize(const RequestHead &head, const Target &target,
-                                                          const RouteMatch &match);
-    [[nodiscard]] TokenPointer findToken(const RequestHead &head);
+    [[nodiscard]] bool isMisdirected(const Request &request) const;
+    [[nodiscard]] Result<TokenPointer, Problem> authorize(const Request &request, Access needed,
+                                                          const std::optional<ResourcePath> &resource);
+    [[nodiscard]] TokenPointer findToken(const QByteArray &authorization);
     [[nodiscard]] bool isValid(const TokenPointer &token) const;
     void update();
 

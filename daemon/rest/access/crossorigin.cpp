@@ -25,7 +25,7 @@ QByteArray CrossOrigin::allowed(const QHttpServerRequest &message) const
     return m_origins.contains(origin) ? origin : QByteArray();
 }
 
-QByteArray CrossOrigin::fields(const QHttpServerRequest &message) const
+HeaderFields CrossOrigin::fields(const QHttpServerRequest &message) const
 {
     if (m_origins.isEmpty())
         return {};
@@ -41,7 +41,8 @@ QByteArray CrossOrigin::fields(const QHttpServerRequest &message) const
 
 void CrossOrigin::addPreflight(Response &response, const QHttpServerRequest &message) const
 {
-    response.fields += fields(message);
+    for (const auto &[name, value] : fields(message))
+        response.addField(name, value);
     if (allowed(message).isEmpty() || message.value("Access-Control-Request-Method").isEmpty())
         return;
     response.addField("Access-Control-Allow-Methods", "GET, HEAD");

@@ -4,6 +4,7 @@
 #include "rest/handlers/clusterhandler.h"
 
 #include "gossip/gossipservice.h"
+#include "rest/handlers/handlers.h"
 #include "rest/jsontext.h"
 
 #include <QJsonArray>
@@ -60,14 +61,9 @@ QJsonObject toJson(const Member &member)
 
 } // namespace
 
-ClusterHandler::ClusterHandler(const NodeContext &node)
-    : m_node(node)
+std::optional<Response> getCluster(const ApiCall &call)
 {
-}
-
-Response ClusterHandler::get() const
-{
-    return {.body = toText(*m_node.gossip.view())};
+    return Response{.body = toText(*call.node.gossip.view())};
 }
 
 QByteArray toText(const ClusterView &view)

@@ -110,6 +110,37 @@ QByteArray nextQuery(const Read &read, QByteArrayView lastName)
     return query;
 }
 
+Response wholeCollection(const Store &store, RepresentationCache &cache, const Read &read)
+{
+    const ResourcePath &path = read.path;
+    QByteArray tag = path.kind() == Kind::Services ? store.servicesTag() : store.membersTag(path);
+    if (auto answer = answerConditions(read.conditions, tag))
+        return *std::move(answer);
+    QByteArray body = cache.find(path.text(), tag);
+    if (body.isNull()) {
+        // The text may be newer than the previous tag, so it has its own.
+        Representation fresh = representAll(store, read);
+        body = std::move(fresh.body);
+        tag = std::move(fresh.entityTag);
+        cache.insert(path.text(), tag, body);
+    }
+    return {.body = std::move(body), .entityTag = std::move(tag)};
+}
+
+Response partOfCollection(const Store &store, const Liveness &liveness, const Read &read)
+{
+    const bool isOfHosts = read.path.kind() == Kind::Service && (read.onlyMaster || read.onlyAlive);
+    Representation page = isOfHosts ? representHosts(store, liveness, read) : representAll(store, read);
+    Response response;
+    if (auto answer = answerConditions(read.conditions, page.entityTag))
+        response = *std::move(answer);
+    else
+        response = {.body = std::move(page.body), .entityTag = std::move(page.entityTag)};
+    if (!page.lastName.isEmpty())
+        addNextLink(response, read, page.lastName);
+    return response;
+}
+
 } // namespace
 
 RepresentationCache::RepresentationCache(qsizetype maxBytes)
@@ -155,53 +186,15 @@ void addNextLink(Response &response, const Read &read, QByteArrayView lastName)
     response.addField("Link", '<' + read.baseUrl + read.path.text() + nextQuery(read, lastName) + ">; rel=\"next\"");
 }
 
-CollectionHandler::CollectionHandler(const Store &store, const Liveness &liveness, RepresentationCache &representations)
-    : m_store(store)
-    , m_liveness(liveness)
-    , m_representations(representations)
-{
-}
-
-Response CollectionHandler::get(const Read &read) const
+Response getCollection(const Store &store, const Liveness &liveness, RepresentationCache &cache, const Read &read)
 {
     const Selection &selection = read.selection;
     const bool isService = read.path.kind() == Kind::Service;
     const bool isWhole = selection.prefix.isEmpty() && selection.after.isEmpty() && selection.limit < 0
         && !(isService && (read.onlyMaster || read.onlyAlive)) && read.mayReadAll();
-    Response response = isWhole ? whole(read) : selected(read);
+    Response response = isWhole ? wholeCollection(store, cache, read) : partOfCollection(store, liveness, read);
     if (isService)
         addSubscriptionsLink(response, read.path, read.baseUrl);
-    return response;
-}
-
-Response CollectionHandler::whole(const Read &read) const
-{
-    const ResourcePath &path = read.path;
-    QByteArray tag = path.kind() == Kind::Services ? m_store.servicesTag() : m_store.membersTag(path);
-    if (auto answer = answerConditions(read.conditions, tag))
-        return *std::move(answer);
-    QByteArray body = m_representations.find(path.text(), tag);
-    if (body.isNull()) {
-        // The text may be newer than the previous tag, so it has its own.
-        Representation fresh = representAll(m_store, read);
-        body = std::move(fresh.body);
-        tag = std::move(fresh.entityTag);
-        m_representations.insert(path.text(), tag, body);
-    }
-    return {.body = std::move(body), .entityTag = std::move(tag)};
-}
-
-Response CollectionHandler::selected(const Read &read) const
-{
-    const bool isOfHosts = read.path.kind() == Kind::Service && (read.onlyMaster || read.onlyAlive);
-    Representation page = isOfHosts ? representHosts(m_store, m_liveness, read) : representAll(m_store, read);
-    Response response;
-    if (auto answer = answerConditions(read.conditions, page.entityTag))
-        response = *std::move(answer);
-    else
-        response = {.body = std::move(page.body), .entityTag = std::move(page.entityTag)};
-    if (!page.lastName.isEmpty())
-        addNextLink(response, read, page.lastName);
     return response;
 }
 

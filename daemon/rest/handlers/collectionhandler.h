@@ -40,23 +40,10 @@ private:
     QCache<QByteArray, Entry> m_entries;
 };
 
-/// Handles GET of collections: the applications, the services, the hosts of a service, the tokens. (Web-hooks:
-/// HookHandler.)
-class CollectionHandler
-{
-public:
-    CollectionHandler(const Store &store, const Liveness &liveness, RepresentationCache &representations);
-
-    [[nodiscard]] Response get(const Read &read) const;
-
-private:
-    [[nodiscard]] Response whole(const Read &read) const;
-    [[nodiscard]] Response selected(const Read &read) const;
-
-    const Store &m_store;
-    const Liveness &m_liveness;
-    RepresentationCache &m_representations;
-};
+/// Returns the response to GET of a collection: the applications, the services, the hosts of a service, the tokens.
+/// (Web-hooks: getHooks().)
+[[nodiscard]] Response getCollection(const Store &store, const Liveness &liveness, RepresentationCache &cache,
+                                     const Read &read);
 
 /// Returns {"NAME": {the resource}, …} with the names of ResourcePath::keyOf().
 [[nodiscard]] QByteArray printRecords(const ResourcePath &collection, std::span<const RecordPointer> records);

@@ -4,7 +4,7 @@
 #include "rest/handlers/historyhandler.h"
 
 #include "gossip/gossipservice.h"
-#include "http/httpworker.h"
+#include "history/historyservice.h"
 #include "resource/pathfilter.h"
 #include "rest/exportfile.h"
 #include "rest/handlers/recordhandler.h"
@@ -92,6 +92,104 @@ const Version *previousOf(const std::vector<Version> &versions)
     return found == versions.end() ? nullptr : &*found;
 }
 
+/// Returns a callback for HistoryService. next: takes the value on the worker's thread, and returns the response or
+/// nothing. An error is sent to the client.
+template <typename Continue>
+auto unlessRefused(const Reply &reply, Continue next)
+{
+    return reply.then([next](const auto &outcome) -> std::optional<Response> {
+        return outcome ? std::optional<Response>(next(*outcome)) : Response::refusal(outcome.error());
+    });
+}
+
+std::optional<Response> listVersions(const ApiCall &call, std::vector<QByteArray> &&paths)
+{
+    const auto selection = call.target.selection();
+    if (!selection)
+        return Response::of(selection.error());
+    HistoryQuery query{.paths = std::move(paths), .access = historyRules(call.access), .limit = defaultVersions};
+    if (selection->limit > 0)
+        query.limit = std::min(quint64(selection->limit), maxVersions);
+    if (const auto before = call.target.value("before")) {
+        query.before = parseRecordTag(*before);
+        if (!query.before)
+            return Response::of(invalidQuery("?before must be the `etag` of a version."));
+    }
+    QByteArray next = "?limit=" + QByteArray::number(query.limit);
+    for (const auto &[name, value] : call.target.query) {
+        if (name == "path")
+            next += "&path=" + value.toPercentEncoding("/");
+    }
+    const auto print = [next, base = call.baseUrl(), path = call.target.path](const HistoryPage &page) {
+        QByteArrayList texts;
+        for (const Version &version : page.versions)
+            texts.append(printVersion(version, base));
+        Response response{.body = toArray(texts)};
+        if (page.hasMore) {
+            const QByteArray last = entityTag(*page.versions.back().record);
+            response.addField("Link",
+                              '<' + base + path + next + "&before=" + last.sliced(1).chopped(1) + ">; rel=\"next\"");
+        }
+        return response;
+    };
+    call.node.history.find(query, unlessRefused(call.request.reply(), print));
+    return std::nullopt;
+}
+
+/// Sends the text of a version as clients see it. They can send it back with PUT.
+std::optional<Response> sendVersion(const NodeContext &node, const Reply &reply, const VersionName &version,
+                                    bool isOfFile)
+{
+    const auto print = [&node, path = version.path, isOfFile](const std::vector<RecordPointer> &records) -> Response {
+        if (records.empty() || records.front()->isTombstone())
+            return Response::of(noSuchVersion(path));
+        const Record &record = *records.front();
+        if (isOfFile)
+            return fileResponse(record);
+        const QByteArray text = shownText(record);
+        return {.body = path.kind() == Kind::Hook ? restorableHook(node.store, path, text) : text,
+                .entityTag = entityTag(record)};
+    };
+    node.history.read({version}, unlessRefused(reply, print));
+    return std::nullopt;
+}
+
+std::optional<Response> stateAt(const ApiCall &call, const QByteArray &time, std::vector<QByteArray> &&paths)
+{
+    const NodeContext &node = call.node;
+    const auto at = parseMoment(time);
+    if (!at)
+        return Response::of(invalidQuery("?at must be a UTC time such as 2026-11-24T21:13:33Z."));
+    ExportFile file{.cluster = node.gossip.view()->cluster, .time = *at};
+    for (const RecordPointer &record : exportedRecords(node.store, paths)) {
+        if (record->changedAt <= *at)
+            file.add(*record);
+    }
+    const Reply reply = call.request.reply();
+    const auto readTexts = [&node, file, reply](const HistoryPage &page) {
+        std::vector<VersionName> names;
+        for (const Version &version : page.versions) {
+            const bool isExported = version.record->pathKind() != Kind::Token && !version.record->isTombstone();
+            if (isExported && !file.resources.contains(version.record->pathText().toByteArray()))
+                names.push_back({version.record->path(), version.record->version()});
+        }
+        const auto print = [file, count = names.size()](const std::vector<RecordPointer> &records) {
+            if (records.size() < count)
+                return Response::refusal(
+                    {503, "incomplete", "Some versions could not be read from other members: try again."});
+            ExportFile complete = file;
+            for (const RecordPointer &record : records)
+                complete.add(*record);
+            return Response{.body = complete.print()};
+        };
+        node.history.read(names, unlessRefused(reply, print));
+        return std::nullopt;
+    };
+    node.history.find({.paths = std::move(paths), .access = historyRules(call.access), .at = at},
+                      unlessRefused(reply, readTexts));
+    return std::nullopt;
+}
+
 } // namespace
 
 std::optional<HybridTime> parseMoment(QByteArrayView text)
@@ -122,179 +220,50 @@ std::optional<HybridTime> parseMoment(QByteArrayView text)
     return HybridTime{HybridTime::fromMicroseconds(microseconds + unit).ticks - 1};
 }
 
-HistoryHandler::HistoryHandler(const NodeContext &node, HttpWorker &worker, std::shared_ptr<WorkerInbox> inbox)
-    : m_node(node)
-    , m_worker(worker)
-    , m_inbox(std::move(inbox))
+std::optional<Response> getVersions(const ApiCall &call)
 {
+    return listVersions(call, {call.resource->text()});
 }
 
-/// Returns a function that sends the response. It must be called on the worker's thread.
-HistoryHandler::Respond HistoryHandler::responder(const Call &call) const
-{
-    return [this, token = call.request.token, fields = call.fields](Response &&response) {
-        response.fields += fields;
-        m_worker.answer(token, std::move(response));
-    };
-}
-
-/// Returns a function that takes an outcome of HistoryService on any thread. next: takes its value on the worker's
-/// thread. An error is sent to the client.
-template <typename Outcome, typename Continue>
-HistoryHandler::Receiver<Outcome> HistoryHandler::receiver(const Respond &respond, Continue next) const
-{
-    return [inbox = m_inbox, respond, next](Outcome &&received) {
-        inbox->put([respond, next, outcome = std::move(received)] {
-            if (outcome)
-                next(*outcome);
-            else
-                respond(Response::refusal(outcome.error()));
-        });
-    };
-}
-
-std::optional<Response> HistoryHandler::versionsOf(const ResourcePath &path, const Call &call) const
-{
-    return list({path.text()}, call);
-}
-
-std::optional<Response> HistoryHandler::allVersions(const Call &call) const
+std::optional<Response> getHistory(const ApiCall &call)
 {
     auto filter = EventFilter::of(call.target);
     if (!filter)
         return Response::of(filter.error());
     if (const auto time = call.target.value("at"))
-        return stateAt(*time, withAllBelow(std::move(filter->paths)), call);
-    return list(std::move(filter->paths), call);
+        return stateAt(call, *time, withAllBelow(std::move(filter->paths)));
+    return listVersions(call, std::move(filter->paths));
 }
 
-std::optional<Response> HistoryHandler::list(std::vector<QByteArray> &&paths, const Call &call) const
+std::optional<Response> getVersion(const ApiCall &call)
 {
-    const auto selection = call.target.selection();
-    if (!selection)
-        return Response::of(selection.error());
-    HistoryQuery query{.paths = std::move(paths), .access = historyRules(call.access), .limit = defaultVersions};
-    if (selection->limit > 0)
-        query.limit = std::min(quint64(selection->limit), maxVersions);
-    if (const auto before = call.target.value("before")) {
-        query.before = parseRecordTag(*before);
-        if (!query.before)
-            return Response::of(invalidQuery("?before must be the `etag` of a version."));
-    }
-    QByteArray next = "?limit=" + QByteArray::number(query.limit);
-    for (const auto &[name, value] : call.target.query) {
-        if (name == "path")
-            next += "&path=" + value.toPercentEncoding("/");
-    }
-    const Respond respond = responder(call);
-    const auto print
-        = [respond, next, base = baseUrl(call.request, m_node), path = call.target.path](const HistoryPage &page) {
-              QByteArrayList texts;
-              for (const Version &version : page.versions)
-                  texts.append(printVersion(version, base));
-              Response response{.body = toArray(texts)};
-              if (page.hasMore) {
-                  const QByteArray last = entityTag(*page.versions.back().record);
-                  response.addField(
-                      "Link", '<' + base + path + next + "&before=" + last.sliced(1).chopped(1) + ">; rel=\"next\"");
-              }
-              respond(std::move(response));
-          };
-    m_node.history.find(query, receiver<HistoryService::Found>(respond, print));
-    return std::nullopt;
-}
-
-std::optional<Response> HistoryHandler::text(const ResourcePath &path, const QByteArray &version,
-                                             const Call &call) const
-{
-    const Respond respond = responder(call);
+    const ResourcePath &path = *call.resource;
+    const QByteArray version = call.rest().sliced(call.rest().lastIndexOf('/') + 1).toByteArray();
+    const Reply reply = call.request.reply();
     if (version != "previous") {
         const auto name = parseRecordTag(version);
-        if (!name)
-            return Response::of(noSuchVersion(path));
-        readText({path, *name}, call.isOfFile, respond);
-        return std::nullopt;
+        return name ? sendVersion(call.node, reply, {path, *name}, call.isOfFile()) : Response::of(noSuchVersion(path));
     }
-    const auto readPrevious = [this, path, isOfFile = call.isOfFile, respond](const HistoryPage &page) {
-        if (const Version *previous = previousOf(page.versions))
-            readText({path, previous->record->version()}, isOfFile, respond);
-        else
-            respond(Response::of({404, "not-found", "No earlier text of " + path.text() + " is known."}));
+    const auto sendPrevious = [&node = call.node, reply, path, isOfFile = call.isOfFile()](const HistoryPage &page) {
+        const Version *previous = previousOf(page.versions);
+        return previous ? sendVersion(node, reply, {path, previous->record->version()}, isOfFile)
+                        : Response::of({404, "not-found", "No earlier text of " + path.text() + " is known."});
     };
-    m_node.history.find({.paths = {path.text()}, .access = historyRules(call.access), .limit = maxVersions},
-                        receiver<HistoryService::Found>(respond, readPrevious));
+    call.node.history.find({.paths = {path.text()}, .access = historyRules(call.access), .limit = maxVersions},
+                           unlessRefused(reply, sendPrevious));
     return std::nullopt;
 }
 
-void HistoryHandler::readText(const VersionName &version, bool isOfFile, const Respond &respond) const
+std::optional<Response> getExport(const ApiCall &call)
 {
-    const auto print = [this, path = version.path, isOfFile, respond](const std::vector<RecordPointer> &records) {
-        if (records.empty() || records.front()->isTombstone())
-            respond(Response::of(noSuchVersion(path)));
-        else if (isOfFile)
-            respond(fileResponse(*records.front()));
-        else
-            respond({.body = restorableText(*records.front()), .entityTag = entityTag(*records.front())});
-    };
-    m_node.history.read({version}, receiver<HistoryService::Texts>(respond, print));
-}
-
-/// Returns the text that clients see. They can send it back with PUT.
-QByteArray HistoryHandler::restorableText(const Record &record) const
-{
-    const QByteArray text = shownText(record);
-    return record.pathKind() == Kind::Hook ? restorableHook(m_node.store, record.path(), text) : text;
-}
-
-// ---- States as a whole
-
-Response HistoryHandler::exportFile(const Target &target) const
-{
-    auto filter = EventFilter::of(target);
+    auto filter = EventFilter::of(call.target);
     if (!filter)
         return Response::of(filter.error());
-    ExportFile file{.cluster = m_node.gossip.view()->cluster,
-                    .time = HybridTime::fromMicroseconds(m_node.liveness.now())};
-    for (const RecordPointer &record : exportedRecords(m_node.store, withAllBelow(std::move(filter->paths))))
+    ExportFile file{.cluster = call.node.gossip.view()->cluster,
+                    .time = HybridTime::fromMicroseconds(call.node.liveness.now())};
+    for (const RecordPointer &record : exportedRecords(call.node.store, withAllBelow(std::move(filter->paths))))
         file.add(*record);
-    return {.body = file.print()};
-}
-
-std::optional<Response> HistoryHandler::stateAt(const QByteArray &time, std::vector<QByteArray> &&paths,
-                                                const Call &call) const
-{
-    const auto at = parseMoment(time);
-    if (!at)
-        return Response::of(invalidQuery("?at must be a UTC time such as 2026-11-24T21:13:33Z."));
-    ExportFile file{.cluster = m_node.gossip.view()->cluster, .time = *at};
-    for (const RecordPointer &record : exportedRecords(m_node.store, paths)) {
-        if (record->changedAt <= *at)
-            file.add(*record);
-    }
-    const Respond respond = responder(call);
-    const auto readTexts = [this, file, respond](const HistoryPage &page) {
-        std::vector<VersionName> names;
-        for (const Version &version : page.versions) {
-            const bool isExported = version.record->pathKind() != Kind::Token && !version.record->isTombstone();
-            if (isExported && !file.resources.contains(version.record->pathText().toByteArray()))
-                names.push_back({version.record->path(), version.record->version()});
-        }
-        const auto print = [file, respond, count = names.size()](const std::vector<RecordPointer> &records) {
-            if (records.size() < count) {
-                respond(Response::refusal(
-                    {503, "incomplete", "Some versions could not be read from other members: try again."}));
-                return;
-            }
-            ExportFile complete = file;
-            for (const RecordPointer &record : records)
-                complete.add(*record);
-            respond({.body = complete.print()});
-        };
-        m_node.history.read(names, receiver<HistoryService::Texts>(respond, print));
-    };
-    m_node.history.find({.paths = std::move(paths), .access = historyRules(call.access), .at = at},
-                        receiver<HistoryService::Found>(respond, readTexts));
-    return std::nullopt;
+    return Response{.body = file.print()};
 }
 
 } // namespace nesoi

@@ -12,7 +12,6 @@
 #include "store/hybridclock.h"
 
 #include <QCryptographicHash>
-#include <QHttpServerRequest>
 #include <QJsonObject>
 
 #include <algorithm>
@@ -27,66 +26,6 @@ namespace
 {
 
 using Kind = ResourcePath::Kind;
-
-Response answerOne(const Store &store, const Read &read, const ShownHookStates &states)
-{
-    const RecordPointer record = store.find(read.path); // It may have been deleted or changed in the meantime.
-    if (!record)
-        return notFound(read.path);
-    const auto state = states.find(read.path);
-    const bool isStated = state != states.end();
-    QByteArray tag = entityTagWith(entityTag(*record), isStated ? ShownHookStates{*state} : ShownHookStates());
-    if (auto answer = answerConditions(read.conditions, tag))
-        return *std::move(answer);
-    return {.body = isStated ? toText(record->body(), state->second) : shownHook(record->body()),
-            .entityTag = std::move(tag)};
-}
-
-ShownHookStates statesOf(const std::vector<RecordPointer> &records, const ShownHookStates &states)
-{
-    ShownHookStates found;
-    for (const RecordPointer &record : records) {
-        if (const auto state = states.find(record->path()); state != states.end())
-            found.insert(*state);
-    }
-    return found;
-}
-
-/// Returns the records of a collection with the texts that clients see.
-std::vector<RecordPointer> shown(const std::vector<RecordPointer> &records, const ShownHookStates &states)
-{
-    std::vector<RecordPointer> result;
-    result.reserve(records.size());
-    for (const RecordPointer &record : records) {
-        const auto state = states.find(record->path());
-        result.emplace_back(
-            record->copy(state != states.end() ? toText(record->body(), state->second) : shownHook(record->body())));
-    }
-    return result;
-}
-
-Response answerAll(const Store &store, const Read &read, const ShownHookStates &states)
-{
-    const Members found = read.members(store);
-    QByteArray tag = entityTagWith(found.entityTag, statesOf(found.records, states));
-    Response response;
-    if (auto answer = answerConditions(read.conditions, tag))
-        response = *std::move(answer);
-    else
-        response = {.body = printRecords(read.path, shown(found.records, states)), .entityTag = std::move(tag)};
-    if (found.more)
-        addNextLink(response, read, read.path.keyOf(found.records.back()->pathText()));
-    return response;
-}
-
-Response answerOutcome(const Result<HookAttempt, Problem> &outcome)
-{
-    if (!outcome)
-        return Response::refusal(outcome.error());
-    return {.body = toText(*outcome)};
-}
-
-// ---- The texts of web-hooks and attempts
 
 constexpr int deepest = 1000; ///< Stored texts were accepted with this depth at most (--max-depth).
 constexpr qsizetype hashDigits = 16;
@@ -134,63 +73,8 @@ QJsonObject shownAttempt(const HookAttempt &attempt)
     return object;
 }
 
-} // namespace
-
-HookHandler::HookHandler(const NodeContext &node, HttpWorker &worker, std::shared_ptr<WorkerInbox> inbox)
-    : m_node(node)
-    , m_worker(worker)
-    , m_inbox(std::move(inbox))
-{
-}
-
-std::optional<Response> HookHandler::answerWithoutStates(const Read &read) const
-{
-    return m_node.store.holds(read.path) ? std::nullopt : std::optional(answer(read, {}));
-}
-
-Response HookHandler::answer(const Read &read, const ShownHookStates &states) const
-{
-    return read.path.kind() == Kind::Hook ? answerOne(m_node.store, read, states)
-                                          : answerAll(m_node.store, read, states);
-}
-
-void HookHandler::requestStates(const HookSelection &hooks, std::function<void(const ShownHookStates &)> received) const
-{
-    m_node.hooks.states(hooks, [inbox = m_inbox, received = std::move(received)](ShownHookStates &&states) {
-        inbox->put([received, states = std::move(states)] { received(states); });
-    });
-}
-
-std::optional<Response> HookHandler::deliveries(const ResourcePath &hook, const Request &request,
-                                                const QByteArray &fields) const
-{
-    if (!m_node.store.holds(hook))
-        return notFound(hook);
-    const auto answer = [this, token = request.token, fields](const std::vector<HookAttempt> &attempts) {
-        m_worker.answer(token, {.body = toText(attempts), .fields = fields});
-    };
-    m_node.hooks.attempts(hook, [inbox = m_inbox, answer](std::vector<HookAttempt> &&attempts) {
-        inbox->put([answer, attempts = std::move(attempts)] { answer(attempts); });
-    });
-    return std::nullopt;
-}
-
-std::optional<Response> HookHandler::test(const ResourcePath &hook, const Request &request) const
-{
-    if (!m_node.store.holds(hook))
-        return notFound(hook);
-    const auto answer = [this, token = request.token](const Result<HookAttempt, Problem> &outcome) {
-        m_worker.answer(token, answerOutcome(outcome));
-    };
-    m_node.hooks.test(hook, [inbox = m_inbox, answer](Result<HookAttempt, Problem> &&outcome) {
-        inbox->put([answer, outcome = std::move(outcome)] { answer(outcome); });
-    });
-    return std::nullopt;
-}
-
-// ---- The texts of web-hooks and attempts
-
-QByteArray toText(QByteArrayView hook, const ShownHookState &state)
+/// Returns the text of a web-hook for GET: its stored text without secrets (shownHook()), and its delivery state.
+QByteArray withState(QByteArrayView hook, const ShownHookState &state)
 {
     QByteArray shown = shownHook(hook);
     auto object = parseCanonicalObject(shown, deepest);
@@ -205,6 +89,8 @@ QByteArray toText(QByteArrayView hook, const ShownHookState &state)
     return object->print();
 }
 
+/// Returns the entity tag of a response with delivery states: "TAG+HASH". tag: the entity tag of the stored text.
+/// states: of the hooks in the response; if there are none, the tag stays the same.
 QByteArray entityTagWith(const QByteArray &tag, const ShownHookStates &states)
 {
     if (states.empty())
@@ -220,17 +106,85 @@ QByteArray entityTagWith(const QByteArray &tag, const ShownHookStates &states)
     return tag.chopped(1) + '+' + hash.result().toHex().first(hashDigits) + '"';
 }
 
-QByteArray toText(const HookAttempt &attempt)
+Response answerOne(const Store &store, const Read &read, const ShownHookStates &states)
 {
-    return toText(shownAttempt(attempt));
+    const RecordPointer record = store.find(read.path); // It may have been deleted or changed in the meantime.
+    if (!record)
+        return notFound(read.path);
+    const auto state = states.find(read.path);
+    const bool isStated = state != states.end();
+    QByteArray tag = entityTagWith(entityTag(*record), isStated ? ShownHookStates{*state} : ShownHookStates());
+    if (auto answer = answerConditions(read.conditions, tag))
+        return *std::move(answer);
+    return {.body = isStated ? withState(record->body(), state->second) : shownHook(record->body()),
+            .entityTag = std::move(tag)};
 }
 
-QByteArray toText(const std::vector<HookAttempt> &attempts)
+ShownHookStates statesOf(const std::vector<RecordPointer> &records, const ShownHookStates &states)
 {
-    QByteArrayList texts;
-    for (const HookAttempt &attempt : attempts)
-        texts.append(toText(attempt));
-    return toArray(texts);
+    ShownHookStates found;
+    for (const RecordPointer &record : records) {
+        if (const auto state = states.find(record->path()); state != states.end())
+            found.insert(*state);
+    }
+    return found;
+}
+
+/// Returns the records of a collection with the texts that clients see.
+std::vector<RecordPointer> shown(const std::vector<RecordPointer> &records, const ShownHookStates &states)
+{
+    std::vector<RecordPointer> result;
+    result.reserve(records.size());
+    for (const RecordPointer &record : records) {
+        const auto state = states.find(record->path());
+        result.emplace_back(
+            record->copy(state != states.end() ? withState(record->body(), state->second) : shownHook(record->body())));
+    }
+    return result;
+}
+
+Response answerAll(const Store &store, const Read &read, const ShownHookStates &states)
+{
+    const Members found = read.members(store);
+    QByteArray tag = entityTagWith(found.entityTag, statesOf(found.records, states));
+    Response response;
+    if (auto answer = answerConditions(read.conditions, tag))
+        response = *std::move(answer);
+    else
+        response = {.body = printRecords(read.path, shown(found.records, states)), .entityTag = std::move(tag)};
+    if (found.more)
+        addNextLink(response, read, read.path.keyOf(found.records.back()->pathText()));
+    return response;
+}
+
+} // namespace
+
+Response getHooks(const Store &store, const Read &read, const ShownHookStates &states)
+{
+    return read.path.kind() == Kind::Hook ? answerOne(store, read, states) : answerAll(store, read, states);
+}
+
+std::optional<Response> getDeliveries(const ApiCall &call)
+{
+    if (!call.node.store.holds(*call.resource))
+        return notFound(*call.resource);
+    call.node.hooks.attempts(*call.resource, call.request.reply().then([](const std::vector<HookAttempt> &attempts) {
+        QByteArrayList texts;
+        for (const HookAttempt &attempt : attempts)
+            texts.append(toText(shownAttempt(attempt)));
+        return Response{.body = toArray(texts)};
+    }));
+    return std::nullopt;
+}
+
+std::optional<Response> testHook(const ApiCall &call)
+{
+    if (!call.node.store.holds(*call.resource))
+        return notFound(*call.resource);
+    call.node.hooks.test(*call.resource, call.request.reply().then([](const Result<HookAttempt, Problem> &outcome) {
+        return outcome ? Response{.body = toText(shownAttempt(*outcome))} : Response::refusal(outcome.error());
+    }));
+    return std::nullopt;
 }
 
 } // namespace nesoi

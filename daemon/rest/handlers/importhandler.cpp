@@ -3,14 +3,13 @@
 
 #include "rest/handlers/importhandler.h"
 
-#include "http/httpworker.h"
 #include "resource/application.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/exportfile.h"
+#include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
 #include "store/version.h"
 
-#include <QHttpServerRequest>
 #include <QJsonObject>
 
 #include <utility>
@@ -40,23 +39,62 @@ QByteArray mismatchWarning(const QByteArrayList &paths)
         + ", so programs get `config` instead of the file. To import a changed file, edit `text` and remove `config`.";
 }
 
-} // namespace
+/// A resource that differs.
+struct Difference {
+    Document document;
+    bool isNew = false;
+};
 
-ImportHandler::ImportHandler(const NodeContext &node, HttpWorker &worker, std::shared_ptr<WorkerInbox> inbox)
-    : m_node(node)
-    , m_worker(worker)
-    , m_inbox(std::move(inbox))
-    , m_records(node, *this)
+Result<std::optional<Difference>, Problem> compareResource(const NodeContext &node, const JsonMember &resource,
+                                                           const TokenPointer &access)
 {
+    const auto path = ResourcePath::fromRecordText(resource.key);
+    if (!path || path->kind() == ResourcePath::Kind::Token)
+        return Problem{400, "bad-export", "Only applications, hosts and web-hooks can be imported."};
+    const auto missing = access ? missingRightToPut(access->rules, *path) : std::nullopt;
+    if (missing)
+        return forbidden(*access, *missing);
+    const bool isHook = path->kind() == ResourcePath::Kind::Hook;
+    DocumentLimits limits = documentLimits(node);
+    limits.maxJsonBytes = DocumentLimits().maxJsonBytes; // Only the whole import has a limit.
+    limits.acceptsMismatch = true;
+    auto document
+        = parseBody(node, *path, isHook ? restorableHook(node.store, *path, resource.text) : resource.text, limits);
+    if (!document)
+        return document.error();
+    const RecordPointer current = node.store.find(*path);
+    if (current && textHashOf(*path, current->body()) == textHashOf(*path, document->text))
+        return std::optional<Difference>();
+    return std::optional(Difference{.document = *std::move(document), .isNew = !current});
 }
 
-std::optional<Response> ImportHandler::handle(const Request &request, const Target &target, const TokenPointer &access,
-                                              const QByteArray &client)
+/// Returns the resources that differ from the current ones. If any resource in the file is invalid, or the client must
+/// not write it, nothing is imported.
+Result<std::vector<Difference>, Problem> compareFile(const ApiCall &call)
 {
-    const auto isDryRun = target.flag("dry_run");
+    const auto resources = parseExport(call.request.message.body(), call.node.budget.limits.maxDepth);
+    if (!resources)
+        return resources.error();
+    std::vector<Difference> differences;
+    for (const JsonMember &resource : *resources) {
+        auto difference = compareResource(call.node, resource, call.access);
+        if (!difference)
+            return inFile(difference.error(), resource.key);
+        if (*difference)
+            differences.push_back(**std::move(difference));
+    }
+    return differences;
+}
+
+} // namespace
+
+/// Writes the resources of an exported file that differ from the current ones.
+std::optional<Response> postImport(const ApiCall &call)
+{
+    const auto isDryRun = call.target.flag("dry_run");
     if (!isDryRun)
         return Response::of(isDryRun.error());
-    auto differences = compare(request.body, access);
+    auto differences = compareFile(call);
     if (!differences)
         return Response::of(differences.error());
     QJsonObject summary;
@@ -73,88 +111,45 @@ std::optional<Response> ImportHandler::handle(const Request &request, const Targ
     if (*isDryRun || differences->empty())
         return response;
 
-    {
-        const std::lock_guard lock(m_mutex);
-        m_imports[request.token]
-            = {.response = std::move(response), .total = differences->size(), .outstanding = differences->size()};
-    }
+    call.worker.imports.begin(call.request.token, call.request.reply(), std::move(response), differences->size());
     for (Difference &difference : *differences) {
-        auto refusal = m_node.writer.submit({.operation = WriteRequest::Operation::Put,
-                                             .document = std::move(difference.document),
-                                             .listener = this,
-                                             .token = request.token,
-                                             .client = client});
+        auto refusal = call.node.writer.submit({.operation = WriteRequest::Operation::Put,
+                                                .document = std::move(difference.document),
+                                                .listener = &call.worker.writes,
+                                                .token = call.request.token,
+                                                .client = call.client()});
         if (refusal)
-            written({*std::move(refusal)});
+            call.worker.writes.written({*std::move(refusal)});
     }
     return std::nullopt;
 }
 
-/// Returns the resources that differ from the current ones. If any resource in the file is invalid, or the client must
-/// not write it, nothing is imported.
-Result<std::vector<ImportHandler::Difference>, Problem> ImportHandler::compare(QByteArrayView file,
-                                                                               const TokenPointer &access) const
+void Imports::begin(quint64 token, Reply &&reply, Response &&response, size_t writes)
 {
-    const auto resources = parseExport(file, m_node.budget.limits.maxDepth);
-    if (!resources)
-        return resources.error();
-    std::vector<Difference> differences;
-    for (const JsonMember &resource : *resources) {
-        auto difference = compare(resource, access);
-        if (!difference)
-            return inFile(difference.error(), resource.key);
-        if (*difference)
-            differences.push_back(**std::move(difference));
-    }
-    return differences;
+    m_imports.emplace(token, Import{std::move(reply), std::move(response), writes, writes});
 }
 
-Result<std::optional<ImportHandler::Difference>, Problem> ImportHandler::compare(const JsonMember &resource,
-                                                                                 const TokenPointer &access) const
+bool Imports::count(const WriteOutcome &outcome)
 {
-    const auto path = ResourcePath::fromRecordText(resource.key);
-    if (!path || path->kind() == ResourcePath::Kind::Token)
-        return Problem{400, "bad-export", "Only applications, hosts and web-hooks can be imported."};
-    const auto missing = access ? missingRightToPut(access->rules, *path) : std::nullopt;
-    if (missing)
-        return forbidden(*access, *missing);
-    const bool isHook = path->kind() == ResourcePath::Kind::Hook;
-    DocumentLimits limits = m_records.limits();
-    limits.maxJsonBytes = DocumentLimits().maxJsonBytes; // Only the whole import has a limit.
-    limits.acceptsMismatch = true;
-    auto document
-        = m_records.parse(*path, isHook ? restorableHook(m_node.store, *path, resource.text) : resource.text, limits);
-    if (!document)
-        return document.error();
-    const RecordPointer current = m_node.store.find(*path);
-    if (current && textHashOf(*path, current->body()) == textHashOf(*path, document->text))
-        return std::optional<Difference>();
-    return std::optional(Difference{.document = *std::move(document), .isNew = !current});
-}
-
-void ImportHandler::written(std::vector<WriteOutcome> &&outcomes)
-{
-    const std::lock_guard lock(m_mutex);
-    for (const WriteOutcome &outcome : outcomes) {
-        const auto found = m_imports.find(outcome.token);
-        Import &import = found->second;
-        if (outcome.problem) {
-            ++import.failed;
-            import.problem = *outcome.problem;
-        }
-        if (--import.outstanding > 0)
-            continue;
-        if (import.failed > 0) {
-            import.problem.detail = QByteArray::number(qint64(import.failed)) + " of "
-                + QByteArray::number(qint64(import.total))
-                + " changes were not written. Import the file again to write them. " + import.problem.detail;
-            import.response = Response::refusal(import.problem);
-        }
-        m_inbox->put([this, token = outcome.token, response = std::move(import.response)] {
-            m_worker.answer(token, Response(response));
-        });
-        m_imports.erase(found);
+    const auto found = m_imports.find(outcome.token);
+    if (found == m_imports.end())
+        return false;
+    Import &import = found->second;
+    if (outcome.problem) {
+        ++import.failed;
+        import.problem = *outcome.problem;
     }
+    if (--import.outstanding > 0)
+        return true;
+    if (import.failed > 0) {
+        import.problem.detail = QByteArray::number(qint64(import.failed)) + " of "
+            + QByteArray::number(qint64(import.total))
+            + " changes were not written. Import the file again to write them. " + import.problem.detail;
+        import.response = Response::refusal(import.problem);
+    }
+    import.reply.send(std::move(import.response));
+    m_imports.erase(found);
+    return true;
 }
 
 } // namespace nesoi

@@ -3,62 +3,35 @@
 
 #pragma once
 
-#include "http/requesthandler.h"
-#include "rest/handlers/recordhandler.h"
-#include "rest/nodecontext.h"
-#include "rest/target.h"
-#include "rest/workerinbox.h"
+#include "http/reply.h"
 #include "storage/writer.h"
 
-#include <QByteArray>
-
 #include <map>
-#include <memory>
-#include <mutex>
-#include <optional>
-#include <vector>
 
 namespace nesoi
 {
 
-/// Handles POST /import: writes the resources of an exported file that differ from the current ones.
+/// The imports of a worker's clients whose writes are in flight.
 ///
-/// Threads: the worker's; written() is called on any.
-class ImportHandler final : public WriteListener
+/// Threads: the worker's.
+class Imports
 {
 public:
-    ImportHandler(const NodeContext &node, HttpWorker &worker, std::shared_ptr<WorkerInbox> inbox);
-
-    /// access: the client's token. client: Record::client.
-    [[nodiscard]] std::optional<Response> handle(const Request &request, const Target &target,
-                                                 const TokenPointer &access, const QByteArray &client);
-    void written(std::vector<WriteOutcome> &&outcomes) override;
+    /// token: of the request and of all its writes. response: sent if all of them succeed.
+    void begin(quint64 token, Reply &&reply, Response &&response, size_t writes);
+    /// Counts a write, and responds after the last one. Returns false if it is no part of an import.
+    bool count(const WriteOutcome &outcome);
 
 private:
-    /// A resource that differs.
-    struct Difference {
-        Document document;
-        bool isNew = false;
-    };
     struct Import {
-        Response response; ///< If everything is written.
+        Reply reply;
+        Response response;
         size_t total = 0;
         size_t outstanding = 0;
         size_t failed = 0;
         Problem problem{}; ///< Of the last one that failed.
     };
-    [[nodiscard]] Result<std::vector<Difference>, Problem> compare(QByteArrayView file,
-                                                                   const TokenPointer &access) const;
-    [[nodiscard]] Result<std::optional<Difference>, Problem> compare(const JsonMember &resource,
-                                                                     const TokenPointer &access) const;
-
-    const NodeContext &m_node;
-    HttpWorker &m_worker;
-    std::shared_ptr<WorkerInbox> m_inbox;
-    const RecordHandler m_records; ///< Only parses.
-
-    std::mutex m_mutex; ///< Guards m_imports.
-    std::map<quint64, Import> m_imports; ///< In progress, by Request::token.
+    std::map<quint64, Import> m_imports;
 };
 
 } // namespace nesoi

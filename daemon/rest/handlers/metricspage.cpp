@@ -7,6 +7,7 @@
 #include "gossip/clusterlogger.h"
 #include "gossip/gossipservice.h"
 #include "hooks/hookservice.h"
+#include "rest/routes.h"
 
 #include <QFile>
 
@@ -23,38 +24,6 @@ namespace nesoi
 
 namespace
 {
-
-/// In the order of Route.
-constexpr std::array<const char *, HttpMetrics::routeCount> routeNames{"other",
-                                                                       "/",
-                                                                       "/app",
-                                                                       "/app/{name}",
-                                                                       "/app/{name}/config",
-                                                                       "/srv",
-                                                                       "/srv/{name}",
-                                                                       "/srv/{name}/{host}",
-                                                                       "/{subject}/web-hooks",
-                                                                       "/{subject}/web-hooks/{hook}",
-                                                                       "/{subject}/web-hooks/{hook}/deliveries",
-                                                                       "/{subject}/web-hooks/{hook}/test",
-                                                                       "/web-hooks",
-                                                                       "/tokens",
-                                                                       "/tokens/{name}",
-                                                                       "/{resource}/history",
-                                                                       "/history",
-                                                                       "/export",
-                                                                       "/import",
-                                                                       "/search",
-                                                                       "/cluster",
-                                                                       "/cluster/compare",
-                                                                       "/cluster/hooks",
-                                                                       "/cluster/history",
-                                                                       "/discovery/prometheus",
-                                                                       "/events",
-                                                                       "waiting",
-                                                                       "/livez",
-                                                                       "/readyz",
-                                                                       "/metrics"};
 
 /// In the order of Refusal.
 constexpr std::array<const char *, static_cast<size_t>(Refusal::Count)> refusalNames{
@@ -73,8 +42,10 @@ quint64 total(const NodeContext &node, Select select)
 
 void addRequests(const NodeContext &node, MetricsText &text)
 {
+    const QByteArrayList &labels = routeLabels();
+    const auto labelOf = [&labels](size_t route) { return "route=\"" + labels[qsizetype(route)] + '"'; };
     text.family("nesoi_http_requests_total", "counter", "Requests answered, by route, method and status.");
-    for (size_t route = 0; route < HttpMetrics::routeCount; ++route) {
+    for (size_t route = 0; route < size_t(labels.size()); ++route) {
         for (size_t method = 0; method < HttpMetrics::methods.size(); ++method) {
             for (size_t status = 0; status <= HttpMetrics::statuses.size(); ++status) {
                 const auto count = total(
@@ -85,14 +56,13 @@ void addRequests(const NodeContext &node, MetricsText &text)
                     ? QByteArray::number(HttpMetrics::statuses[status])
                     : QByteArray("other");
                 text.sample(double(count),
-                            QByteArray("route=\"") + routeNames[route] + "\",method=\"" + HttpMetrics::methods[method]
-                                + "\",status=\"" + code + '"');
+                            labelOf(route) + ",method=\"" + HttpMetrics::methods[method] + "\",status=\"" + code + '"');
             }
         }
     }
     text.family("nesoi_http_request_duration_seconds", "histogram",
                 "Time from a complete request to its response, by route.");
-    for (size_t route = 0; route < HttpMetrics::routeCount; ++route) {
+    for (size_t route = 0; route < size_t(labels.size()); ++route) {
         std::array<quint64, HttpMetrics::latencyBounds.size() + 1> counts{};
         quint64 any = 0;
         for (size_t i = 0; i < counts.size(); ++i) {
@@ -102,8 +72,7 @@ void addRequests(const NodeContext &node, MetricsText &text)
         const auto micros
             = total(node, [&](const HttpMetrics &m) -> const Counter & { return m.latencyMicroseconds[route]; });
         if (any != 0)
-            text.histogram(HttpMetrics::latencyBounds, counts, double(micros) / 1e6,
-                           QByteArray("route=\"") + routeNames[route] + '"');
+            text.histogram(HttpMetrics::latencyBounds, counts, double(micros) / 1e6, labelOf(route));
     }
     text.family("nesoi_http_refused_total", "counter", "Requests and connections that the transport refused.");
     for (size_t reason = 0; reason < refusalNames.size(); ++reason) {
@@ -337,8 +306,10 @@ void addCluster(const ClusterView &view, MetricsText &text)
     text.sample(double(view.gossip.comparisonsFailed), "result=\"failed\"");
 }
 
-Response metricsPage(const NodeContext &node)
+/// Returns Prometheus' text format 0.0.4 (docs/metrics.md).
+std::optional<Response> getMetrics(const ApiCall &call)
 {
+    const NodeContext &node = call.node;
     MetricsText text;
     addRequests(node, text);
     addConnections(node, text);
@@ -349,7 +320,7 @@ Response metricsPage(const NodeContext &node)
     addHooks(node.hooks.statistics(), text);
     addLive(node, text);
     addProcess(node, text);
-    return {.contentType = "text/plain; version=0.0.4; charset=utf-8", .body = text.take()};
+    return Response{.contentType = "text/plain; version=0.0.4; charset=utf-8", .body = text.take()};
 }
 
 } // namespace nesoi

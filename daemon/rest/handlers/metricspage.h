@@ -4,8 +4,6 @@
 #pragma once
 
 #include "gossip/clusterview.h"
-#include "http/response.h"
-#include "rest/nodecontext.h"
 
 #include <QByteArray>
 
@@ -66,8 +64,5 @@ inline constexpr size_t maxMeasuredMembers = 200;
 
 /// Adds the metrics of the cluster: gossip traffic, members, leadership, comparisons.
 void addCluster(const ClusterView &view, MetricsText &text);
-
-/// Returns the response to GET /metrics, in Prometheus' text format 0.0.4 (docs/metrics.md).
-[[nodiscard]] Response metricsPage(const NodeContext &node);
 
 } // namespace nesoi

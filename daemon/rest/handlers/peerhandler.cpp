@@ -1,19 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/handlers/peerhandler.h"
-
 #include "access/peersecurity.h"
 #include "clocks.h"
 #include "gossip/compareserver.h"
 #include "gossip/hostaddress.h"
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
+#include "rest/handlers/handlers.h"
 
 #include <QHostAddress>
-#include <QHttpServerRequest>
-
-#include <utility>
 
 namespace nesoi
 {
@@ -37,38 +33,47 @@ Response respond(const PeerSecurity::IncomingRequest &request, const std::option
                          "it to each other."});
 }
 
-} // namespace
-
-PeerHandler::PeerHandler(const NodeContext &node, HttpWorker &worker, std::shared_ptr<WorkerInbox> inbox)
-    : m_node(node)
-    , m_worker(worker)
-    , m_inbox(std::move(inbox))
+/// Opens the request of another member, and passes it to a function that handles it.
+template <typename Handle>
+std::optional<Response> openRequest(const ApiCall &call, Handle handle)
 {
-}
-
-std::optional<Response> PeerHandler::handle(const Request &request, Route route) const
-{
-    const QHostAddress client(QString::fromLatin1(request.client));
-    const auto opened = m_node.security.openRequest(toNetworkAddress(client, 0), request.body, monotonicMilliseconds());
+    const NetworkAddress client = toNetworkAddress(QHostAddress(QString::fromLatin1(call.request.client)), 0);
+    const auto opened = call.node.security.openRequest(client, call.request.message.body(), monotonicMilliseconds());
     if (!opened.refusal.isEmpty())
         return binary(opened.refusal, opened.error ? 403 : 200);
     if (opened.error)
         return Response::of({403, "forbidden", "Only other members may send this: use the paths of the REST API."});
-    if (route == Route::Compare)
-        return respond(opened, m_node.compare.respond(opened.content), "bad-comparison");
-    const bool isOfHooks = route == Route::HookPeers;
-    const QByteArray problem = isOfHooks ? "bad-hook-question" : "bad-history-request";
-    const auto answer = [this, token = request.token, opened, problem](const std::optional<QByteArray> &content) {
-        m_worker.answer(token, respond(opened, content, problem));
-    };
-    const auto forward = [inbox = m_inbox, answer](std::optional<QByteArray> &&content) {
-        inbox->put([answer, content = std::move(content)] { answer(content); });
-    };
-    if (isOfHooks)
-        m_node.hooks.respondToPeer(opened.content, forward);
-    else
-        m_node.history.respondToPeer(opened.content, forward);
-    return std::nullopt;
+    return handle(opened);
+}
+
+/// Lets a service respond on its own thread. type: of the Problem if the request is not valid.
+template <typename Service>
+std::optional<Response> passTo(Service &service, const ApiCall &call, const char *type)
+{
+    return openRequest(call, [&](const PeerSecurity::IncomingRequest &opened) {
+        const auto seal = [opened, type](const auto &content) { return respond(opened, content, type); };
+        service.respondToPeer(opened.content, call.request.reply().then(seal));
+        return std::nullopt;
+    });
+}
+
+} // namespace
+
+std::optional<Response> postComparison(const ApiCall &call)
+{
+    return openRequest(call, [&](const PeerSecurity::IncomingRequest &opened) {
+        return respond(opened, call.node.compare.respond(opened.content), "bad-comparison");
+    });
+}
+
+std::optional<Response> postHookRequest(const ApiCall &call)
+{
+    return passTo(call.node.hooks, call, "bad-hook-question");
+}
+
+std::optional<Response> postHistoryRequest(const ApiCall &call)
+{
+    return passTo(call.node.history, call, "bad-history-request");
 }
 
 } // namespace nesoi

@@ -1,10 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/handlers/prometheustargets.h"
-
 #include "discovery/serviceendpoint.h"
 #include "resource/canonicaljson.h"
+#include "rest/handlers/handlers.h"
 
 #include <algorithm>
 #include <optional>
@@ -64,10 +63,13 @@ std::optional<QByteArray> groupOf(const Record &host, const QByteArray &name, bo
 
 } // namespace
 
-Response prometheusTargets(const NodeContext &node, const Target &target, const TokenPointer &access)
+/// Returns the hosts of one or all services in the format of Prometheus' http_sd_config, as far as the client may read
+/// them. Dead hosts stay in the list: otherwise an alert for them would end.
+std::optional<Response> getPrometheusTargets(const ApiCall &call)
 {
+    const NodeContext &node = call.node;
     std::vector<ResourcePath> services;
-    if (const auto name = target.value("service")) {
+    if (const auto name = call.target.value("service")) {
         const auto service = ResourcePath::services().member(*name);
         if (!service)
             return Response::of(service.error());
@@ -76,17 +78,17 @@ Response prometheusTargets(const NodeContext &node, const Target &target, const 
         for (const ServiceSummary &service : node.store.services({}).services)
             services.push_back(*ResourcePath::services().member(service.name));
     }
-    const QByteArray endpoint = target.value("endpoint").value_or("metrics");
+    const QByteArray endpoint = call.target.value("endpoint").value_or("metrics");
     QByteArrayList groups;
     for (const ResourcePath &service : services) {
         for (const RecordPointer &host : node.store.members(service, {}).records) {
-            if (!mayRead(access, host->pathText()))
+            if (!mayRead(call.access, host->pathText()))
                 continue;
             if (auto group = groupOf(*host, endpoint, node.liveness.isAlive(host->path())))
                 groups.append(*std::move(group));
         }
     }
-    return {.body = groups.isEmpty() ? QByteArray("[]\n") : "[\n" + groups.join(",\n") + "\n]\n"};
+    return Response{.body = groups.isEmpty() ? QByteArray("[]\n") : "[\n" + groups.join(",\n") + "\n]\n"};
 }
 
 } // namespace nesoi

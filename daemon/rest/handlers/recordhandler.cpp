@@ -9,7 +9,6 @@
 #include "resource/application.h"
 #include "resource/hookregistration.h"
 
-#include <QHttpServerRequest>
 #include <QRandomGenerator>
 #include <QUrl>
 
@@ -60,6 +59,12 @@ QByteArray asUtf8(QByteArrayView body)
     return isPlain ? QByteArray::fromRawData(body.data(), body.size()) : toByteArray(normalizeUnicode(asStd(body)));
 }
 
+std::optional<Response> writeDocument(const ApiCall &call, WriteRequest::Operation operation,
+                                      Result<Document, Problem> &&document)
+{
+    return submitWrite(call.node.writer, prepareWrite(call, operation, std::move(document)), call.request.isAlone);
+}
+
 } // namespace
 
 QByteArray shownText(const Record &record, const QByteArray &newSecret)
@@ -79,7 +84,7 @@ Response fileResponse(const Record &application)
                       = toByteArray(mediaType(file.format)) + "; charset=" + toByteArray(charsetName(file.encoding)),
                       .body = toByteArray(file.bytes()),
                       .entityTag = entityTag(application)};
-    response.addField("Nesoi-Format", formatName(file.format));
+    response.addField("Nesoi-Format", toByteArray(formatName(file.format)));
     if (stored->source == EffectiveFile::Source::Mismatch)
         response.addField("Nesoi-Warning",
                           "This is `config`, because `config_file` disagrees with it: store the file again.");
@@ -110,59 +115,48 @@ Response getRecord(const Store &store, const Read &read)
     return response;
 }
 
-RecordHandler::RecordHandler(const NodeContext &node, WriteListener &listener)
-    : m_node(node)
-    , m_listener(listener)
+DocumentLimits documentLimits(const NodeContext &node)
 {
-}
-
-DocumentLimits RecordHandler::limits() const
-{
-    const HttpLimits &http = m_node.budget.limits;
+    const HttpLimits &http = node.budget.limits;
     return {.maxDepth = http.maxDepth, .maxFileBytes = http.maxBody, .maxJsonBytes = http.maxBody};
 }
 
-Result<Document, Problem> RecordHandler::parse(const ResourcePath &path, QByteArrayView body,
-                                               const DocumentLimits &limits) const
+Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath &path, QByteArrayView body,
+                                    const DocumentLimits &limits)
 {
     const QByteArray json = asUtf8(body);
     if (path.kind() == Kind::Token)
         return parseTokenDocument(path, json, limits, randomSecret());
     if (path.kind() == Kind::Hook)
-        return checkEndpoint(m_node.hookPolicy, parseDocument(path, json, limits, hookContext(m_node, path)));
+        return checkEndpoint(node.hookPolicy, parseDocument(path, json, limits, hookContext(node, path)));
     return parseDocument(path, json, limits);
 }
 
-std::optional<Response> RecordHandler::put(const ResourcePath &path, const Request &request,
-                                           const QByteArray &client) const
+std::optional<Response> putRecord(const ApiCall &call)
 {
-    return submit(prepare(WriteRequest::Operation::Put, parse(path, request.body, limits()), request, client),
-                  request.isAlone);
+    return writeDocument(call, WriteRequest::Operation::Put,
+                         parseBody(call.node, *call.resource, call.request.message.body(), documentLimits(call.node)));
 }
 
-std::optional<Response> RecordHandler::remove(const ResourcePath &path, const Request &request,
-                                              const QByteArray &client) const
+std::optional<Response> deleteRecord(const ApiCall &call)
 {
-    return submit(prepare(WriteRequest::Operation::Delete, Document{.path = path, .text = {}}, request, client),
-                  request.isAlone);
+    return writeDocument(call, WriteRequest::Operation::Delete, Document{.path = *call.resource, .text = {}});
 }
 
-std::optional<Response> RecordHandler::post(const ResourcePath &hooks, const Request &request,
-                                            const QByteArray &client) const
+std::optional<Response> postHook(const ApiCall &call)
 {
-    auto hook = parseNewHook(hooks, asUtf8(request.body), limits(), hookContext(m_node, hooks));
-    return submit(
-        prepare(WriteRequest::Operation::Create, checkEndpoint(m_node.hookPolicy, std::move(hook)), request, client),
-        request.isAlone);
+    const ResourcePath &hooks = *call.resource;
+    auto hook = parseNewHook(hooks, asUtf8(call.request.message.body()), documentLimits(call.node),
+                             hookContext(call.node, hooks));
+    return writeDocument(call, WriteRequest::Operation::Create, checkEndpoint(call.node.hookPolicy, std::move(hook)));
 }
 
-Result<WriteRequest, Problem> RecordHandler::prepare(WriteRequest::Operation operation,
-                                                     Result<Document, Problem> &&document, const Request &request,
-                                                     const QByteArray &client) const
+Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
+                                           Result<Document, Problem> &&document)
 {
     if (!document)
         return document.error();
-    auto conditions = parseConditions(request.message);
+    auto conditions = parseConditions(call.request);
     if (!conditions)
         return conditions.error();
     if (document->path.kind() == Kind::Hook)
@@ -170,21 +164,21 @@ Result<WriteRequest, Problem> RecordHandler::prepare(WriteRequest::Operation ope
     return WriteRequest{.operation = operation,
                         .document = *std::move(document),
                         .precondition = *std::move(conditions),
-                        .listener = &m_listener,
-                        .token = request.token,
-                        .client = client};
+                        .listener = &call.worker.writes,
+                        .token = call.request.token,
+                        .client = call.client()};
 }
 
-std::optional<Response> RecordHandler::submit(Result<WriteRequest, Problem> &&write, bool isAlone) const
+std::optional<Response> submitWrite(Writer &writer, Result<WriteRequest, Problem> &&write, bool isAlone)
 {
     if (!write)
         return Response::of(write.error());
-    const auto outcome = m_node.writer.submit(*std::move(write),
-                                              isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued);
-    return outcome ? std::optional(written(*outcome)) : std::nullopt;
+    const auto outcome
+        = writer.submit(*std::move(write), isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued);
+    return outcome ? std::optional(responseTo(*outcome)) : std::nullopt;
 }
 
-Response RecordHandler::written(const WriteOutcome &outcome)
+Response responseTo(const WriteOutcome &outcome)
 {
     if (outcome.problem)
         return Response::refusal(*outcome.problem);

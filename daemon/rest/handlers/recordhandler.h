@@ -3,8 +3,7 @@
 
 #pragma once
 
-#include "http/requesthandler.h"
-#include "rest/nodecontext.h"
+#include "rest/handlers/handlers.h"
 #include "rest/read.h"
 
 #include <optional>
@@ -18,43 +17,20 @@ namespace nesoi
 /// Returns the bare file of an application.
 [[nodiscard]] Response fileResponse(const Record &application);
 
-/// Returns the response to GET of an application, a host or a token. (Web-hooks: HookHandler.)
+/// Returns the response to GET of an application, a host or a token. (Web-hooks: getHooks().)
 [[nodiscard]] Response getRecord(const Store &store, const Read &read);
 
-/// Handles PUT and DELETE of applications, hosts, web-hooks and tokens, and POST of web-hooks. Writes are submitted to
-/// the Writer. When they are on disk, written() returns the response.
-class RecordHandler
-{
-public:
-    /// listener: receives the outcomes of the writes.
-    RecordHandler(const NodeContext &node, WriteListener &listener);
+[[nodiscard]] DocumentLimits documentLimits(const NodeContext &node);
+/// Parses the body of a PUT.
+[[nodiscard]] Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath &path,
+                                                  QByteArrayView body, const DocumentLimits &limits);
 
-    [[nodiscard]] DocumentLimits limits() const;
-    /// Parses the body of a PUT.
-    [[nodiscard]] Result<Document, Problem> parse(const ResourcePath &path, QByteArrayView body,
-                                                  const DocumentLimits &limits) const;
-
-    // client: Record::client.
-    [[nodiscard]] std::optional<Response> put(const ResourcePath &path, const Request &request,
-                                              const QByteArray &client) const;
-    [[nodiscard]] std::optional<Response> remove(const ResourcePath &path, const Request &request,
-                                                 const QByteArray &client) const;
-    [[nodiscard]] std::optional<Response> post(const ResourcePath &hooks, const Request &request,
-                                               const QByteArray &client) const;
-
-    /// Returns the write of a document with the conditions of the request.
-    [[nodiscard]] Result<WriteRequest, Problem> prepare(WriteRequest::Operation operation,
-                                                        Result<Document, Problem> &&document, const Request &request,
-                                                        const QByteArray &client) const;
-    /// Returns nothing if the listener receives the outcome. isAlone: Request::isAlone.
-    [[nodiscard]] std::optional<Response> submit(Result<WriteRequest, Problem> &&write, bool isAlone) const;
-
-    [[nodiscard]] static Response written(const WriteOutcome &outcome);
-
-private:
-    const NodeContext &m_node;
-    WriteListener &m_listener;
-};
+/// Returns the write of a document with the conditions of the request.
+[[nodiscard]] Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
+                                                         Result<Document, Problem> &&document);
+/// Submits a write to the Writer. Returns nothing if WorkerContext::writes responds. isAlone: Request::isAlone.
+[[nodiscard]] std::optional<Response> submitWrite(Writer &writer, Result<WriteRequest, Problem> &&write, bool isAlone);
+[[nodiscard]] Response responseTo(const WriteOutcome &outcome);
 
 [[nodiscard]] Response notFound(const ResourcePath &path);
 

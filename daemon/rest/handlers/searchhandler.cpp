@@ -3,7 +3,6 @@
 
 #include "rest/handlers/searchhandler.h"
 
-#include "http/httpworker.h"
 #include "resource/pathfilter.h"
 #include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
@@ -45,15 +44,9 @@ QByteArray searchIn(const Record &record, const TextSearch &text)
 
 } // namespace
 
-SearchHandler::SearchHandler(const Store &store, HttpWorker &worker)
-    : m_store(store)
-    , m_worker(worker)
+std::optional<Response> getSearch(const ApiCall &call)
 {
-}
-
-std::optional<Response> SearchHandler::begin(const Request &request, const Target &target, const TokenPointer &access,
-                                             const QByteArray &fields)
-{
+    const Target &target = call.target;
     auto text = TextSearch::of(target);
     if (!text)
         return Response::of(text.error());
@@ -63,14 +56,13 @@ std::optional<Response> SearchHandler::begin(const Request &request, const Targe
     const auto selection = target.selection();
     if (!selection)
         return Response::of(selection.error());
-    Search search{.text = *std::move(text),
-                  .paths = withAllBelow(std::move(filter->paths)),
-                  .access = access,
-                  .limit = selection->limit < 0 ? defaultLimit : std::min(selection->limit, maxLimit),
-                  .token = request.token,
-                  .fields = fields,
-                  .end = Clock::now() + maxDuration,
-                  .collection = ResourcePath::applications()};
+    Searches::Search search{.text = *std::move(text),
+                            .paths = withAllBelow(std::move(filter->paths)),
+                            .access = call.access,
+                            .limit = selection->limit < 0 ? defaultLimit : std::min(selection->limit, maxLimit),
+                            .reply = call.request.reply(),
+                            .end = Searches::Clock::now() + maxDuration,
+                            .collection = ResourcePath::applications()};
     if (!selection->after.isEmpty()) {
         const auto after = ResourcePath::fromRecordText(selection->after);
         if (!after)
@@ -78,15 +70,32 @@ std::optional<Response> SearchHandler::begin(const Request &request, const Targe
         search.collection = after->kind() == Kind::Hook ? ResourcePath::allHooks() : after->collection();
         search.after = search.collection.keyOf(after->text()).toByteArray();
     }
-    m_searches.push_back(std::move(search));
-    m_worker.wake();
+    call.worker.searches.begin(std::move(search));
     return std::nullopt;
 }
 
-void SearchHandler::continueFirst()
+void Searches::begin(Search &&search)
 {
+    m_searches.push_back(std::move(search));
+    if (m_searches.size() == 1)
+        continueSoon();
+}
+
+void Searches::continueSoon()
+{
+    std::erase_if(m_searches, [](const Search &search) { return search.reply.isCancelled(); });
     if (m_searches.empty())
         return;
+    m_searches.front().reply.post([this] {
+        continueFirst();
+        continueSoon();
+        return std::nullopt;
+    });
+}
+
+/// Continues the oldest search for some milliseconds.
+void Searches::continueFirst()
+{
     Search &first = m_searches.front();
     const bool isComplete = read(first, Clock::now() + turn);
     const bool isOver = Clock::now() >= first.end && !first.last.isEmpty();
@@ -97,14 +106,12 @@ void SearchHandler::continueFirst()
         if (!isComplete)
             body += "  \"next\": \"" + search.last + "\",\n";
         appendIndented(body.append("  \"resources\": "), toArray(search.found));
-        m_worker.answer(search.token, {.body = body + "\n}\n", .fields = search.fields});
+        search.reply.send({.body = body + "\n}\n"});
     }
-    if (!m_searches.empty())
-        m_worker.wake();
 }
 
 /// Searches resources until this time, or until there are enough. Returns whether there are no more.
-bool SearchHandler::read(Search &search, Clock::time_point end) const
+bool Searches::read(Search &search, Clock::time_point end) const
 {
     while (Clock::now() < end) {
         const Members members = m_store.members(search.collection, {.after = search.after, .limit = recordsAtOnce});
@@ -130,7 +137,7 @@ bool SearchHandler::read(Search &search, Clock::time_point end) const
 }
 
 /// The order is: applications, hosts, web-hooks, tokens.
-std::optional<ResourcePath> SearchHandler::collectionAfter(const ResourcePath &collection) const
+std::optional<ResourcePath> Searches::collectionAfter(const ResourcePath &collection) const
 {
     if (collection.kind() == Kind::Tokens)
         return std::nullopt;
@@ -141,11 +148,6 @@ std::optional<ResourcePath> SearchHandler::collectionAfter(const ResourcePath &c
     if (next.services.empty())
         return ResourcePath::allHooks();
     return *ResourcePath::services().member(next.services.front().name);
-}
-
-void SearchHandler::clientDisconnected(quint64 token)
-{
-    std::erase_if(m_searches, [token](const Search &search) { return search.token == token; });
 }
 
 } // namespace nesoi

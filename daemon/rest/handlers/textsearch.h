@@ -3,8 +3,8 @@
 
 #pragma once
 
+#include "http/target.h"
 #include "resource/problem.h"
-#include "rest/target.h"
 #include "result.h"
 
 #include <QByteArray>

@@ -4,10 +4,10 @@
 #pragma once
 
 #include "http/requesthandler.h"
+#include "http/target.h"
 #include "live/eventbuffer.h"
 #include "resource/problem.h"
 #include "rest/access/tokenindex.h"
-#include "rest/target.h"
 #include "result.h"
 
 #include <QByteArray>

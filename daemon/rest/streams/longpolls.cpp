@@ -168,7 +168,6 @@ void LongPolls::endOutdated(const std::function<bool(const TokenPointer &)> &isC
         const auto place = m_waiting.find(token);
         Response response = Response::refusal(
             {503, "token-changed", "The token of this request changed or expired while it waited: send it again."});
-        response.fields += place->second.read.crossOrigin;
         remove(place);
         m_callbacks.answer(token, std::move(response));
     }
@@ -258,7 +257,6 @@ void LongPolls::answerOrWait(All::iterator place, Response &&response, Clock::ti
         return;
     }
     Response answer = granted(waiting.read, std::move(response));
-    answer.fields += waiting.read.crossOrigin;
     remove(place);
     m_callbacks.answer(token, std::move(answer));
 }

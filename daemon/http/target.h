@@ -17,9 +17,6 @@
 namespace nesoi
 {
 
-struct NodeContext;
-struct Request;
-
 /// The parts of a request's target, percent-decoded once.
 struct Target {
     QByteArray path; ///< Begins with "/", or is "*".
@@ -36,13 +33,5 @@ struct Target {
     /// Reads ?prefix=, ?after= and ?limit=.
     [[nodiscard]] Result<Selection, Problem> selection() const;
 };
-
-/// Returns what the URIs in a response begin with, such as "https://nesoi.example/config": a scheme, a host and perhaps
-/// a path, without a slash at the end.
-///
-/// This is --public-url if it is set. Otherwise it is how the client addressed the node, or the proxy in front of it:
-/// X-Forwarded-Proto, X-Forwarded-Host and X-Forwarded-Prefix if they are given and valid, else its own scheme and the
-/// Host field.
-[[nodiscard]] QByteArray baseUrl(const Request &request, const NodeContext &node);
 
 } // namespace nesoi

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "http/requesthead.h"
+#include "http/response.h"
+
+#include <QHttpServer>
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The requests that a rule of QHttpServer takes.
+struct RouteRule {
+    QString pattern; ///< A regular expression for the whole decoded path, without capturing groups.
+    QHttpServerRequest::Methods methods;
+};
+
+/// A QHttpServer that gets only complete and checked requests. It parses them, picks their rule, and writes their
+/// responses. It does this through channels: sockets that exist only in memory. So it never sees a client that is slow,
+/// malicious or gone.
+///
+/// All differences between Qt 6.4 and later versions are in this class and in findField().
+///
+/// Threads: belongs to the thread that made it, which needs no event loop.
+class HttpServer
+{
+    class ServerChannel;
+    class ChannelSource;
+
+public:
+    /// rule: the index of the first rule that takes the request; nothing if there is none.
+    using Handler = std::function<void(const QHttpServerRequest &, std::optional<size_t> rule)>;
+
+    struct Release {
+        void operator()(ServerChannel *channel) const;
+    };
+    /// The channel with the QHttpServerResponder of a request. It serves no other request meanwhile, because Qt 6.8
+    /// does not read it. Must not outlive the server.
+    using Responder = std::unique_ptr<ServerChannel, Release>;
+
+    explicit HttpServer(const std::vector<RouteRule> &rules);
+    ~HttpServer();
+    Q_DISABLE_COPY_MOVE(HttpServer)
+
+    /// Passes a request to QHttpServer, which calls the handler. Returns null without that call if QHttpServer has not
+    /// understood the whole request.
+    [[nodiscard]] Responder deliver(const RequestHead &head, QByteArrayView body, const Handler &handler);
+    /// Lets the responder write a response. Returns its bytes in two parts, so that the body stays shared.
+    [[nodiscard]] static std::pair<QByteArray, QByteArray> write(Responder responder, const ResponseHead &head,
+                                                                 const QByteArray &body);
+    /// Returns whether responders hold too much memory to keep another one until a later response.
+    [[nodiscard]] bool isCrowded() const;
+
+private:
+    void receive(const QHttpServerRequest &request, std::optional<size_t> rule, QHttpServerResponder &&responder);
+
+    QHttpServer m_server;
+    ChannelSource *m_source; ///< A child of m_server.
+    std::vector<std::unique_ptr<ServerChannel>> m_idle;
+    qsizetype m_heldBytes = 0; ///< By the channels in use.
+    // During deliver():
+    ServerChannel *m_channel = nullptr;
+    const Handler *m_handler = nullptr;
+    qsizetype m_fieldCount = 0;
+};
+
+/// Returns the value of a header field, or the list of its values. Unlike QHttpServerRequest::value(), it tells an
+/// empty field from none.
+[[nodiscard]] std::optional<QByteArray> findField(const QHttpServerRequest &request, QByteArrayView name);
+
+} // namespace nesoi

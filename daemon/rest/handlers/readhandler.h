@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "hooks/hookservice.h"
+#include "rest/nodecontext.h"
+#include "rest/read.h"
+
+#include <optional>
+
+namespace nesoi
+{
+
+/// Returns the current response to a read. Returns nothing if the delivery states of web-hooks are needed first.
+[[nodiscard]] std::optional<Response> evaluateRead(const NodeContext &node, const Read &read);
+/// Returns the response to a read of web-hooks with these states.
+[[nodiscard]] Response evaluateRead(const NodeContext &node, const Read &read, const ShownHookStates &states);
+
+} // namespace nesoi

@@ -1,0 +1,204 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/routes.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr auto routeTable = [] {
+    using enum Route::Method;
+    constexpr qint64 large = 16 * 1024 * 1024;
+    // QHttpServer tries the rows of a method in this order, so the frequent ones come first.
+    return std::to_array<Route>({
+        {Get, "/app/{name}", Access::Resource, getResource},
+        {Put, "/app/{name}", Access::Resource, putApplication, large}, // The handler applies --max-body.
+        {Put, "/srv/{name}/{host}", Access::Resource, putRecord},
+        {Get, "/srv/{name}", Access::Resource, getResource},
+        {Get, "/app/{name}/config", Access::Resource, getResource},
+        {Put, "/app/{name}/config", Access::Resource, putFile},
+        {Get, "/srv/{name}/{host}", Access::Resource, getResource},
+        {Delete, "/srv/{name}/{host}", Access::Resource, deleteRecord},
+        {Delete, "/app/{name}", Access::Resource, deleteRecord},
+        {Get, "/app", Access::Resource, getResource},
+        {Get, "/srv", Access::Resource, getResource},
+        {Get, "/web-hooks", Access::Resource, getResource},
+        {Get, "/{subject}/web-hooks", Access::Registration, getResource},
+        {Post, "/{subject}/web-hooks", Access::Registration, postHook},
+        {Get, "/{subject}/web-hooks/{hook}", Access::Registration, getResource},
+        {Put, "/{subject}/web-hooks/{hook}", Access::Registration, putRecord},
+        {Delete, "/{subject}/web-hooks/{hook}", Access::Resource, deleteRecord},
+        {Get, "/{subject}/web-hooks/{hook}/deliveries", Access::Resource, getDeliveries},
+        {Post, "/{subject}/web-hooks/{hook}/test", Access::Resource, testHook},
+        {Get, "/{resource}/history", Access::Resource, getVersions},
+        {Get, "/{resource}/history/{version}", Access::Resource, getVersion, 0, "/{resource}/history"},
+        {Get, "/history", Access::History, getHistory},
+        {Get, "/export", Access::WholeSelection, getExport},
+        {Post, "/import", Access::SomeWrite, postImport, large},
+        {Get, "/search", Access::Selection, getSearch},
+        {Get, "/cluster", Access::AnyToken, getCluster},
+        {Post, "/cluster/compare", Access::Members, postComparison, 1024 * 1024},
+        {Post, "/cluster/hooks", Access::Members, postHookRequest, large},
+        {Post, "/cluster/history", Access::Members, postHistoryRequest, large},
+        {Get, "/discovery/prometheus", Access::SomeHosts, getPrometheusTargets},
+        {Get, "/events", Access::Selection, getEvents},
+        {Get, "/livez", Access::EverybodyWithoutTls, getLiveness},
+        {Get, "/readyz", Access::Everybody, getReadiness},
+        {Get, "/metrics", Access::Metrics, getMetrics},
+        {Get, "/openapi.json", Access::AnyToken, getOpenApi},
+        {Get, "/tokens", Access::Resource, getResource},
+        {Get, "/tokens/{name}", Access::Resource, getResource},
+        {Put, "/tokens/{name}", Access::Resource, putRecord},
+        {Delete, "/tokens/{name}", Access::Resource, deleteRecord},
+        {Get, "/", Access::AnyToken, getIndex},
+    });
+}();
+static_assert(routeTable.size() + waitingLabel < HttpMetrics::routeCount);
+
+QByteArrayList expandPattern(const QByteArray &pattern)
+{
+    const bool isOfResource = pattern.contains("{resource}");
+    if (!isOfResource && !pattern.contains("{subject}"))
+        return {pattern};
+    const QByteArrayList forms = isOfResource ? QByteArrayList{"app/{name}", "app/{name}/config", "srv/{name}/{host}",
+                                                               "{subject}/web-hooks/{hook}", "tokens/{name}"}
+                                              : QByteArrayList{"app/{name}", "srv/{name}"};
+    QByteArrayList paths;
+    for (const QByteArray &form : forms)
+        paths += expandPattern(QByteArray(pattern).replace(isOfResource ? "{resource}" : "{subject}", form));
+    return paths;
+}
+
+/// Returns the regular expression for the paths of a route. All but "/" may end in a slash.
+QString expressionOf(const Route &route)
+{
+    QString paths = QString::fromLatin1(route.paths().join('|')).replace(u'.', u"\\."_s);
+    paths.replace(u"{host}"_s, u"(?!web-hooks(?:/|\\z)){host}"_s);
+    paths.replace(QRegularExpression(u"\\{\\w+\\}"_s), u"[^/]+"_s);
+    return paths == u"/" ? u"^/\\z"_s : u"^(?:%1)/?\\z"_s.arg(paths);
+}
+
+/// Returns the methods of some rows in the format of Allow.
+QByteArray allowedMethods(const std::vector<size_t> &rows)
+{
+    using enum Route::Method;
+    QByteArray allowed;
+    for (const auto &[method, names] :
+         {std::pair(Get, "GET, HEAD, "), {Put, "PUT, "}, {Post, "POST, "}, {Delete, "DELETE, "}}) {
+        if (std::ranges::count(rows, method, [](size_t row) { return routeTable[row].method; }) > 0)
+            allowed += names;
+    }
+    return allowed + "OPTIONS";
+}
+
+/// Returns the rows for a path, whatever their method. "*" stands for all paths (RFC 9110, 9.3.7).
+std::vector<size_t> rowsAt(const QByteArray &path)
+{
+    static const auto expressions = [] {
+        std::vector<QRegularExpression> all;
+        for (const RouteRule &rule : routeRules())
+            all.emplace_back(rule.pattern);
+        return all;
+    }();
+    const QString text = QString::fromLatin1(path);
+    std::vector<size_t> rows;
+    for (size_t row = 0; row < expressions.size(); ++row) {
+        if (path == "*" || expressions[row].match(text).hasMatch())
+            rows.push_back(row);
+    }
+    return rows;
+}
+
+/// Returns the longest beginning of a path that is a resource or a collection. Returns nothing if a name is invalid.
+std::optional<ResourcePath> resourceIn(QByteArrayView path)
+{
+    auto resource = ResourcePath::parse(path);
+    if (resource)
+        return *std::move(resource);
+    const qsizetype slash = path.lastIndexOf('/');
+    return resource.error().status == 404 && slash > 0 ? resourceIn(path.first(slash)) : std::nullopt;
+}
+
+/// Returns why a path stands for nothing: 400 if it is that of a resource or a file with an invalid name, else 404.
+Problem whyUnknown(const QByteArray &path)
+{
+    const QByteArrayView file(path.endsWith('/') ? "/config/" : "/config");
+    if (path.endsWith(file)) {
+        const auto owner = ResourcePath::parse(path.chopped(file.size() - 1));
+        if (!owner && owner.error().status == 400)
+            return owner.error();
+    }
+    const auto resource = ResourcePath::parse(path);
+    return resource ? Problem{404, "not-found", "Nothing is here; GET / lists the paths."} : resource.error();
+}
+
+} // namespace
+
+QByteArrayList Route::paths() const
+{
+    return expandPattern(pattern);
+}
+
+std::span<const Route> routes()
+{
+    return routeTable;
+}
+
+std::vector<RouteRule> routeRules()
+{
+    std::vector<RouteRule> rules;
+    for (const Route &route : routeTable) {
+        const bool isGet = route.method == Route::Method::Get;
+        rules.push_back({expressionOf(route), {route.method, isGet ? Route::Method::Head : route.method}});
+    }
+    return rules;
+}
+
+const QByteArrayList &routeLabels()
+{
+    static const auto labels = [] {
+        QByteArrayList all{"other", "waiting"};
+        for (const Route &route : routeTable)
+            all.append(route.label);
+        return all;
+    }();
+    return labels;
+}
+
+RouteMatch matchRoute(std::optional<size_t> rule, const QByteArray &path)
+{
+    static const auto labelOfRow = [] { // Rows with the same label share the first index.
+        std::array<size_t, routeTable.size()> indexes{};
+        for (size_t row = 0; row < indexes.size(); ++row)
+            indexes[row] = static_cast<size_t>(routeLabels().indexOf(routeTable[row].label));
+        return indexes;
+    }();
+    RouteMatch match;
+    if (!rule) {
+        const std::vector<size_t> rows = rowsAt(path);
+        if (rows.empty() || path == "*")
+            return {.allowed = allowedMethods(rows), .problem = whyUnknown(path)};
+        match.allowed = allowedMethods(rows);
+        rule = rows.front();
+    }
+    match.route = &routeTable[*rule];
+    match.label = labelOfRow[*rule];
+    if (match.route->access == Access::Resource || match.route->access == Access::Registration) {
+        match.resource = resourceIn(path);
+        if (!match.resource)
+            return {.problem = whyUnknown(path)};
+    }
+    return match;
+}
+
+} // namespace nesoi
