@@ -43,7 +43,6 @@ struct DocumentContext {
     quint64 seen = 0; ///< HookRegistration::seen.
     QByteArray newSecret{}; ///< For a token, in case that it does not exist yet. Without one, a token is refused.
 };
-using HookContext = DocumentContext;
 
 /// Parses the body of a PUT to a record of any kind. Its `name` must equal the path's name.
 [[nodiscard]] Result<Document, Problem> parseDocument(const ResourcePath &path, QByteArrayView body,

@@ -3,9 +3,9 @@
 
 #include "fuzzing.h"
 #include "history/historycodec.h"
-#include "rest/exportfile.h"
 #include "rest/handlers/historyhandler.h"
 #include "rest/routes.h"
+#include "store/exportdocument.h"
 
 using namespace nesoi;
 
@@ -34,9 +34,10 @@ void fuzzVersions(QByteArrayView input)
 /// Parses the body of an import.
 void fuzzImport(QByteArrayView input)
 {
-    const auto resources = parseExport(input, 64);
+    const auto resources = ExportDocument::parse(input, 64);
     if (!resources)
-        require(resources.error().status == 400 && !resources.error().detail.isEmpty(), "the reason is given");
+        require(resources.error().problem.status == 400 && !resources.error().problem.detail.isEmpty(),
+                "the reason is given");
 }
 
 void fuzzTime(QByteArrayView input)

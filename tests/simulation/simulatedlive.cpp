@@ -36,7 +36,6 @@ SimulatedLive::SimulatedLive(World &world, SimulatedNode &node, Random random, C
     , m_hooks(hooks)
     , m_liveness(node.store(), clocks(), reaper(), notedTime)
     , m_events(QByteArray::number(m_random.next(), 36), static_cast<size_t>(world.bufferedEvents))
-    , m_collections(node.store(), m_liveness, m_representations)
     , m_reads(m_events, m_state, longPollCallbacks())
     , m_streams(m_events, m_state, streamCallbacks())
 {
@@ -160,7 +159,8 @@ EventStreams::Callbacks SimulatedLive::streamCallbacks()
 
 Response SimulatedLive::evaluate(const Read &read) const
 {
-    return read.path.isRecord() ? getRecord(m_node.store(), read) : m_collections.get(read);
+    return read.path.isRecord() ? getRecord(m_node.store(), read)
+                                : getCollection(m_node.store(), m_liveness, m_representations, read);
 }
 
 SimulatedLive::Waiting SimulatedLive::wait(Read &&read, std::function<void(Response &&)> answered)

@@ -109,8 +109,7 @@ private:
     EventBuffer m_events;
     Tap m_visible{*this};
     std::map<QByteArray, VirtualTime> m_heardAt; ///< By the text of the path, without the records at the start.
-    RepresentationCache m_representations;
-    CollectionHandler m_collections;
+    mutable RepresentationCache m_representations;
     LiveState m_state;
     LongPolls m_reads;
     EventStreams m_streams;

@@ -193,7 +193,7 @@ void SimulatedNode::write(const ResourcePath &path, const std::optional<QByteArr
         submit({.operation = WriteRequest::Operation::Delete, .document = {path, QByteArray()}});
         return;
     }
-    const HookContext hook{.seen = subjectState(*m_store, path.subject(), m_live->liveness().dead())};
+    const DocumentContext hook{.seen = subjectState(*m_store, path.subject(), m_live->liveness().dead())};
     WriteRequest request{.document = *parseDocument(path, *body, {}, hook)};
     if (path.kind() != ResourcePath::Kind::Hook) {
         submit(std::move(request));

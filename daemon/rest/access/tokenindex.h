@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "access/token.h"
+#include "resource/token.h"
 #include "storage/writer.h"
 #include "store/store.h"
 

@@ -3,7 +3,6 @@
 
 #include "rest/handlers/collectionhandler.h"
 
-#include "access/token.h"
 #include "resource/canonicaljson.h"
 #include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
@@ -171,11 +170,11 @@ QByteArray printRecords(const ResourcePath &collection, std::span<const RecordPo
         size += record->body().size() * 5 / 4 + collection.keyOf(record->pathText()).size() + 8;
     QByteArray out;
     out.reserve(size);
-    const bool isOfTokens = collection.kind() == Kind::Tokens;
+    const bool isShown = collection.isOfHooks(); // getHooks() passes copies with their delivery states.
     char separator = '{';
     for (const RecordPointer &record : records) {
         out.append(separator).append("\n  \"").append(collection.keyOf(record->pathText())).append("\": ");
-        appendIndented(out, isOfTokens ? shownToken(record->body()) : record->body());
+        appendIndented(out, isShown || !record->traits().show ? record->body() : record->shownBody());
         separator = ',';
     }
     return out.append("\n}\n");

@@ -6,11 +6,11 @@
 #include "gossip/gossipservice.h"
 #include "history/historyservice.h"
 #include "resource/pathfilter.h"
-#include "rest/exportfile.h"
 #include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
 #include "rest/streams/eventfilter.h"
 #include "store/entitytag.h"
+#include "store/exportdocument.h"
 
 #include <QDateTime>
 #include <QJsonObject>
@@ -25,8 +25,6 @@ namespace nesoi
 
 namespace
 {
-
-using Kind = ResourcePath::Kind;
 
 constexpr quint64 defaultVersions = 100;
 constexpr quint64 maxVersions = 1000;
@@ -146,9 +144,7 @@ std::optional<Response> sendVersion(const NodeContext &node, const Reply &reply,
         const Record &record = *records.front();
         if (isOfFile)
             return fileResponse(record);
-        const QByteArray text = shownText(record);
-        return {.body = path.kind() == Kind::Hook ? restorableHook(node.store, path, text) : text,
-                .entityTag = entityTag(record)};
+        return {.body = writableText(node.store, path, record.shownBody()), .entityTag = entityTag(record)};
     };
     node.history.read({version}, unlessRefused(reply, print));
     return std::nullopt;
@@ -160,8 +156,8 @@ std::optional<Response> stateAt(const ApiCall &call, const QByteArray &time, std
     const auto at = parseMoment(time);
     if (!at)
         return Response::of(invalidQuery("?at must be a UTC time such as 2026-11-24T21:13:33Z."));
-    ExportFile file{.cluster = node.gossip.view()->cluster, .time = *at};
-    for (const RecordPointer &record : exportedRecords(node.store, paths)) {
+    ExportDocument file{.cluster = node.gossip.view()->cluster, .exportedAt = at->toUpdatedAt()};
+    for (const RecordPointer &record : recordsToExport(node.store, paths)) {
         if (record->changedAt <= *at)
             file.add(*record);
     }
@@ -169,7 +165,7 @@ std::optional<Response> stateAt(const ApiCall &call, const QByteArray &time, std
     const auto readTexts = [&node, file, reply](const HistoryPage &page) {
         std::vector<VersionName> names;
         for (const Version &version : page.versions) {
-            const bool isExported = version.record->pathKind() != Kind::Token && !version.record->isTombstone();
+            const bool isExported = version.record->traits().isExported && !version.record->isTombstone();
             if (isExported && !file.resources.contains(version.record->pathText().toByteArray()))
                 names.push_back({version.record->path(), version.record->version()});
         }
@@ -177,7 +173,7 @@ std::optional<Response> stateAt(const ApiCall &call, const QByteArray &time, std
             if (records.size() < count)
                 return Response::refusal(
                     {503, "incomplete", "Some versions could not be read from other members: try again."});
-            ExportFile complete = file;
+            ExportDocument complete = file;
             for (const RecordPointer &record : records)
                 complete.add(*record);
             return Response{.body = complete.print()};
@@ -259,9 +255,9 @@ std::optional<Response> getExport(const ApiCall &call)
     auto filter = EventFilter::of(call.target);
     if (!filter)
         return Response::of(filter.error());
-    ExportFile file{.cluster = call.node.gossip.view()->cluster,
-                    .time = HybridTime::fromMicroseconds(call.node.liveness.now())};
-    for (const RecordPointer &record : exportedRecords(call.node.store, withAllBelow(std::move(filter->paths))))
+    ExportDocument file{.cluster = call.node.gossip.view()->cluster,
+                        .exportedAt = HybridTime::fromMicroseconds(call.node.liveness.now()).toUpdatedAt()};
+    for (const RecordPointer &record : recordsToExport(call.node.store, withAllBelow(std::move(filter->paths))))
         file.add(*record);
     return Response{.body = file.print()};
 }

@@ -5,9 +5,9 @@
 
 #include "resource/application.h"
 #include "rest/access/accesscontrol.h"
-#include "rest/exportfile.h"
 #include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
+#include "store/exportdocument.h"
 #include "store/version.h"
 
 #include <QJsonObject>
@@ -45,21 +45,19 @@ struct Difference {
     bool isNew = false;
 };
 
-Result<std::optional<Difference>, Problem> compareResource(const NodeContext &node, const JsonMember &resource,
-                                                           const TokenPointer &access)
+Result<std::optional<Difference>, Problem> compareResource(const NodeContext &node, const QByteArray &key,
+                                                           const QByteArray &text, const TokenPointer &access)
 {
-    const auto path = ResourcePath::fromRecordText(resource.key);
-    if (!path || path->kind() == ResourcePath::Kind::Token)
+    const auto path = ResourcePath::fromRecordText(key);
+    if (!path || !path->traits().isExported)
         return Problem{400, "bad-export", "Only applications, hosts and web-hooks can be imported."};
     const auto missing = access ? missingRightToPut(access->rules, *path) : std::nullopt;
     if (missing)
         return forbidden(*access, *missing);
-    const bool isHook = path->kind() == ResourcePath::Kind::Hook;
     DocumentLimits limits = documentLimits(node);
     limits.maxJsonBytes = DocumentLimits().maxJsonBytes; // Only the whole import has a limit.
     limits.acceptsMismatch = true;
-    auto document
-        = parseBody(node, *path, isHook ? restorableHook(node.store, *path, resource.text) : resource.text, limits);
+    auto document = parseBody(node, *path, writableText(node.store, *path, text), limits);
     if (!document)
         return document.error();
     const RecordPointer current = node.store.find(*path);
@@ -72,14 +70,14 @@ Result<std::optional<Difference>, Problem> compareResource(const NodeContext &no
 /// not write it, nothing is imported.
 Result<std::vector<Difference>, Problem> compareFile(const ApiCall &call)
 {
-    const auto resources = parseExport(call.request.message.body(), call.node.budget.limits.maxDepth);
-    if (!resources)
-        return resources.error();
+    const auto file = ExportDocument::parse(call.request.message.body(), call.node.budget.limits.maxDepth);
+    if (!file)
+        return file.error().problem;
     std::vector<Difference> differences;
-    for (const JsonMember &resource : *resources) {
-        auto difference = compareResource(call.node, resource, call.access);
+    for (const auto &[path, text] : file->resources) {
+        auto difference = compareResource(call.node, path, text, call.access);
         if (!difference)
-            return inFile(difference.error(), resource.key);
+            return inFile(difference.error(), path);
         if (*difference)
             differences.push_back(**std::move(difference));
     }

@@ -3,7 +3,6 @@
 
 #include "rest/handlers/recordhandler.h"
 
-#include "access/token.h"
 #include "hooks/checkpoint.h"
 #include "hooks/endpointpolicy.h"
 #include "resource/application.h"
@@ -23,7 +22,7 @@ namespace
 using Kind = ResourcePath::Kind;
 
 /// Returns the context for parsing a Hook. path: a Hook that may already exist, or Hooks.
-HookContext hookContext(const NodeContext &node, const ResourcePath &path)
+DocumentContext hookContext(const NodeContext &node, const ResourcePath &path)
 {
     const RecordPointer current = path.kind() == Kind::Hook ? node.store.find(path) : RecordPointer();
     return {.currentSecret = current ? parseHook(current->body()).secret : QByteArray(),
@@ -67,13 +66,6 @@ std::optional<Response> writeDocument(const ApiCall &call, WriteRequest::Operati
 
 } // namespace
 
-QByteArray shownText(const Record &record, const QByteArray &newSecret)
-{
-    if (record.pathKind() == Kind::Token)
-        return shownToken(record.body(), newSecret);
-    return record.pathKind() == Kind::Hook ? shownHook(record.body()) : record.body().toByteArray();
-}
-
 Response fileResponse(const Record &application)
 {
     const auto stored = storedFile(application.body());
@@ -107,7 +99,7 @@ Response getRecord(const Store &store, const Read &read)
     } else if (read.isOfFile) {
         response = fileResponse(*record);
     } else {
-        response.body = shownText(*record);
+        response.body = record->shownBody();
         response.entityTag = std::move(tag);
     }
     if (path.kind() == Kind::Application) // Also on a 404, because clients may subscribe before the resource exists.
@@ -125,8 +117,8 @@ Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath 
                                     const DocumentLimits &limits)
 {
     const QByteArray json = asUtf8(body);
-    if (path.kind() == Kind::Token)
-        return parseTokenDocument(path, json, limits, randomSecret());
+    if (path.traits().hasIssuedSecret)
+        return parseDocument(path, json, limits, {.newSecret = randomSecret()});
     if (path.kind() == Kind::Hook)
         return checkEndpoint(node.hookPolicy, parseDocument(path, json, limits, hookContext(node, path)));
     return parseDocument(path, json, limits);
@@ -186,7 +178,7 @@ Response responseTo(const WriteOutcome &outcome)
         return {.status = 204};
     const Record &record = *outcome.record;
     Response response{.status = outcome.created ? 201 : 200,
-                      .body = shownText(record, outcome.newSecret),
+                      .body = record.shownBody(outcome.newSecret),
                       .entityTag = entityTag(record)};
     if (outcome.created)
         response.addField("Location", record.path().text());

@@ -11,9 +11,6 @@
 namespace nesoi
 {
 
-/// Returns the text of a resource that clients see. newSecret: see shownToken().
-[[nodiscard]] QByteArray shownText(const Record &record, const QByteArray &newSecret = {});
-
 /// Returns the bare file of an application.
 [[nodiscard]] Response fileResponse(const Record &application);
 

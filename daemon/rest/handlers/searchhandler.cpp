@@ -4,7 +4,7 @@
 #include "rest/handlers/searchhandler.h"
 
 #include "resource/pathfilter.h"
-#include "rest/handlers/recordhandler.h"
+#include "rest/handlers/handlers.h"
 #include "rest/jsontext.h"
 #include "rest/streams/eventfilter.h"
 #include "store/entitytag.h"
@@ -33,7 +33,7 @@ constexpr auto maxDuration = std::chrono::seconds(1);
 /// Returns the text of a resource in the response, or an empty one if nothing was found.
 QByteArray searchIn(const Record &record, const TextSearch &text)
 {
-    const FoundLines found = text.findIn(shownText(record));
+    const FoundLines found = text.findIn(record.shownBody());
     if (found.count == 0)
         return {};
     return toText({{u"etag"_s, QString::fromLatin1(entityTag(record))},
@@ -139,7 +139,7 @@ bool Searches::read(Search &search, Clock::time_point end) const
 /// The order is: applications, hosts, web-hooks, tokens.
 std::optional<ResourcePath> Searches::collectionAfter(const ResourcePath &collection) const
 {
-    if (collection.kind() == Kind::Tokens)
+    if (collection == ResourcePath::tokens())
         return std::nullopt;
     if (collection.kind() == Kind::AllHooks)
         return ResourcePath::tokens();
