@@ -80,7 +80,7 @@ private:
 };
 
 /// A handler that does what the target says: "/stream?BEGINNING", "/large" (a stream with a beginning that the kernel
-/// does not accept), "/wait" (the test responds later). Any other target is its own response.
+/// does not accept), "/wait" (the test responds later), "/poll" (much later). Any other target is its own response.
 class TestHandler : public RequestHandler
 {
 public:
@@ -89,12 +89,13 @@ public:
     {
     }
 
-    std::optional<Response> handle(const Request &request, Handling &) override
+    std::optional<Response> handle(const Request &request, Handling &handling) override
     {
         m_log.note("handle", request.token);
         if (m_isInTask)
             m_log.note("handle within a call");
-        if (request.head.target == "/wait")
+        handling.isLongPoll = request.head.target == "/poll";
+        if (request.head.target == "/wait" || handling.isLongPoll)
             return std::nullopt;
         Response response{.contentType = "text/plain", .body = request.head.target.toByteArray()};
         response.isStream = request.head.target.startsWith("/stream") || request.head.target == "/large";
@@ -865,7 +866,7 @@ void TestHttpWorker::thousandsOfThemCostLittle()
         qInfo("%d of %s: %.0f bytes each.", each, target.constData(), bytes);
         return std::pair(tokens, bytes);
     };
-    const auto [waiting, bytesOfWaiting] = ask("/wait");
+    const auto [waiting, bytesOfWaiting] = ask("/poll");
     const auto [streaming, bytesOfStreaming] = ask("/stream");
     QCOMPARE(std::ssize(waiting), each);
     QCOMPARE(std::ssize(streaming), each);
