@@ -6,7 +6,8 @@
 import base64
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from email.message import Message
 from urllib.parse import quote_plus
 
 
@@ -16,11 +17,12 @@ class Request:
     path: str
     body: bytes = b""
     content_type: str = ""
+    fields: Mapping[str, str] = field(default_factory=dict)  # Only for to_bytes()
 
     def to_bytes(self, host: str, fields: Mapping[str, str] | None = None) -> bytes:
         """fields: further header fields."""
         head = f"{self.method} {self.path} HTTP/1.1\r\nHost: {host}\r\n"
-        head += "".join(f"{name}: {value}\r\n" for name, value in (fields or {}).items())
+        head += "".join(f"{name}: {value}\r\n" for name, value in {**self.fields, **(fields or {})}.items())
         if self.body:
             head += f"Content-Type: {self.content_type}\r\nContent-Length: {len(self.body)}\r\n"
         return head.encode() + b"\r\n" + self.body
@@ -40,6 +42,14 @@ class NesoiApi:
 
     def load(self, items: list[tuple[str, str]]) -> list[Request]:
         return [self.put(path, text) for path, text in items]
+
+    def long_poll(self, path: str, current: Message) -> Request:
+        """Waits for the next change. current: the header fields of the response to get()."""
+        return Request("GET", f"/{path}", fields={"If-None-Match": current["ETag"], "Prefer": "wait=300"})
+
+    def sign_of(self, text: str) -> bytes:
+        """Returns bytes that a response contains if it has this application."""
+        return json.loads(text)["config"]["setting"].encode()
 
     def document(self, answer: bytes) -> dict:
         return json.loads(answer)
@@ -61,6 +71,12 @@ class EtcdV2Api:
 
     def load(self, items: list[tuple[str, str]]) -> list[Request]:
         return [self.put(path, text) for path, text in items]
+
+    def long_poll(self, path: str, current: Message) -> Request:
+        return Request("GET", f"/v2/keys/{path}?wait=true&waitIndex={int(current['X-Etcd-Index']) + 1}")
+
+    def sign_of(self, text: str) -> bytes:
+        return json.dumps(text).encode()
 
     def document(self, answer: bytes) -> dict:
         return json.loads(json.loads(answer)["node"]["value"])
@@ -101,6 +117,13 @@ class EtcdV3Api:
         """The body of a POST to /v3/watch."""
         return json.dumps({"create_request": {"key": _base64(path)}})
 
+    def long_poll(self, path: str, _current: Message) -> Request:
+        """v3 has no long polls, so this is a watch."""
+        return Request("POST", "/v3/watch", self.watch(path).encode(), "application/json")
+
+    def sign_of(self, text: str) -> bytes:
+        return _base64(text).encode()
+
     def document(self, answer: bytes) -> dict:
         return self.documents(answer)[0]
 
@@ -110,3 +133,30 @@ class EtcdV3Api:
     def _post(self, method: str, body: dict) -> Request:
         return Request("POST", f"/v3/kv/{method}", json.dumps(body, separators=(",", ":")).encode(),
                        "application/json")
+
+
+class ConsulApi:
+    """The key-value store. Reads are "stale": local ones, like those of nesoid. "raw" returns the bare document."""
+
+    PUTS_A_TRANSACTION = 64  # Consul's maximum
+
+    def put(self, path: str, text: str) -> Request:
+        return Request("PUT", f"/v1/kv/{path}", text.encode(), "application/json")
+
+    def get(self, path: str) -> Request:
+        return Request("GET", f"/v1/kv/{path}?raw&stale")
+
+    def load(self, items: list[tuple[str, str]]) -> list[Request]:
+        puts = [{"KV": {"Verb": "set", "Key": path, "Value": _base64(text)}} for path, text in items]
+        size = self.PUTS_A_TRANSACTION
+        return [Request("PUT", "/v1/txn", json.dumps(puts[start:start + size]).encode(), "application/json")
+                for start in range(0, len(puts), size)]
+
+    def long_poll(self, path: str, current: Message) -> Request:
+        return Request("GET", f"{self.get(path).path}&index={current['X-Consul-Index']}&wait=300s")
+
+    def sign_of(self, text: str) -> bytes:
+        return text.encode()
+
+    def document(self, answer: bytes) -> dict:
+        return json.loads(answer)

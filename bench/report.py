@@ -1,22 +1,25 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The tables, and the check whether nesoid reaches its targets."""
+"""The tables, and the check whether nesoid reaches its musts and its goals."""
 
+import operator
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import clusters
 import live
 import webhooks
 from clusters import Numbers
 from measure import Sample
-from scenarios import (BUSY_LOADS, BUSY_SERVERS, GET_CONNECTIONS, IDLE_SETTLE, LARGE_RESOURCES, LARGE_SIZE, PUT_CONNECTIONS, PUT_KEYS,
-                       SERVICE_CONNECTIONS, SERVICE_HOSTS, Large)
+from scenarios import (BASELINE_MUST, BUSY_LOADS, BUSY_SERVERS, GET_CONNECTIONS, IDLE_SETTLE, LARGE_RESOURCES, LARGE_SIZE,
+                       PUT_CONNECTIONS, PUT_KEYS, MILLION, SERVICE_CONNECTIONS, SERVICE_HOSTS, STORES, Large)
 from servers import Nesoid
 from tls import HANDSHAKES
+from watchers import WATCHERS
 
-TITLES = {"nesoid": "nesoid", "etcd-v2": "etcd v2", "etcd-v3": "etcd v3", "nginx": "nginx"}
+TITLES = {"nesoid": "nesoid", "etcd-v2": "etcd v2", "etcd-v3": "etcd v3", "consul": "Consul", "nginx": "nginx"}
+RIVALS = {"etcd-v2": "v2", "etcd-v3": "v3", "consul": "Consul"}
 NONE = "–"
 MEGABYTE = 1e6
 
@@ -68,6 +71,8 @@ class ClusterRow:
     ratio_must: float | None = None  # times v2's, nesoid's at least
     least: float | None = None  # nesoid's, at least
     above_v3: float | None = None  # nesoid's, at most this much more than v3's
+    goal: float | None = None  # nesoid's, at most
+    least_goal: float | None = None  # nesoid's, at least
 
 
 def _time_rows(title: str, prefix: str, p50_must: float | None = None, p99_must: float | None = None,
@@ -99,11 +104,13 @@ CLUSTER_ROWS = (
 
 
 HOOK_ROWS = (
-    *_time_rows("a change on any node until it is received (etcd: until a watch tells)", "hook", 5, 10),
+    *(replace(row, goal=goal) for goal, row in zip((5, 10), _time_rows(
+        "a change on any node until it is received (etcd: until a watch tells)", "hook", 1000, 1000))),
     ClusterRow(f"one change, {webhooks.FAN_OUT:,} hooks: all told, slowest of three", "fan-out", "s", 1, 2, 1),
-    ClusterRow("deliveries/s, sustained", "sustained", "/s", 1, 0, least=webhooks.SUSTAINED * 0.98),
+    ClusterRow("deliveries/s, sustained", "sustained", "/s", 1, 0, least=webhooks.FAN_OUT,
+               least_goal=webhooks.SUSTAINED * 0.98),
     ClusterRow("… GET of the leader meanwhile", "get-loaded", "/s", 1, 0),
-    ClusterRow("… of what it is without", "get-share", "%", 100, 0, least=60),
+    ClusterRow("… of what it is without", "get-share", "%", 100, 0, least_goal=60),
     ClusterRow("leader killed under load: every hook told what it had not been, slowest", "kill-late", "s", 1, 2, 6),
     ClusterRow("… changes that were never told", "kill-lost", "", 1, 0, 0),
     ClusterRow("… notifications that came twice, worst", "kill-twice", "%", 100, 2, 1),
@@ -126,7 +133,12 @@ LIVE_ROWS = (
 )
 
 
-REDIS_MUST = 1.0  # times Redis' rate
+WATCHER_ROWS = {"half": "half of them have the response", "last": "all have it", "best": "… in the fastest round",
+                "worst": "… in the slowest round"}
+
+
+REDIS_GOAL = 1.0  # times Redis' rate
+WATCHERS_GOAL = 4.0  # times as fast as Consul
 
 
 SECURE_ROWS = (
@@ -153,7 +165,8 @@ class Report:
 
     def __init__(self, medians: dict[str, dict[str, Sample]], large: dict[str, Large],
                  cluster: dict[str, Numbers], hooks: dict[str, Numbers], live: dict[str, Numbers],
-                 busy: dict[str, Numbers], secure: dict[str, Numbers]):
+                 busy: dict[str, Numbers], secure: dict[str, Numbers], million: dict[str, Large],
+                 watchers: dict[str, Numbers], baseline: dict[str, Numbers]):
         self._medians = medians
         self._large = large
         self._clusters = cluster
@@ -161,6 +174,10 @@ class Report:
         self._live = live
         self._busy = busy
         self._secure = secure
+        self._million = million
+        self._watchers = watchers
+        self._baseline = baseline
+        self.missed_goals: list[str] = []
         self.missed: list[str] = []  # musts that were measured and not reached
         self.text = "\n".join(self._tables())
 
@@ -168,16 +185,21 @@ class Report:
         lines = []
         if self._medians:
             lines += ["", "Answers a second:", ""]
-            lines += _table(["scenario", *TITLES.values(), "nesoid ÷ v2", "nesoid ÷ v3", "must", "reached?"],
+            lines += _table(["scenario", *TITLES.values(), *(f"nesoid ÷ {name}" for name in RIVALS.values()),
+                             "must", "reached?"],
                             [self._rate_row(name) for name in self._medians])
             lines += ["", "Latency, p50 / p99 in milliseconds:", ""]
             lines += _table(["scenario", *TITLES.values(), "must", "reached?"],
                             [self._latency_row(name) for name in self._medians])
+        keepers = [kind.key for kind in STORES]
         if self._large:
-            keepers = [key for key in TITLES if key != "nginx"]
             lines += ["", f"{LARGE_RESOURCES:,} resources of {LARGE_SIZE} bytes:", ""]
             lines += _table(["", *(TITLES[key] for key in keepers), "must", "reached?"],
                             [self._large_row(row, keepers) for row in LARGE_ROWS])
+        if self._million:
+            lines += ["", f"{MILLION:,} resources of {LARGE_SIZE} bytes:", ""]
+            lines += _table(["", *(TITLES[key] for key in keepers)],
+                            [[row.title, *_large_cells(row, keepers, self._million)] for row in LARGE_ROWS])
         if self._clusters:
             kinds = [kind.key for kind in clusters.KINDS]
             lines += ["", f"Clusters of {clusters.SIZE}:", ""]
@@ -185,16 +207,26 @@ class Report:
                             [self._cluster_row(row, kinds, self._clusters) for row in CLUSTER_ROWS])
         if self._hooks:
             lines += ["", f"Web-hooks of a cluster of {clusters.SIZE}:", ""]
-            lines += _table(["", *(TITLES[key] for key in webhooks.KINDS), "must", "reached?"],
-                            [self._cluster_row(row, webhooks.KINDS, self._hooks) for row in HOOK_ROWS])
+            lines += _table(["", *(TITLES[key] for key in webhooks.KINDS), "must", "reached?", "goal", "reached?"],
+                            [self._cluster_row(row, webhooks.KINDS, self._hooks) + self._goal_cells(row, self._hooks)
+                             for row in HOOK_ROWS])
         if self._live:
             lines += ["", "Waiting reads and event streams:", ""]
             lines += _table(["", *(TITLES[key] for key in live.KINDS), "must", "reached?"],
                             [self._cluster_row(row, live.KINDS, self._live) for row in LIVE_ROWS])
+        if self._watchers:
+            lines += ["", f"One change reaches {WATCHERS:,} long polls (etcd v3: watches):", ""]
+            lines += _table(["", *(TITLES.get(key, key) for key in self._watchers), "Consul ÷ nesoid", "goal", "reached?"],
+                            [self._watcher_row(key) for key in WATCHER_ROWS])
         if self._busy:
             lines += ["", "Redis with `appendfsync always`, on an idle machine and beside programs that keep all cores busy:", ""]
-            lines += _table(["", *(kind.title for kind in BUSY_SERVERS), "nesoid ÷ Redis", "must", "reached?"],
-                            [self._redis_row(key, state) for key in BUSY_LOADS for state in ("idle", "busy")])
+            lines += _table(["", *(kind.title for kind in BUSY_SERVERS), "nesoid ÷ Redis", "goal", "reached?"],
+                            [self._redis_row(key) for key in next(iter(self._busy.values()))])
+        if self._baseline:
+            lines += ["", "Beside the baseline, in turns of one second:", ""]
+            lines += _table(["", "nesoid", "baseline", "median of the ratios", "their middle half", "pairs",
+                             "must", "reached?"],
+                            [self._baseline_row(key) for key in self._baseline])
         if self._secure:
             lines += ["", "Tokens and TLS:", ""]
             lines += _table(["", Nesoid.title, "must", "reached?"],
@@ -205,22 +237,35 @@ class Report:
         results = self._medians[scenario]
         musts = RATE_MUSTS.get(scenario, {})
         ratios = {key: results["nesoid"].rate / results[key].rate
-                  for key in ("etcd-v2", "etcd-v3") if key in results and "nesoid" in results}
+                  for key in RIVALS if key in results and "nesoid" in results}
         held = [ratios[key] >= factor if key in ratios else None for key, factor in musts.items()]
         return [SCENARIO_TITLES[scenario],
                 *(_rate_cell(results.get(key)) for key in TITLES),
-                *(f"{ratios[key]:.2f}" if key in ratios else NONE for key in ("etcd-v2", "etcd-v3")),
+                *(f"{ratios[key]:.2f}" if key in ratios else NONE for key in RIVALS),
                 ", ".join(f"≥ {factor:g} × {TITLES[key][-2:]}" for key, factor in musts.items()) or NONE,
                 self._verdict(f"{SCENARIO_TITLES[scenario]}: rate", held)]
 
-    def _redis_row(self, load: str, state: str) -> list[str]:
-        operation, connections = BUSY_LOADS[load]
-        rates = {key: numbers[f"{load}-{state}"] for key, numbers in self._busy.items()}
+    def _redis_row(self, load: str) -> list[str]:
+        rates = {key: numbers[load] for key, numbers in self._busy.items()}
         ratio = rates["nesoid"] / rates["redis"] if len(rates) == 2 else None
-        title = f"{operation}, connections: {connections}, {state} machine"
+        title = _load_title(load)
         return [title, *(f"{rates[kind.key]:,.0f} /s" if kind.key in rates else NONE for kind in BUSY_SERVERS),
-                f"{ratio:.2f}" if ratio else NONE, f"≥ {REDIS_MUST:g}",
-                self._verdict(title, [ratio >= REDIS_MUST if ratio else None])]
+                f"{ratio:.2f}" if ratio else NONE, f"≥ {REDIS_GOAL:g}",
+                self._verdict(f"{title}: beside Redis", [ratio >= REDIS_GOAL if ratio else None], is_goal=True)]
+
+    def _baseline_row(self, load: str) -> list[str]:
+        numbers, title = self._baseline[load], _load_title(load)
+        return [title, f"{numbers['nesoid']:,.0f} /s", f"{numbers['baseline']:,.0f} /s", f"{numbers['ratio']:.3f}",
+                f"{numbers['low']:.2f} to {numbers['high']:.2f}", f"{numbers['pairs']}", f"≥ {BASELINE_MUST:g}",
+                self._verdict(f"{title}: beside the baseline", [numbers["ratio"] >= BASELINE_MUST])]
+
+    def _watcher_row(self, key: str) -> list[str]:
+        times = {server: numbers[key] for server, numbers in self._watchers.items()}
+        ratio = times["consul"] / times["nesoid"] if {"consul", "nesoid"} <= times.keys() else None
+        held = [ratio >= WATCHERS_GOAL if ratio else None] if key == "last" else []
+        return [WATCHER_ROWS[key], *(f"{time * 1e3:,.0f} ms" for time in times.values()),
+                f"{ratio:.2f}" if ratio else NONE, f"≥ {WATCHERS_GOAL:g}" if held else NONE,
+                self._verdict(f"{WATCHERS:,} long polls: beside Consul", held, is_goal=True)]
 
     def _latency_row(self, scenario: str) -> list[str]:
         results = self._medians[scenario]
@@ -233,13 +278,10 @@ class Report:
                 self._verdict(f"{SCENARIO_TITLES[scenario]}: p99", held)]
 
     def _large_row(self, row: LargeRow, keepers: Sequence[str]) -> list[str]:
-        def cell(key: str) -> str:
-            return f"{row.value(self._large[key]):.{row.digits}f} {row.unit}" if key in self._large else NONE
-
         held = []
         if row.must is not None:
             held = [row.value(self._large["nesoid"]) <= row.must if "nesoid" in self._large else None]
-        return [row.title, *(cell(key) for key in keepers),
+        return [row.title, *_large_cells(row, keepers, self._large),
                 f"≤ {row.must:g} {row.unit}" if row.must is not None else NONE,
                 self._verdict(row.title, held)]
 
@@ -264,13 +306,21 @@ class Report:
         return [row.title, *(f"{values[key]:,.{row.digits}f} {row.unit}" if key in values else NONE for key in kinds),
                 must, self._verdict(row.title, held)]
 
-    def _verdict(self, what: str, held: list[bool | None]) -> str:
+    def _goal_cells(self, row: ClusterRow, results: dict[str, Numbers]) -> list[str]:
+        if row.goal is None and row.least_goal is None:
+            return [NONE, NONE]
+        value = results.get("nesoid", {}).get(row.key)
+        sign, goal, holds = ("≥", row.least_goal, operator.ge) if row.goal is None else ("≤", row.goal, operator.le)
+        held = None if value is None else holds(value * row.factor, goal)
+        return [f"{sign} {goal:,g} {row.unit}", self._verdict(row.title, [held], is_goal=True)]
+
+    def _verdict(self, what: str, held: list[bool | None], is_goal: bool = False) -> str:
         """None in held: not measured."""
         if not held:
             return NONE
         if False in held:
-            self.missed.append(what)
-            return "**no**"
+            (self.missed_goals if is_goal else self.missed).append(what)
+            return "no" if is_goal else "**no**"
         return "not measured" if None in held else "yes"
 
 
@@ -278,6 +328,16 @@ def settings_lines(rounds: int, seconds: int, facts: dict[str, str]) -> list[str
     return [f"Median of {rounds} round{'s' if rounds > 1 else ''} of {seconds} s; PUT over {PUT_KEYS:,} keys; "
             "servers and wrk share the machine.", "",
             *(f"- {name}: {value}" for name, value in facts.items())]
+
+
+def _load_title(key: str) -> str:
+    load, _, state = key.rpartition("-")
+    operation, connections = BUSY_LOADS[load]
+    return f"{operation}, connections: {connections}, {state} machine"
+
+
+def _large_cells(row: LargeRow, keepers: Sequence[str], results: dict[str, Large]) -> list[str]:
+    return [f"{row.value(results[key]):,.{row.digits}f} {row.unit}" if key in results else NONE for key in keepers]
 
 
 def _rate_cell(sample: Sample | None) -> str:

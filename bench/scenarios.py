@@ -10,10 +10,10 @@ whose turn it is not are frozen.
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
+from contextlib import ExitStack, contextmanager, nullcontext
+from dataclasses import dataclass, replace
 from pathlib import Path
-from statistics import median
+from statistics import median, quantiles
 
 from api import Request
 from clusters import KINDS as CLUSTER_KINDS
@@ -22,8 +22,10 @@ from documents import application, compact, host, stored
 from live import CPU, live_steps, measure_live
 from measure import Sample, benchmark_redis, busy_cores, load, median_of, repeat_many, repeat_one, write_requests
 from progress import Progress
-from servers import BenchError, EtcdV2, EtcdV3, Nesoid, NesoidWithTls, NesoidWithTokens, Nginx, Redis, Server
+from servers import (Baseline, BenchError, Consul, EtcdV2, EtcdV3, Nesoid, NesoidWithTls, NesoidWithTokens, Nginx, Redis,
+                     Server)
 from tls import delay_by_handshakes, idle_memory
+from watchers import WATCHERS, allow_enough_files, notify_watchers
 from webhooks import hook_steps, measure_hooks
 
 GET_SIZE = 200  # bytes of the stored document
@@ -35,13 +37,19 @@ SERVICE_HOSTS = 1000
 SERVICE_CONNECTIONS = 16
 LARGE_SIZE = 250  # bytes of the stored document
 LARGE_RESOURCES = 100_000
+MILLION = 1_000_000
 IDLE_SETTLE = 2.0  # seconds from ready until an empty node counts as idle
 
 HTTP_SERVERS = (Nesoid, EtcdV2, EtcdV3, Nginx)
-ALL_SERVERS = (*HTTP_SERVERS, Redis)
+STORES = (Nesoid, EtcdV2, EtcdV3, Consul)
+ALL_SERVERS = (Nesoid, Baseline, EtcdV2, EtcdV3, Consul, Nginx, Redis)
 BUSY_SERVERS = (Nesoid, Redis)
 # Operation and number of connections, by key of the results.
 BUSY_LOADS = {"get-1": ("GET", 1), "get-64": ("GET", 64), "put-1": ("PUT", 1), "put-64": ("PUT", 64), "put-256": ("PUT", 256)}
+BASELINE_ROUNDS = 7  # of one second, for each round of the plan. Many short turns cancel more noise than a few long ones.
+BASELINE_MUST = 0.95  # times the baseline's rate
+BASELINE_SERIES = 5  # of these rounds, at most
+WATCHER_ROUNDS = 3  # for each round of the plan
 SECURE_SERVERS = (Nesoid, NesoidWithTokens, NesoidWithTls)
 SECURE_LOADS = {"get": ("GET", 64), "put": ("PUT", 64)}
 
@@ -50,7 +58,7 @@ Samples = dict[str, list[Sample]]  # by server
 
 @dataclass(frozen=True)
 class Large:
-    """The resources that a server with LARGE_RESOURCES documents needs. Bytes and seconds."""
+    """The resources that a server with many documents needs. Bytes and seconds."""
 
     idle_resident: int
     loaded_resident: int
@@ -68,6 +76,8 @@ class Plan:
     seconds: int
     progress: Progress
     is_quick: bool
+    loads: list[str]  # keys of BUSY_LOADS
+    states: tuple[str, ...]  # of the machine: "idle", "busy"
 
     def servers(self, scenario: str, *kinds: type[Server]) -> list[Server]:
         return [kind(self.programs[kind.key], self.work / scenario / kind.key)
@@ -77,7 +87,7 @@ class Plan:
 def get(plan: Plan) -> dict[str, Samples]:
     document = application("bench", GET_SIZE, stored)
     text = stored(document)
-    servers = plan.servers("get", *HTTP_SERVERS)
+    servers = plan.servers("get", *STORES, Nginx)
 
     def prepare(server: Server) -> None:
         if isinstance(server, Nginx):
@@ -97,7 +107,7 @@ def get(plan: Plan) -> dict[str, Samples]:
 
 
 def put(plan: Plan) -> dict[str, Samples]:
-    servers = plan.servers("put", Nesoid, EtcdV2, EtcdV3)
+    servers = plan.servers("put", *STORES)
 
     def run_with(connections: int) -> Callable[[Server], Sample]:
         def run(server: Server) -> Sample:
@@ -138,11 +148,23 @@ def service(plan: Plan) -> dict[str, Samples]:
 
 
 def large(plan: Plan) -> dict[str, Large]:
-    results = {}
-    for server in plan.servers("large", Nesoid, EtcdV2, EtcdV3):
-        with server:
-            results[server.key] = _measure_large(plan, server)
-    return results
+    return {server.key: _measure_large(plan, server, LARGE_RESOURCES) for server in plan.servers("large", *STORES)}
+
+
+def million(plan: Plan) -> dict[str, Large]:
+    return {server.key: _measure_large(plan, server, MILLION) for server in plan.servers("million", *STORES)}
+
+
+def watchers(plan: Plan) -> dict[str, Numbers]:
+    """Seconds from one change until its long polls have their responses."""
+    allow_enough_files()
+    servers = plan.servers("watchers", *STORES, Baseline)
+    with _ready(servers, _nothing, _nothing):
+        samples = _take_turns(replace(plan, rounds=plan.rounds * WATCHER_ROUNDS), f"{WATCHERS:,} long polls", servers,
+                              notify_watchers)
+    times = {key: [WATCHERS / sample.rate for sample in rounds] for key, rounds in samples.items()}
+    return {key: {"half": median_of(samples[key]).p50 / 1e3, "last": median(last), "best": min(last), "worst": max(last)}
+            for key, last in times.items()}
 
 
 def cluster(plan: Plan) -> dict[str, Numbers]:
@@ -161,8 +183,37 @@ def live(plan: Plan) -> dict[str, Numbers]:
 
 def busy(plan: Plan) -> dict[str, Numbers]:
     """Responses per second on an idle machine, and beside programs that keep all cores busy."""
-    servers = plan.servers("busy", *BUSY_SERVERS)
+    numbers: dict[str, Numbers] = {}
+    for key, samples in _idle_and_busy(plan, plan.servers("busy", *BUSY_SERVERS)).items():
+        for server, rounds in samples.items():
+            numbers.setdefault(server, {})[key] = median_of(rounds).rate
+    return numbers
 
+
+def baseline(plan: Plan) -> dict[str, Numbers]:
+    """The same loads beside another build, by load. Each ratio is that of two turns that follow each other."""
+    turns = replace(plan, rounds=plan.rounds * BASELINE_ROUNDS, seconds=1)
+
+    def ratios_of(samples: Samples) -> list[float]:
+        return [new.rate / old.rate for new, old in zip(samples[Nesoid.key], samples[Baseline.key])]
+
+    def needs_more(samples: Samples) -> bool:
+        """A sign test: whether the median is within two standard deviations of the must."""
+        ratios = ratios_of(samples)
+        is_close = abs(sum(ratio < BASELINE_MUST for ratio in ratios) - len(ratios) / 2) < len(ratios) ** 0.5
+        return is_close and not plan.is_quick and len(ratios) < BASELINE_SERIES * turns.rounds
+
+    numbers = {}
+    for key, samples in _idle_and_busy(turns, plan.servers("baseline", Nesoid, Baseline), needs_more).items():
+        ratios = ratios_of(samples)
+        numbers[key] = {server: median_of(rounds).rate for server, rounds in samples.items()}
+        numbers[key] |= zip(("low", "ratio", "high", "pairs"), (*quantiles(ratios, n=4), len(ratios)))
+    return numbers
+
+
+def _idle_and_busy(plan: Plan, servers: list[Server],
+                   needs_more: Callable[[Samples], bool] = lambda _samples: False) -> dict[str, Samples]:
+    """Returns the samples by keys such as "put-64-idle"."""
     def fill(server: Server) -> None:
         if isinstance(server, Nesoid):
             _prepare_writes(server)
@@ -177,17 +228,22 @@ def busy(plan: Plan) -> dict[str, Numbers]:
             return repeat_one(server, server.api.get("app/check"), connections, plan.seconds)
         return run
 
-    numbers: dict[str, Numbers] = {server.key: {} for server in servers}
+    results = {}
     with _ready(servers, _nothing, fill):
-        for key, (operation, connections) in BUSY_LOADS.items():
-            what = f"{operation}, connections: {connections}"
-            idle = _take_turns(plan, f"{what}, idle machine", servers, run_with(operation, connections))
-            with busy_cores():
-                loaded = _take_turns(plan, f"{what}, busy machine", servers, run_with(operation, connections))
-            for server, results in numbers.items():
-                results[f"{key}-idle"] = median_of(idle[server]).rate
-                results[f"{key}-busy"] = median_of(loaded[server]).rate
-    return numbers
+        for key in plan.loads:
+            operation, connections = BUSY_LOADS[key]
+            for state in plan.states:
+                what = f"{operation}, connections: {connections}, {state} machine"
+                with busy_cores() if state == "busy" else nullcontext():
+                    run = run_with(operation, connections)
+                    results[f"{key}-{state}"] = samples = _take_turns(plan, what, servers, run)
+                    while needs_more(samples):
+                        plan.progress.total += plan.rounds * len(servers)
+                        for server, rounds in _take_turns(plan, f"{what}, again", servers, run).items():
+                            samples[server] += rounds
+                if failed := [server for server, rounds in samples.items() if median_of(rounds).errors]:
+                    raise BenchError(f"{what}: requests to {' and '.join(failed)} have failed.")
+    return results
 
 
 def secure(plan: Plan) -> dict[str, Numbers]:
@@ -241,28 +297,30 @@ def _cost_of_get(server: Nesoid, seconds: int) -> float:
     return (server.metric(CPU) - cpu) / (server.metric(requests) - count)
 
 
-def _measure_large(plan: Plan, server: Server) -> Large:
-    time.sleep(IDLE_SETTLE)
-    idle = server.resident_bytes()
-    plan.progress.begin(f"{LARGE_RESOURCES:,} resources: loading {server.title}")
-    documents = {f"app/{name}": stored(application(name, LARGE_SIZE, stored))
-                 for name in (f"app{number:06}" for number in range(LARGE_RESOURCES))}
-    begin = time.perf_counter()
-    load(server, server.api.load(list(documents.items())))
-    plan.progress.end(f"{time.perf_counter() - begin:.1f} s")
-    loaded = server.resident_bytes()
+def _measure_large(plan: Plan, server: Server, count: int) -> Large:
+    with server:
+        time.sleep(IDLE_SETTLE)
+        idle = server.resident_bytes()
+        plan.progress.begin(f"{count:,} resources: loading {server.title}")
+        text = stored(application("app000000", LARGE_SIZE, stored))
+        begin = time.perf_counter()
+        for first in range(0, count, LARGE_RESOURCES):
+            names = [f"app{number:06}" for number in range(first, first + LARGE_RESOURCES)]
+            load(server, server.api.load([(f"app/{name}", text.replace("app000000", name)) for name in names]))
+        plan.progress.end(f"{time.perf_counter() - begin:.1f} s")
+        loaded = server.resident_bytes()
 
-    restarts = []
-    data = 0
-    for number in range(1, plan.rounds + 1):
-        plan.progress.begin(f"{LARGE_RESOURCES:,} resources: restart {number} of {plan.rounds}: {server.title}")
-        server.stop()
-        data = data or server.data_bytes()
-        restarts.append(server.start())
-        plan.progress.end(f"ready after {restarts[-1]:.3f} s")
-    last = server.api.get(list(documents)[-1])
-    _expect(server, last, server.api.document(server.ask(last))["name"] == f"app{LARGE_RESOURCES - 1:06}")
-    return Large(idle, loaded, server.resident_bytes(), data, median(restarts), restarts)
+        restarts = []
+        data = 0
+        for number in range(1, plan.rounds + 1):
+            plan.progress.begin(f"{count:,} resources: restart {number} of {plan.rounds}: {server.title}")
+            server.stop()
+            data = data or server.data_bytes()
+            restarts.append(server.start())
+            plan.progress.end(f"ready after {restarts[-1]:.3f} s")
+        last = server.api.get(f"app/{names[-1]}")
+        _expect(server, last, server.api.document(server.ask(last))["name"] == names[-1])
+        return Large(idle, loaded, server.resident_bytes(), data, median(restarts), restarts)
 
 
 def _check_write(server: Server) -> None:
@@ -312,7 +370,7 @@ def _ready(servers: list[Server], prepare: Callable[[Server], None], fill: Calla
 def _take_turns(plan: Plan, what: str, servers: list[Server], run: Callable[[Server], Sample]) -> Samples:
     samples: Samples = {server.key: [] for server in servers}
     for number in range(1, plan.rounds + 1):
-        for server in servers:
+        for server in servers if number % 2 else reversed(servers):  # None is always the first.
             plan.progress.begin(f"{what}, round {number} of {plan.rounds}: {server.title}")
             server.resume()
             sample = run(server)
@@ -325,16 +383,20 @@ def _take_turns(plan: Plan, what: str, servers: list[Server], run: Callable[[Ser
 
 def steps(plan: Plan, names: list[str]) -> int:
     """Number of measurements of these scenarios."""
-    everyone = len(plan.programs.keys() - {Redis.key})
-    keepers = len(plan.programs.keys() - {Nginx.key, Redis.key})
-    each = {"get": everyone * plan.rounds, "put": keepers * plan.rounds * len(PUT_CONNECTIONS),
-            "service": everyone * plan.rounds, "large": keepers * (1 + plan.rounds),
+    def count(*kinds: type[Server]) -> int:
+        return sum(kind.key in plan.programs for kind in kinds)
+
+    loads = len(plan.loads) * len(plan.states)
+    each = {"get": count(*STORES, Nginx) * plan.rounds, "put": count(*STORES) * plan.rounds * len(PUT_CONNECTIONS),
+            "service": count(*HTTP_SERVERS) * plan.rounds,
+            "large": count(*STORES) * (1 + plan.rounds), "million": count(*STORES) * (1 + plan.rounds),
+            "watchers": count(*STORES, Baseline) * plan.rounds * WATCHER_ROUNDS,
             "cluster": sum(steps_of(kind.key) for kind in CLUSTER_KINDS if kind.key in plan.programs),
             "hooks": hook_steps(plan.programs), "live": live_steps(plan.programs),
-            "busy": 2 * len(BUSY_LOADS) * plan.rounds * len(plan.programs.keys() & {kind.key for kind in BUSY_SERVERS}),
+            "busy": loads * plan.rounds * count(*BUSY_SERVERS), "baseline": loads * plan.rounds * BASELINE_ROUNDS * 2,
             "secure": len(SECURE_LOADS) * len(SECURE_SERVERS) * plan.rounds + 2 if Nesoid.key in plan.programs else 0}
     return sum(each[name] for name in names)
 
 
-SCENARIOS = {"get": get, "put": put, "service": service, "large": large, "cluster": cluster,
-             "hooks": hooks, "live": live, "busy": busy, "secure": secure}
+SCENARIOS = {"get": get, "put": put, "service": service, "large": large, "million": million, "cluster": cluster,
+             "hooks": hooks, "live": live, "watchers": watchers, "busy": busy, "baseline": baseline, "secure": secure}

@@ -8,6 +8,7 @@ reach it before we have let it go.
 """
 
 import http.client
+import json
 import os
 import random
 import signal
@@ -16,11 +17,12 @@ import ssl
 import subprocess
 import time
 from contextlib import suppress
+from email.message import Message
 from pathlib import Path
 
-from api import EtcdV2Api, EtcdV3Api, NesoiApi, Request
+from api import ConsulApi, EtcdV2Api, EtcdV3Api, NesoiApi, Request
 
-READY_LIMIT = 60.0  # seconds
+READY_LIMIT = 180.0  # seconds
 STOP_LIMIT = 20.0  # seconds
 POLL_INTERVAL = 0.002  # seconds
 
@@ -75,7 +77,7 @@ class Server:
     def launch(self) -> float:
         """Waits for nothing. The time.perf_counter() of exec."""
         # Settings of the caller's shell must not reach the servers.
-        environment = {name: value for name, value in os.environ.items() if not name.startswith(("NESOI_", "ETCD_"))}
+        environment = {name: value for name, value in os.environ.items() if not name.startswith(("NESOI_", "ETCD_", "CONSUL_"))}
         with self._log.open("ab") as log:
             begin = time.perf_counter()
             self._process = subprocess.Popen(self.command(), stdin=subprocess.DEVNULL, stdout=log, stderr=log,
@@ -135,6 +137,13 @@ class Server:
 
     def ask(self, request: Request) -> bytes:
         """The body of the response, which must be a 2xx."""
+        return self._exchange(request)[1]
+
+    def ask_for_fields(self, request: Request) -> Message:
+        """The header fields of the response, which must be a 2xx."""
+        return self._exchange(request)[0]
+
+    def _exchange(self, request: Request) -> tuple[Message, bytes]:
         connection = self.connect(timeout=10)
         try:
             headers = {"Content-Type": request.content_type} if request.body else {}
@@ -149,7 +158,11 @@ class Server:
         if not 200 <= answer.status <= 299:
             raise BenchError(f"{self.title} answers {request.method} {request.path} with {answer.status}: "
                              f"{body[:500].decode(errors='replace')}")
-        return body
+        return answer.headers, body
+
+    def cpu_seconds(self) -> float:
+        user, system = Path(f"/proc/{self._process.pid}/stat").read_text().rpartition(")")[2].split()[11:13]
+        return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
 
     def resident_bytes(self, kind: str = "VmRSS") -> int:
         for line in Path(f"/proc/{self._process.pid}/status").read_text().splitlines():
@@ -203,6 +216,13 @@ class Nesoid(Server):
             if line.startswith(sample + " "):
                 return float(line.removeprefix(sample))
         raise BenchError(f"{self.title} has no metric {sample}.")
+
+
+class Baseline(Nesoid):
+    """Another build of nesoid."""
+
+    key = "baseline"
+    title = "baseline"
 
 
 class NesoidWithTokens(Nesoid):
@@ -278,6 +298,29 @@ class EtcdV3(Etcd):
     key = "etcd-v3"
     title = "etcd v3"
     api = EtcdV3Api(serializable=True)
+
+
+class Consul(Server):
+    """A single server that stores on disk, with fsync. It contacts no other machine."""
+
+    key = "consul"
+    title = "Consul"
+    ready_path = "/v1/catalog/nodes?consistent"  # Needs a leader that has read all its data.
+    api = ConsulApi()
+
+    def __init__(self, program: str, folder: Path):
+        super().__init__(program, folder)
+        self._settings = folder.with_suffix(".json")
+        self._settings.write_text(json.dumps({
+            "server": True, "bootstrap": True, "node_name": "bench", "data_dir": str(folder),
+            "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "disable_update_check": True,
+            "ports": {"http": self.port, "server": free_port(), "serf_lan": free_port(), "serf_wan": -1, "dns": -1},
+            "connect": {"enabled": False},
+            "limits": {"http_max_conns_per_client": 100_000},  # All clients have the same address.
+            "performance": {"raft_multiplier": 1}}))  # By default, it waits 5 to 10 s before it elects itself.
+
+    def command(self) -> list[str]:
+        return [self.program, "agent", "-config-file", str(self._settings)]
 
 
 class Redis(Server):
