@@ -140,12 +140,6 @@ void Notifier::stepDown()
         m_queue.ended(delivery.attempt, {}, 0);
 }
 
-std::vector<Checkpoint> Notifier::finish()
-{
-    stepDown();
-    return m_checkpoints.since(0);
-}
-
 void Notifier::committed(const Commit &commit, MonotonicMs now)
 {
     for (const Change &change : commit.changes) {

@@ -58,8 +58,6 @@ public:
     void becomeLeader(MonotonicMs now);
     void stepDown();
     [[nodiscard]] bool isLeading() const { return m_isLeading; }
-    /// Stops leading for a clean shutdown. Returns all checkpoints for the data file.
-    [[nodiscard]] std::vector<Checkpoint> finish();
 
     /// Processes a commit, in the order in which commits became visible. A node that does not lead only needs the
     /// commits that change web-hooks.

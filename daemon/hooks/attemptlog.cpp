@@ -6,6 +6,8 @@
 #include "logging.h"
 #include "resource/hookregistration.h"
 
+#include <memory>
+#include <numeric>
 #include <utility>
 
 namespace nesoi
@@ -27,47 +29,25 @@ constexpr int maxLines = 50; ///< Per window.
 
 void AttemptLog::add(const ResourcePath &hook, HookAttempt attempt)
 {
-    auto entry = m_hooks.find(hook);
-    if (entry == m_hooks.end()) {
-        m_recent.push_front(hook);
-        entry = m_hooks.insert(hook, {.attempts = {}, .place = m_recent.begin()});
-    }
-    m_recent.splice(m_recent.begin(), m_recent, entry->place);
-    m_bytes += bytesOf(attempt);
-    entry->attempts.push_back(std::move(attempt));
-    shorten(*entry, HookService::maxAttempts);
-    while (m_bytes > m_maxBytes && m_recent.size() > 1)
-        forget(ResourcePath(m_recent.back()));
-}
-
-void AttemptLog::forget(const ResourcePath &hook)
-{
-    const auto entry = m_hooks.find(hook);
-    if (entry == m_hooks.end())
-        return;
-    shorten(*entry, 0);
-    m_recent.erase(entry->place);
-    m_hooks.erase(entry);
-}
-
-void AttemptLog::shorten(Attempts &entry, size_t to)
-{
-    while (entry.attempts.size() > to) {
-        m_bytes -= bytesOf(entry.attempts.front());
-        entry.attempts.pop_front();
-    }
+    std::unique_ptr<std::vector<HookAttempt>> attempts(m_hooks.take(hook));
+    if (!attempts)
+        attempts = std::make_unique<std::vector<HookAttempt>>();
+    if (attempts->size() == HookService::maxAttempts)
+        attempts->pop_back();
+    attempts->insert(attempts->begin(), std::move(attempt));
+    const qsizetype bytes
+        = std::transform_reduce(attempts->begin(), attempts->end(), qsizetype(0), std::plus(), bytesOf);
+    m_hooks.insert(hook, attempts.release(), bytes);
 }
 
 std::vector<HookAttempt> AttemptLog::of(const ResourcePath &hook) const
 {
-    const auto entry = m_hooks.constFind(hook);
-    if (entry == m_hooks.constEnd())
-        return {};
-    return {entry->attempts.rbegin(), entry->attempts.rend()};
+    const std::vector<HookAttempt> *attempts = m_hooks.object(hook);
+    return attempts ? *attempts : std::vector<HookAttempt>();
 }
 
-void HookLogger::note(const ResourcePath &hook, const QByteArray &endpoint, const std::optional<HookState> &before,
-                      const std::optional<HookState> &after, const HookResponse &response, MonotonicMs now)
+void HookLogger::note(const Record &hook, const std::optional<HookState> &before, const std::optional<HookState> &after,
+                      const HookResponse &response, MonotonicMs now)
 {
     const int failures = before ? before->failures : 0;
     const bool isFailed = response.kind != HookResponse::Kind::Received;
@@ -76,8 +56,9 @@ void HookLogger::note(const ResourcePath &hook, const QByteArray &endpoint, cons
         return; // Nothing has changed.
     if (!mayWrite(now))
         return;
-    const char *path = hook.text().constData();
-    const QByteArray receiver = receiverOf(endpoint);
+    const QByteArray text = hook.path().text();
+    const char *path = text.constData();
+    const QByteArray receiver = receiverOf(parseHook(hook.body()).endpoint);
     if (isGivenUp)
         qCWarning(lcHooks, "%s has failed for a day (%s: %ls). It is tried again when its subject changes.", path,
                   receiver.constData(), qUtf16Printable(response.reason));

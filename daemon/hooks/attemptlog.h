@@ -5,10 +5,8 @@
 
 #include "hooks/hookservice.h"
 
-#include <QHash>
+#include <QCache>
 
-#include <deque>
-#include <list>
 #include <optional>
 #include <vector>
 
@@ -16,31 +14,17 @@ namespace nesoi
 {
 
 /// The last delivery attempts of this node for each hook. There are at most HookService::maxAttempts per hook, and
-/// their total size is limited. If they become too large, the hook with the oldest last attempt loses its attempts.
+/// their total size is limited. If they become too large, the least recently used hook loses its attempts.
 class AttemptLog
 {
 public:
-    explicit AttemptLog(qsizetype maxBytes = 32 * 1024 * 1024)
-        : m_maxBytes(maxBytes)
-    {
-    }
-
     void add(const ResourcePath &hook, HookAttempt attempt);
-    void forget(const ResourcePath &hook);
+    void forget(const ResourcePath &hook) { m_hooks.remove(hook); }
     [[nodiscard]] std::vector<HookAttempt> of(const ResourcePath &hook) const; ///< Newest first.
 
 private:
-    using Recent = std::list<ResourcePath>; ///< The hook with the latest attempt is at the front.
-    struct Attempts {
-        std::deque<HookAttempt> attempts; ///< Oldest first.
-        Recent::iterator place;
-    };
-    void shorten(Attempts &entry, size_t to);
-
-    const qsizetype m_maxBytes;
-    qsizetype m_bytes = 0;
-    Recent m_recent;
-    QHash<ResourcePath, Attempts> m_hooks;
+    static constexpr qsizetype maxBytes = 32 * 1024 * 1024;
+    QCache<ResourcePath, std::vector<HookAttempt>> m_hooks{maxBytes};
 };
 
 /// Logs one line when a web-hook begins to fail, recovers or is given up; if there are many at once, only some.
@@ -49,8 +33,8 @@ class HookLogger
 {
 public:
     /// before, after: the hook's state before and after an attempt.
-    void note(const ResourcePath &hook, const QByteArray &endpoint, const std::optional<HookState> &before,
-              const std::optional<HookState> &after, const HookResponse &response, MonotonicMs now);
+    void note(const Record &hook, const std::optional<HookState> &before, const std::optional<HookState> &after,
+              const HookResponse &response, MonotonicMs now);
 
 private:
     [[nodiscard]] bool mayWrite(MonotonicMs now);

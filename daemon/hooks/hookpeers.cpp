@@ -57,9 +57,8 @@ QByteArray bytesOf(const QJsonValue &value)
 } // namespace
 
 HookPeers::HookPeers(QByteArray cluster, PeerSecurity &security, QObject *parent)
-    : QObject(parent)
-    , m_cluster(std::move(cluster))
-    , m_client(security, this)
+    : m_cluster(std::move(cluster))
+    , m_client(security, parent)
 {
 }
 

@@ -8,11 +8,13 @@
 #include "hooks/hookservice.h"
 
 #include <QByteArray>
+#include <QJsonArray>
 #include <QJsonObject>
 #include <QObject>
 
 #include <functional>
 #include <optional>
+#include <vector>
 
 namespace nesoi
 {
@@ -21,12 +23,10 @@ namespace nesoi
 /// JSON object.
 ///
 /// Threads: one, with Qt's event loop.
-class HookPeers : public QObject
+class HookPeers
 {
-    Q_OBJECT
-
 public:
-    /// cluster: its name. Requests of other clusters are refused.
+    /// cluster: its name. Requests of other clusters are refused. parent: an object of the same thread.
     HookPeers(QByteArray cluster, PeerSecurity &security, QObject *parent);
 
     /// received: called once, never from within send(); with nothing if no valid response arrived in time.
@@ -53,5 +53,26 @@ private:
 
 [[nodiscard]] QJsonObject toJson(const HookAttempt &attempt);
 [[nodiscard]] std::optional<HookAttempt> parseAttempt(const QJsonObject &json);
+
+template <typename Item>
+[[nodiscard]] QJsonArray toJsonArray(const std::vector<Item> &items)
+{
+    QJsonArray array;
+    for (const Item &item : items)
+        array.append(toJson(item));
+    return array;
+}
+
+/// Parses an array with one of the functions above. Leaves out malformed items.
+template <typename Item>
+[[nodiscard]] std::vector<Item> parseEach(const QJsonValue &array, std::optional<Item> (*parse)(const QJsonObject &))
+{
+    std::vector<Item> items;
+    for (const auto &value : array.toArray()) {
+        if (auto item = parse(value.toObject()))
+            items.push_back(*std::move(item));
+    }
+    return items;
+}
 
 } // namespace nesoi

@@ -3,26 +3,125 @@
 
 #include "hooks/hookservice.h"
 
-#include "hooks/hookloop.h"
+#include "clocks.h"
+#include "gossip/gossipservice.h"
+#include "hooks/attemptlog.h"
+#include "hooks/hookcoordinator.h"
+#include "hooks/hookpeers.h"
+#include "hooks/hookqueries.h"
+#include "hooks/notification.h"
+#include "resource/hookregistration.h"
+
+#include <QRandomGenerator>
+#include <QSet>
+#include <QTimer>
+
+#include <algorithm>
+#include <atomic>
+#include <mutex>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
 namespace nesoi
 {
 
+namespace
+{
+
+constexpr size_t maxWaitingCommits = 64; ///< Limited because they keep replaced records in memory.
+
+quint64 randomBits()
+{
+    return QRandomGenerator::global()->generate64();
+}
+
+DeliveryOutcome outcomeOf(const HookResponse &response)
+{
+    return {.received = response.kind == HookResponse::Kind::Received,
+            .status = response.status != 0 ? QByteArray::number(response.status) : toText(response.kind).toByteArray(),
+            .endedAtMs = response.startedAtMs + response.durationUs / 1000};
+}
+
+bool isHook(const Change &change)
+{
+    return change.after->pathKind() == ResourcePath::Kind::Hook;
+}
+
+} // namespace
+
+struct HookService::Private final : QObject, HookCoordinator::Environment {
+    Private(HookSetup given, const Store &data, Writer &disk, const GossipService &members, const Liveness &hosts)
+        : setup(std::move(given))
+        , store(data)
+        , writer(disk)
+        , gossip(members)
+        , liveness(hosts)
+    {
+    }
+
+    [[nodiscard]] MonotonicMs now() const override { return monotonicMilliseconds(); }
+    [[nodiscard]] qint64 clusterMicroseconds() const override { return liveness.now(); }
+    [[nodiscard]] HookCoordinator::Cluster cluster() const override;
+    void callAfter(MonotonicMs delay, std::function<void()> callback) override;
+    void setLeading(bool isLeading) override;
+    void keep(std::vector<Checkpoint> &&checkpoints, Done done) override;
+    void request(const Member &member, Received received) override;
+    void send(const CheckpointSchedule::Transfer &transfer, Done done) override;
+    void deliver(const HookDelivery &delivery) override;
+
+    /// Calls a function on the thread "hooks". Can be called from any thread.
+    void post(std::function<void()> work) { QMetaObject::invokeMethod(this, std::move(work), Qt::QueuedConnection); }
+    void tick();
+    void takeCommits();
+    void respond(const QByteArray &text, const HookPeers::Received &responded);
+    void testHere(const ResourcePath &hook, const Tested &tested);
+    void attempt(const RecordPointer &hook, const Notification &notification, bool isTest,
+                 const std::function<void(const HookAttempt &)> &ended);
+
+    const HookSetup setup;
+    const Store &store;
+    Writer &writer;
+    const GossipService &gossip;
+    const Liveness &liveness;
+    Notifier notifier{writer.author(),
+                      store,
+                      [this] { return liveness.dead(); },
+                      {.maxPerReceiver = HookSender::connectionsPerReceiver()},
+                      randomBits};
+    HookCoordinator coordinator{*this, notifier, writer.checkpoints()};
+    HookPeers peers{gossip.view()->cluster, setup.security, this};
+    AttemptLog attempts;
+    HookLogger logger;
+    HookQueries queries{{.store = store,
+                         .gossip = gossip,
+                         .notifier = notifier,
+                         .attempts = attempts,
+                         .peers = peers,
+                         .testHere = std::bind_front(&Private::testHere, this),
+                         .maxDeliveryMs = setup.sender.connectTimeoutMs + setup.sender.timeoutMs}};
+    QSet<ResourcePath> tests; ///< Hooks with a test in flight.
+    std::unique_ptr<HookSender> sender; ///< Null before the start and after the stop.
+
+    std::atomic<bool> wantsCommits{false}; ///< Also those that do not change web-hooks.
+    std::mutex mutex; ///< Guards what follows.
+    std::vector<Commit> commits;
+    bool isCalled = false; ///< A call of takeCommits() is pending.
+    Statistics statistics;
+};
+
 HookService::HookService(HookSetup setup, const Store &store, Writer &writer, const GossipService &gossip,
                          const Liveness &liveness)
-    : m_loop(std::make_unique<HookLoop>(std::move(setup), store, writer, gossip, liveness))
+    : d(std::make_unique<Private>(std::move(setup), store, writer, gossip, liveness))
 {
     m_thread.setObjectName(u"hooks"_s); // Becomes the thread's name.
-    m_loop->moveToThread(&m_thread);
-    connect(&m_thread, &QThread::started, m_loop.get(), &HookLoop::start);
-    connect(
-        &m_thread, &QThread::finished, this, [this] { m_loop.reset(); }, Qt::DirectConnection);
-    connect(m_loop.get(), &HookLoop::stopped, this, [this] {
-        m_hasStopped.store(true, std::memory_order_release);
-        Q_EMIT stopped();
+    d->moveToThread(&m_thread);
+    connect(&m_thread, &QThread::started, d.get(), [this] {
+        d->sender = std::make_unique<HookSender>(d->setup.sender); // Its parts belong to the thread that creates them.
+        d->tick();
     });
+    connect(
+        &m_thread, &QThread::finished, this, [this] { d.reset(); }, Qt::DirectConnection);
 }
 
 HookService::~HookService()
@@ -38,41 +137,196 @@ void HookService::start()
 
 void HookService::stop()
 {
-    QMetaObject::invokeMethod(m_loop.get(), &HookLoop::stop, Qt::QueuedConnection);
+    d->post([this] {
+        d->coordinator.stop([this] {
+            d->sender.reset();
+            Q_EMIT stopped();
+        });
+    });
 }
 
-void HookService::states(const HookSelection &hooks, std::function<void(ShownHookStates &&)> answer)
+// ---- Time and commits
+
+void HookService::Private::tick()
 {
-    const auto ask = [this, hooks, answer = std::move(answer)] { m_loop->states(hooks, answer); };
-    QMetaObject::invokeMethod(m_loop.get(), ask, Qt::QueuedConnection);
+    callAfter(CheckpointSchedule::interval, [this] { tick(); });
+    coordinator.tick();
+    takeCommits();
+    const NotificationQueue::Depth depth = notifier.queue().depth(now());
+    const std::lock_guard lock(mutex);
+    statistics.depth = depth;
 }
 
-void HookService::attempts(const ResourcePath &hook, std::function<void(std::vector<HookAttempt> &&)> answer)
+void HookService::Private::callAfter(MonotonicMs delay, std::function<void()> callback)
 {
-    const auto ask = [this, hook, answer = std::move(answer)] { m_loop->attempts(hook, answer); };
-    QMetaObject::invokeMethod(m_loop.get(), ask, Qt::QueuedConnection);
+    QTimer::singleShot(static_cast<int>(delay), Qt::PreciseTimer, this, std::move(callback));
 }
 
-void HookService::test(const ResourcePath &hook, std::function<void(Result<HookAttempt, Problem> &&)> answer)
+HookCoordinator::Cluster HookService::Private::cluster() const
 {
-    const auto ask = [this, hook, answer = std::move(answer)] { m_loop->test(hook, answer); };
-    QMetaObject::invokeMethod(m_loop.get(), ask, Qt::QueuedConnection);
+    const std::shared_ptr<const ClusterView> view = gossip.view();
+    return {.self = view->self, .leader = view->leader, .isReady = view->isReady, .members = view->members};
 }
 
-void HookService::respondToPeer(const QByteArray &request, std::function<void(std::optional<QByteArray> &&)> answer)
+void HookService::Private::setLeading(bool isLeading)
 {
-    const auto ask = [this, request, answer = std::move(answer)] { m_loop->respondToPeer(request, answer); };
-    QMetaObject::invokeMethod(m_loop.get(), ask, Qt::QueuedConnection);
+    if (isLeading)
+        takeCommits(); // They are in the Store, where a new leader finds them.
+    wantsCommits.store(isLeading, std::memory_order_release);
+}
+
+/// Queues a commit for the thread "hooks". A node that does not lead only needs to know which web-hooks were deleted.
+/// Without web-hooks the next tick is early enough, so the writing thread need not wake that one.
+void HookService::committed(const Commit &commit)
+{
+    const bool changesHooks = std::ranges::any_of(commit.changes, isHook);
+    if (!changesHooks && !d->wantsCommits.load(std::memory_order_acquire))
+        return;
+    const bool isUrgent = changesHooks || d->store.size().hooks > 0;
+    std::unique_lock lock(d->mutex);
+    d->commits.push_back(commit);
+    const bool calls = (isUrgent || d->commits.size() >= maxWaitingCommits) && !std::exchange(d->isCalled, true);
+    lock.unlock();
+    if (calls)
+        d->post([this] { d->takeCommits(); });
+}
+
+void HookService::Private::takeCommits()
+{
+    std::unique_lock lock(mutex);
+    const std::vector<Commit> taken = std::exchange(commits, {});
+    isCalled = false;
+    lock.unlock();
+    coordinator.committed(taken);
+}
+
+// ---- Checkpoints
+
+void HookService::Private::keep(std::vector<Checkpoint> &&checkpoints, Done done)
+{
+    writer.keepCheckpoints(std::move(checkpoints),
+                           [this, done](bool isOnDisk) { post(std::bind_front(done, isOnDisk)); });
+}
+
+void HookService::Private::request(const Member &member, Received received)
+{
+    peers.send(member.address, {{u"ask"_s, u"checkpoints"_s}}, CheckpointSchedule::responseTimeout,
+               [received](const std::optional<QJsonObject> &response) {
+                   received(parseEach(response.value_or(QJsonObject()).value("checkpoints"_L1), parseCheckpoint));
+               });
+}
+
+void HookService::Private::send(const CheckpointSchedule::Transfer &transfer, Done done)
+{
+    peers.send(transfer.to.address, {{u"tell"_s, toJsonArray(transfer.checkpoints)}},
+               CheckpointSchedule::responseTimeout,
+               [done](const std::optional<QJsonObject> &response) { done(response.has_value()); });
+}
+
+void HookService::Private::respond(const QByteArray &text, const HookPeers::Received &responded)
+{
+    const auto json = peers.parse(text);
+    if (!json) {
+        responded(std::nullopt);
+    } else if (json->contains("tell"_L1)) {
+        coordinator.receive(parseEach(json->value("tell"_L1), parseCheckpoint));
+        responded(QJsonObject());
+    } else if (json->value("ask"_L1).toString() == "checkpoints"_L1) {
+        responded(QJsonObject{{u"checkpoints"_s, toJsonArray(notifier.checkpoints().since(0))}});
+    } else {
+        queries.respond(*json, responded);
+    }
+}
+
+// ---- Deliveries
+
+void HookService::Private::deliver(const HookDelivery &delivery)
+{
+    const Notification notification = notificationOf(delivery, store, setup.publicUrl);
+    attempt(delivery.record, notification, false, [this, delivery](const HookAttempt &result) {
+        takeCommits();
+        const auto before = notifier.queue().state(delivery.hook);
+        coordinator.ended(delivery, outcomeOf(result.response));
+        logger.note(*delivery.record, before, notifier.queue().state(delivery.hook), result.response, now());
+    });
+}
+
+void HookService::Private::testHere(const ResourcePath &hook, const Tested &tested)
+{
+    const RecordPointer record = store.find(hook);
+    const auto state = notifier.queue().state(hook);
+    if (!record || !sender) {
+        tested(Problem{404, "not-found", "There is no web-hook " + hook.text() + ": register it first."});
+    } else if (tests.contains(hook) || (state && state->isInFlight)) {
+        tested(Problem{409, "delivery-under-way",
+                       "A notification of " + hook.text() + " is in flight: see its deliveries for the result."});
+    } else {
+        tests.insert(hook);
+        const Notification notification = testNotification(hook, setup.publicUrl, randomBits());
+        attempt(record, notification, true, [this, hook, tested](const HookAttempt &result) {
+            tests.remove(hook);
+            notifier.queue().recordTest(hook, outcomeOf(result.response), now());
+            tested(result);
+            coordinator.deliverWhatIsDue();
+        });
+    }
+}
+
+/// Sends a notification, and records the attempt in the statistics and the AttemptLog.
+void HookService::Private::attempt(const RecordPointer &hook, const Notification &notification, bool isTest,
+                                   const std::function<void(const HookAttempt &)> &ended)
+{
+    const auto answered = [this, path = hook->path(), id = notification.id, isTest, ended](HookResponse &&response) {
+        const double seconds = static_cast<double>(response.durationUs) / 1e6;
+        const auto bucket = std::ranges::lower_bound(latencyBounds, seconds);
+        {
+            const std::lock_guard lock(mutex);
+            ++statistics.attempts[static_cast<size_t>(response.kind)];
+            ++statistics.latency[static_cast<size_t>(bucket - latencyBounds.begin())];
+            statistics.latencySum += seconds;
+        }
+        const HookAttempt result{.id = id, .node = writer.nodeId(), .isTest = isTest, .response = std::move(response)};
+        if (store.find(path))
+            attempts.add(path, result);
+        else
+            attempts.forget(path);
+        ended(result);
+    };
+    const HookRegistration to = parseHook(hook->body());
+    sender->send({.endpoint = to.endpoint, .id = notification.id, .body = notification.body, .secret = to.secret},
+                 answered);
+}
+
+// ---- Requests from other threads
+
+void HookService::states(const HookSelection &hooks, const StatesFound &answer)
+{
+    d->post([=, this] { d->queries.states(hooks, answer); });
+}
+
+void HookService::attempts(const ResourcePath &hook, const AttemptsFound &answer)
+{
+    d->post([=, this] { d->queries.attempts(hook, answer); });
+}
+
+void HookService::test(const ResourcePath &hook, const Tested &answer)
+{
+    d->post([=, this] { d->queries.test(hook, answer); });
+}
+
+void HookService::respondToPeer(const QByteArray &request,
+                                const std::function<void(std::optional<QByteArray> &&)> &answer)
+{
+    const auto responded = [answer](const std::optional<QJsonObject> &json) {
+        answer(json ? std::optional(HookPeers::toText(*json)) : std::nullopt);
+    };
+    d->post([=, this] { d->respond(request, responded); });
 }
 
 HookService::Statistics HookService::statistics() const
 {
-    return m_loop->statistics();
-}
-
-void HookService::committed(const Commit &commit)
-{
-    m_loop->committed(commit);
+    const std::lock_guard lock(d->mutex);
+    return d->statistics;
 }
 
 } // namespace nesoi

@@ -15,7 +15,6 @@
 #include <QThread>
 
 #include <array>
-#include <atomic>
 #include <functional>
 #include <map>
 #include <memory>
@@ -26,7 +25,6 @@ namespace nesoi
 {
 
 class GossipService;
-class HookLoop;
 class PeerSecurity;
 
 struct HookSetup {
@@ -73,8 +71,8 @@ struct ShownHookState {
 using ShownHookStates = std::map<ResourcePath, ShownHookState>;
 
 /// This node's part in delivering web-hooks. While it leads, it notifies them of changes. Every node stores checkpoints
-/// for the next leader, and asks the leader for the states of hooks. This class is the interface; HookLoop does the
-/// work on a thread of its own ("hooks").
+/// for the next leader, and asks the leader for the states of hooks. It connects HookCoordinator and HookQueries to
+/// the network, the disk and the clocks, on a thread of its own ("hooks").
 ///
 /// Threads: created, started and destroyed on the main thread; everything else can be called from any thread. The
 /// Writer and the HTTP workers must have stopped before this is destroyed. The functions with a callback call it once,
@@ -89,28 +87,31 @@ public:
     ~HookService() override;
 
     void start();
-    void stop(); ///< Nothing is sent afterwards. Another leader sends the rest, or this node after its next start.
+    void stop(); ///< No delivery begins afterwards. Another leader sends the rest, or this node after its next start.
 
     // ---- For clients.
 
+    using StatesFound = std::function<void(ShownHookStates &&)>;
+    using AttemptsFound = std::function<void(std::vector<HookAttempt> &&)>;
+    using Tested = std::function<void(Result<HookAttempt, Problem> &&)>;
+
     /// Returns the delivery states of hooks, which the leader knows. Without a response from the leader: empty.
-    void states(const HookSelection &hooks, std::function<void(ShownHookStates &&)> answer);
+    void states(const HookSelection &hooks, const StatesFound &answer);
     /// Returns the last attempts that any live member knows, newest first.
     static constexpr size_t maxAttempts = 50;
-    void attempts(const ResourcePath &hook, std::function<void(std::vector<HookAttempt> &&)> answer);
+    void attempts(const ResourcePath &hook, const AttemptsFound &answer);
     /// Makes the leader (or this node if there is none) send a test notification now. Returns a Problem if a delivery
     /// to the hook is in flight (409) or the hook does not exist (404).
-    void test(const ResourcePath &hook, std::function<void(Result<HookAttempt, Problem> &&)> answer);
+    void test(const ResourcePath &hook, const Tested &answer);
 
     // ---- For other members: the bodies of requests to /cluster/hooks and their answers, as HookPeers makes them.
 
     /// Responds to a request of another member; with nothing if it is not valid.
-    void respondToPeer(const QByteArray &request, std::function<void(std::optional<QByteArray> &&)> answer);
+    void respondToPeer(const QByteArray &request, const std::function<void(std::optional<QByteArray> &&)> &answer);
 
     /// Upper bounds of the latency histogram's buckets, in seconds.
     static constexpr std::array latencyBounds{0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 3.0};
     struct Statistics {
-        bool isLeading = false;
         std::array<quint64, 6> attempts{}; ///< By HookResponse::Kind.
         std::array<quint64, latencyBounds.size() + 1> latency{}; ///< Attempts by duration, not cumulative.
         double latencySum = 0; ///< Seconds.
@@ -124,9 +125,9 @@ Q_SIGNALS:
     void stopped();
 
 private:
+    struct Private;
     QThread m_thread;
-    std::unique_ptr<HookLoop> m_loop; ///< Lives on that thread and is deleted with it.
-    std::atomic<bool> m_hasStopped{false};
+    std::unique_ptr<Private> d; ///< Lives on that thread and is deleted with it.
 };
 
 } // namespace nesoi

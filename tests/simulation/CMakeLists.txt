@@ -14,10 +14,10 @@ add_library(nesoi-simulation STATIC
     measurements.cpp
     mutant.cpp
     receivers.cpp
+    simulatedhooks.cpp
     simulatedlive.cpp
     simulatednetwork.cpp
     simulatednode.cpp
-    simulatednotifier.cpp
     simulation.cpp
     timeline.cpp
     tracelog.cpp

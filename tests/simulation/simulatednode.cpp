@@ -49,10 +49,9 @@ void SimulatedNode::start()
     });
 
     meetOthers();
-    m_notifier = std::make_unique<SimulatedNotifier>(m_world, *this, m_random.split());
-    m_live = std::make_unique<SimulatedLive>(m_world, *this, m_random.split(), *m_notifier,
+    m_hooks = std::make_unique<SimulatedHooks>(m_world, *this, m_random.split(), m_checkpoints);
+    m_live = std::make_unique<SimulatedLive>(m_world, *this, m_random.split(), *m_hooks,
                                              std::max(m_notedTime, m_latest.toMicroseconds()));
-    m_notifier->start(m_checkpoints);
     m_live->start();
     m_world.network.listen(m_number, [this](int from, const QByteArray &datagram) {
         m_gossip->receive(SimulatedNetwork::addressOf(from), datagram, monotonicNow(), wallMicroseconds());
@@ -106,8 +105,17 @@ void SimulatedNode::handOver(VirtualTime end, const std::function<void()> &left)
         m_world.timeline.after(tickInterval(), whileAlive([=, this] { handOver(end, left); }));
         return;
     }
+    // nesoid completes the waiting writes before it ends. The empty job follows them.
+    m_hooks->stop([=, this] {
+        const auto written
+            = [=, this](bool) { m_world.timeline.after(0, whileAlive([=, this] { finishLeaving(left); })); };
+        submit([](Batch &) {}, written);
+    });
+}
+
+void SimulatedNode::finishLeaving(const std::function<void()> &left)
+{
     trace([] { return QByteArray("leaves"); });
-    m_file.push_back({.checkpoints = m_notifier->finish()});
     m_gossip->leave(monotonicNow());
     flush();
     stop();
@@ -120,7 +128,7 @@ void SimulatedNode::stop()
     m_world.network.stopListening(m_number);
     rememberMembers();
     m_live.reset();
-    m_notifier.reset();
+    m_hooks.reset();
     m_gossip.reset();
     m_inbox.clear();
     m_done.clear();
@@ -445,7 +453,7 @@ std::function<std::optional<Subject>()> SimulatedNode::reader(const ResourcePath
 
 const Checkpoints &SimulatedNode::checkpoints() const
 {
-    return m_notifier ? m_notifier->notifier().checkpoints() : m_checkpoints;
+    return m_hooks ? m_hooks->checkpoints() : m_checkpoints;
 }
 
 VirtualTime SimulatedNode::upSince() const

@@ -8,9 +8,9 @@
 #include "mutant.h"
 #include "random.h"
 #include "receivers.h"
+#include "simulatedhooks.h"
 #include "simulatedlive.h"
 #include "simulatednetwork.h"
-#include "simulatednotifier.h"
 #include "storage/batch.h"
 #include "store/hybridclock.h"
 #include "store/store.h"
@@ -70,8 +70,8 @@ public:
     void start();
     enum class Tail : quint8 { Lost, Kept };
     void crash(Tail unsynced);
-    /// Shuts down cleanly: refuses writes, waits until another node has everything (at most 10 s), leaves the cluster
-    /// and stops.
+    /// Shuts down cleanly: refuses writes, waits until another node has everything (at most 10 s), hands over the
+    /// web-hooks, leaves the cluster and stops.
     void leave(const std::function<void()> &left);
 
     /// A client's PUT (a body) or DELETE (none).
@@ -83,7 +83,7 @@ public:
     /// listener: called for each record that becomes visible here. For measurements.
     void setAppliedListener(std::function<void(const Record &)> listener) { m_appliedListener = std::move(listener); }
 
-    [[nodiscard]] SimulatedNotifier &notifier() { return *m_notifier; } ///< Only while it is up.
+    [[nodiscard]] SimulatedHooks &hooks() { return *m_hooks; } ///< Only while it is up.
     [[nodiscard]] SimulatedLive &live() { return *m_live; } ///< The same.
     [[nodiscard]] const SimulatedLive &live() const { return *m_live; }
     [[nodiscard]] const GossipNode &gossip() const { return *m_gossip; } ///< The same.
@@ -162,6 +162,7 @@ private:
     void rememberMembers();
     [[nodiscard]] VirtualTime tickInterval() const { return m_world.gossip.intervalMs * millisecond / 10; }
     void handOver(VirtualTime end, const std::function<void()> &left);
+    void finishLeaving(const std::function<void()> &left);
 
     void stop();
     void trace(const std::function<QByteArray()> &text) const { m_world.trace.add(m_number, text); }
@@ -196,7 +197,7 @@ private:
     bool m_isLeaving = false;
 
     std::unique_ptr<GossipNode> m_gossip; ///< Null while the node is down.
-    std::unique_ptr<SimulatedNotifier> m_notifier; ///< The same.
+    std::unique_ptr<SimulatedHooks> m_hooks; ///< The same.
     std::unique_ptr<SimulatedLive> m_live; ///< The same.
     /// All seeds may be gone when this node comes back, or one with a copy of its data file.
     std::set<NetworkAddress> m_knownAddresses;

@@ -656,7 +656,8 @@ private Q_SLOTS:
         leader.write(app);
         leader.remove(app);
         QCOMPARE(leader.deliver(), 1);
-        const auto kept = leader.notifier.finish();
+        leader.notifier.stepDown();
+        const auto kept = leader.notifier.checkpoints().since(0);
         TestNode again(ann);
         again.startAgain(leader, kept);
         again.notifier.becomeLeader(again.now);
