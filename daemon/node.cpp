@@ -16,6 +16,7 @@
 #include "http/httpworker.h"
 #include "http/listener.h"
 #include "http/textfile.h"
+#include "live/changefeed.h"
 #include "live/eventbuffer.h"
 #include "live/expirythread.h"
 #include "live/liveness.h"
@@ -143,9 +144,9 @@ struct Node::Private {
     std::unique_ptr<CompareServer> compare;
     std::unique_ptr<HistoryService> history;
     std::unique_ptr<Liveness> liveness;
-    std::unique_ptr<DeathRecorder> deaths;
     std::unique_ptr<HookService> hooks;
     EventBuffer events{QByteArray::number(QRandomGenerator::system()->generate64(), 36)};
+    std::unique_ptr<ChangeFeed> feed;
     std::unique_ptr<ExpiryThread> expiry;
     std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
     RepresentationCache representations;
@@ -190,10 +191,10 @@ Result<quint16, QString> Node::start()
     connect(d->hooks.get(), &HookService::stopped, d->gossip.get(), &GossipService::leave);
     d->makeContext();
 
-    d->liveness->start({d->deaths.get(), d->hooks.get(), &d->events}, [expiry = d->expiry.get()] { expiry->wake(); });
+    d->liveness->start([expiry = d->expiry.get()] { expiry->wake(); });
     d->expiry->start();
     // The tokens come first: before a client receives an event or a response, the new rules are valid.
-    d->writer->start({d->tokens.get(), d->gossip.get(), d->liveness.get()});
+    d->writer->start({d->tokens.get(), d->gossip.get(), d->feed.get()});
     d->gossip->start();
     d->hooks->start();
     d->history->start();
@@ -278,9 +279,9 @@ void Node::Private::join()
         store, livenessClocks(),
         Liveness::Reaper{.isLeader = [this] { return gossip->view()->isLeading(); },
                          .isHealthy = [this] { return !writer->storageError(); },
-                         .write = [this](WriteRequest &&request) { std::ignore = writer->submit(std::move(request)); }},
+                         .write = [this](WriteRequest &&request) { std::ignore = writer->submit(std::move(request)); },
+                         .noteTime = [this] { writer->noteTime(); }},
         writer->notedTime());
-    deaths = std::make_unique<DeathRecorder>(*writer);
     const QByteArray ownUrl = scheme() + "://" + address.toText();
     hooks
         = std::make_unique<HookService>(HookSetup{.security = security,
@@ -289,7 +290,8 @@ void Node::Private::join()
                                                              .timeoutMs = options.hookTimeoutMs,
                                                              .policy = hookPolicy}},
                                         store, *writer, *gossip, *liveness);
-    expiry = std::make_unique<ExpiryThread>(*liveness);
+    feed = std::make_unique<ChangeFeed>(*liveness, std::vector<CommitListener *>{hooks.get(), &events});
+    expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
 }
 
 Liveness::Clocks Node::Private::livenessClocks() const

@@ -16,31 +16,16 @@ constexpr std::chrono::seconds pause(2);
 
 } // namespace
 
-ExpiryThread::ExpiryThread(Liveness &liveness)
-    : m_liveness(liveness)
+ExpiryThread::ExpiryThread(ChangeFeed &feed, Liveness &liveness)
+    : m_feed(feed)
+    , m_liveness(liveness)
 {
-}
-
-ExpiryThread::~ExpiryThread()
-{
-    stop();
 }
 
 void ExpiryThread::start()
 {
-    m_thread = std::thread([this] { run(); });
+    m_thread = std::jthread([this](const std::stop_token &stop) { run(stop); });
     pthread_setname_np(m_thread.native_handle(), "expiry");
-}
-
-void ExpiryThread::stop()
-{
-    {
-        const std::lock_guard lock(m_mutex);
-        m_isStopping = true;
-    }
-    m_call.notify_one();
-    if (m_thread.joinable())
-        m_thread.join();
 }
 
 void ExpiryThread::wake()
@@ -52,21 +37,21 @@ void ExpiryThread::wake()
     m_call.notify_one();
 }
 
-void ExpiryThread::run()
+void ExpiryThread::run(const std::stop_token &stop)
 {
-    const auto mayGoOn = [this] { return m_isCalled || m_isStopping; };
+    const auto isCalled = [this] { return m_isCalled; };
     std::unique_lock lock(m_mutex);
-    while (!m_isStopping) {
+    while (!stop.stop_requested()) {
         m_isCalled = false;
         lock.unlock();
-        const auto next = m_liveness.processExpirations();
+        const auto next = m_feed.processExpirations();
         lock.lock();
         if (!next) {
-            m_call.wait(lock, mayGoOn);
+            m_call.wait(lock, stop, isCalled);
             continue;
         }
         const auto due = std::chrono::steady_clock::now() + *next;
-        m_call.wait_until(lock, due, mayGoOn);
+        m_call.wait_until(lock, stop, due, isCalled);
         if (std::chrono::steady_clock::now() > due + pause)
             m_liveness.missedRefreshes();
     }

@@ -3,38 +3,38 @@
 
 #pragma once
 
+#include "live/changefeed.h"
 #include "live/liveness.h"
 
 #include <condition_variable>
 #include <mutex>
+#include <stop_token>
 #include <thread>
 
 namespace nesoi
 {
 
-/// The thread "expiry". It calls Liveness::processExpirations() when it is due.
+/// The thread "expiry". It calls ChangeFeed::processExpirations() when it is due.
 ///
 /// Threads: created, stopped and destroyed on the main thread; wake() can be called from any thread.
 class ExpiryThread
 {
 public:
-    explicit ExpiryThread(Liveness &liveness);
-    ~ExpiryThread();
-    Q_DISABLE_COPY_MOVE(ExpiryThread)
+    ExpiryThread(ChangeFeed &feed, Liveness &liveness);
 
     void start(); ///< After Liveness::start().
-    void stop(); ///< Afterwards no host dies.
+    void stop() { m_thread = {}; } ///< Afterwards no host dies.
     void wake(); ///< Calls processExpirations() now.
 
 private:
-    void run();
+    void run(const std::stop_token &stop);
 
+    ChangeFeed &m_feed;
     Liveness &m_liveness;
     std::mutex m_mutex; ///< Guards what follows. Not locked during processExpirations().
-    std::condition_variable m_call;
+    std::condition_variable_any m_call;
     bool m_isCalled = false;
-    bool m_isStopping = false;
-    std::thread m_thread;
+    std::jthread m_thread; ///< Destroyed first, which stops it.
 };
 
 } // namespace nesoi

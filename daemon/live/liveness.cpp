@@ -33,11 +33,6 @@ Liveness::Liveness(const Store &store, Clocks clocks, Reaper reaper, qint64 note
     , m_notedTime(notedTime)
     , m_upSince(m_clocks.upSince())
 {
-    load();
-}
-
-void Liveness::load()
-{
     for (const ServiceSummary &service : m_store.services({}).services) {
         const auto path = ResourcePath::services().member(service.name);
         for (const RecordPointer &host : m_store.members(*path, {}).records)
@@ -46,23 +41,12 @@ void Liveness::load()
     std::ignore = m_index.expire(steadyNow()); // They were reported before the restart.
 }
 
-void Liveness::start(std::vector<CommitListener *> listeners, std::function<void()> wake)
-{
-    m_listeners = std::move(listeners);
-    m_wake = std::move(wake);
-}
-
 // ---- What is known
 
 bool Liveness::isAlive(const ResourcePath &host) const
 {
     const std::lock_guard lock(m_mutex);
     return !m_index.isDead(host);
-}
-
-qint64 Liveness::now() const
-{
-    return m_clocks.cluster();
 }
 
 std::vector<RecordPointer> Liveness::dead() const
@@ -75,11 +59,6 @@ qsizetype Liveness::watched() const
 {
     const std::lock_guard lock(m_mutex);
     return m_index.size();
-}
-
-qint64 Liveness::steadyNow() const
-{
-    return m_clocks.steady();
 }
 
 /// Under m_mutex. Returns when a host was refreshed, by the steady clock.
@@ -96,61 +75,38 @@ qint64 Liveness::renewedAt(const Record &host) const
 
 // ---- What the Writer tells
 
-void Liveness::committed(const Commit &commit)
+/// Also adds hosts that came back on another node and have expired again: the leader may have notified web-hooks of the
+/// first, but not of the second.
+std::optional<Commit> Liveness::update(const Commit &commit)
 {
-    const std::lock_guard listenerLock(m_listenerMutex);
-    if (std::ranges::none_of(commit.changes, concernsHost)) {
-        notifyListeners(commit);
-        return;
+    if (std::ranges::none_of(commit.changes, concernsHost))
+        return std::nullopt;
+    Commit extended = commit;
+    std::unique_lock lock(m_mutex);
+    for (const Change &change : commit.changes) {
+        if (!concernsHost(change))
+            continue;
+        const bool wasDead = m_index.isDead(change.after->path());
+        if (m_index.put(change.after, renewedAt(*change.after), steadyNow()))
+            extended.revived.push_back(change.after);
+        else if (wasDead)
+            extended.expired.push_back(change.after);
     }
-    Commit more = commit;
-    updateIndex(more);
-    notifyListeners(more);
-}
-
-/// Adds hosts that these changes have revived. Also adds hosts that came back on another node and have expired again:
-/// the leader may have notified web-hooks of the first, but not of the second.
-void Liveness::updateIndex(Commit &commit)
-{
-    bool isSooner = false;
-    {
-        const std::lock_guard lock(m_mutex);
-        for (const Change &change : commit.changes) {
-            if (!concernsHost(change))
-                continue;
-            const bool wasDead = m_index.isDead(change.after->path());
-            if (m_index.put(change.after, renewedAt(*change.after), steadyNow()))
-                commit.revived.push_back(change.after);
-            else if (wasDead)
-                commit.expired.push_back(change.after);
-        }
-        std::erase_if(commit.expired, [this](const RecordPointer &host) {
-            const ResourcePath path = host->path();
-            return !m_index.isDead(path) || m_store.find(path) != host;
-        });
-        const std::optional<qint64> next = m_index.next(steadyNow());
-        isSooner = next && *next < m_nextCheck;
-    }
+    std::erase_if(extended.expired, [this](const RecordPointer &host) {
+        const ResourcePath path = host->path();
+        return !m_index.isDead(path) || m_store.find(path) != host;
+    });
+    const std::optional<qint64> next = m_index.next(steadyNow());
+    const bool isSooner = next && *next < m_nextCheck;
+    lock.unlock();
     if (isSooner)
         m_wake();
-}
-
-void Liveness::notifyListeners(const Commit &commit)
-{
-    for (CommitListener *listener : m_listeners)
-        listener->committed(commit);
+    if (!extended.expired.empty())
+        m_reaper.noteTime();
+    return extended;
 }
 
 // ---- Looking
-
-std::optional<std::chrono::microseconds> Liveness::processExpirations()
-{
-    if (!isRecovering()) {
-        reportExpired();
-        reap();
-    }
-    return timeToNext();
-}
 
 void Liveness::missedRefreshes()
 {
@@ -166,8 +122,6 @@ bool Liveness::isRecovering()
     return steadyNow() < m_recoversAt;
 }
 
-/// Returns the time until the next host dies or should be deleted, at most a second; nothing if there are no hosts with
-/// a ttl.
 std::optional<std::chrono::microseconds> Liveness::timeToNext()
 {
     const std::lock_guard lock(m_mutex);
@@ -181,25 +135,23 @@ std::optional<std::chrono::microseconds> Liveness::timeToNext()
     return std::chrono::microseconds(std::max<qint64>(m_nextCheck - now, 0));
 }
 
-void Liveness::reportExpired()
+std::vector<RecordPointer> Liveness::expire()
 {
-    const std::lock_guard listenerLock(m_listenerMutex);
-    Commit news;
-    {
-        const std::lock_guard lock(m_mutex);
-        correctUpSince();
-        news.expired = m_index.expire(steadyNow());
-        // If a host was just written or dropped, its commit follows.
-        std::erase_if(news.expired, [this](const RecordPointer &record) {
-            const ResourcePath path = record->path();
-            const bool isCurrent = m_store.find(path) == record;
-            if (!isCurrent)
-                m_index.remove(path);
-            return !isCurrent;
-        });
-    }
-    if (!news.expired.empty())
-        notifyListeners(news);
+    std::unique_lock lock(m_mutex);
+    correctUpSince();
+    std::vector<RecordPointer> expired = m_index.expire(steadyNow());
+    // If a host was just written or dropped, its commit follows.
+    std::erase_if(expired, [this](const RecordPointer &record) {
+        const ResourcePath path = record->path();
+        const bool isCurrent = m_store.find(path) == record;
+        if (!isCurrent)
+            m_index.remove(path);
+        return !isCurrent;
+    });
+    lock.unlock();
+    if (!expired.empty())
+        m_reaper.noteTime();
+    return expired;
 }
 
 /// Under m_mutex. If another member was up before this node, hosts could refresh themselves there.
@@ -212,7 +164,6 @@ void Liveness::correctUpSince()
     m_index.correct([this](const Record &host) { return renewedAt(host); });
 }
 
-/// Deletes the hosts that are due. Failed deletions are repeated a second later.
 void Liveness::reap()
 {
     std::vector<RecordPointer> due;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "live/changefeed.h"
 #include "live/expirythread.h"
 #include "live/liveness.h"
 #include "writerfixture.h"
@@ -75,14 +76,16 @@ public:
                     .upSince = [this] { return upSince.load(); }},
                    {.isLeader = [this] { return askLeader(); },
                     .isHealthy = [this] { return isHealthy.load(); },
-                    .write = [this](WriteRequest &&request) { std::ignore = writer->submit(std::move(request)); }},
+                    .write = [this](WriteRequest &&request) { std::ignore = writer->submit(std::move(request)); },
+                    .noteTime = [this] { writer->noteTime(); }},
                    writer->notedTime())
-        , expiry(liveness)
+        , feed(liveness, {&listener})
+        , expiry(feed, liveness)
     {
         setTime(wallTime);
-        liveness.start({&deaths, &listener}, [this] { expiry.wake(); });
+        liveness.start([this] { expiry.wake(); });
         expiry.start();
-        writer->start({&liveness});
+        writer->start({&feed});
     }
     ~Node()
     {
@@ -117,7 +120,6 @@ public:
     [[nodiscard]] bool isAlive(const QByteArray &name) const { return liveness.isAlive(path("/srv/dm/" + name)); }
 
     Listener listener;
-    DeathRecorder deaths{*writer};
     std::atomic<qint64> steady = 77 * hour;
     std::atomic<qint64> upSince = 77 * hour;
     std::atomic<bool> leads = false;
@@ -126,6 +128,7 @@ public:
     std::function<void()> beforeReaping; ///< Set before any host is due for deletion.
 
     Liveness liveness; ///< It needs all members above.
+    ChangeFeed feed;
     ExpiryThread expiry; ///< Destroyed first, because its thread uses the others.
 
 private:
@@ -174,16 +177,20 @@ private Q_SLOTS:
         Fixture fixture(m_log);
         Listener listener;
         const qint64 startedAt = steadyMicroseconds();
-        Liveness liveness(
-            fixture.store,
-            {.cluster = [] { return wallTime.load(); },
-             .steady = steadyMicroseconds,
-             .upSince = [startedAt] { return startedAt; }},
-            {.isLeader = [] { return false; }, .isHealthy = [] { return true; }, .write = [](WriteRequest &&) {}}, 0);
-        ExpiryThread expiry(liveness);
-        liveness.start({&listener}, [&expiry] { expiry.wake(); });
+        Liveness liveness(fixture.store,
+                          {.cluster = [] { return wallTime.load(); },
+                           .steady = steadyMicroseconds,
+                           .upSince = [startedAt] { return startedAt; }},
+                          {.isLeader = [] { return false; },
+                           .isHealthy = [] { return true; },
+                           .write = [](WriteRequest &&) {},
+                           .noteTime = [] {}},
+                          0);
+        ChangeFeed feed(liveness, {&listener});
+        ExpiryThread expiry(feed, liveness);
+        liveness.start([&expiry] { expiry.wake(); });
         expiry.start();
-        fixture.writer->start({&liveness});
+        fixture.writer->start({&feed});
         Document document
             = *parseDocument(path("/srv/dm/one"), "{\"name\": \"one\", \"endpoints\": {}, \"ttl\": 0.02}", {});
         std::ignore = fixture.writer->submit({WriteRequest::Operation::Put, std::move(document)});
@@ -266,7 +273,7 @@ private Q_SLOTS:
             node.liveness.missedRefreshes();
         else
             node.isHealthy = false;
-        const auto look = [&node] { std::ignore = node.liveness.processExpirations(); };
+        const auto look = [&node] { std::ignore = node.feed.processExpirations(); };
         node.steady += Liveness::recoveryUs - 1;
         look();
         if (!wasPaused) {
@@ -351,12 +358,12 @@ private Q_SLOTS:
         QFETCH(const qint64, diesAfter);
         Node node(m_log);
         node.upSince = 0; // For a long time.
-        std::ignore = node.liveness.processExpirations(); // Reads that before the record arrives.
+        std::ignore = node.feed.processExpirations(); // Reads that before the record arrives.
         node.mergeHost("one", "\"ttl\": 10", wallTime - age);
         QTRY_COMPARE(node.listener.told(), "created one"_ba);
         wallTime -= 20 * second; // It no longer counts.
         node.steady += diesAfter - second;
-        std::ignore = node.liveness.processExpirations();
+        std::ignore = node.feed.processExpirations();
         QVERIFY(node.isAlive("one"));
         node.pass(second);
         QTRY_COMPARE(node.listener.told(), "created one, expired one"_ba);
@@ -392,7 +399,7 @@ private Q_SLOTS:
         Node again(m_log);
         again.leads = true;
         again.pass(10 * second - 1);
-        std::ignore = again.liveness.processExpirations();
+        std::ignore = again.feed.processExpirations();
         QVERIFY(again.isAlive("one"));
         again.pass(1);
         QTRY_COMPARE(again.listener.told(), "expired one"_ba);
@@ -409,7 +416,7 @@ private Q_SLOTS:
         }
         wallTime += hour;
         Node again(m_log);
-        std::ignore = again.liveness.processExpirations();
+        std::ignore = again.feed.processExpirations();
         QVERIFY(again.isAlive("one"));
         again.upSince -= 2 * hour; // It finds another member.
         again.expiry.wake();
@@ -434,7 +441,7 @@ private Q_SLOTS:
         again.mergeHost("was-alive", "\"ttl\": 10", stoppedAt - 5 * second);
         QTRY_COMPARE(again.listener.told(), "created was-dead, expired was-dead, created was-alive"_ba);
         again.pass(10 * second - 1);
-        std::ignore = again.liveness.processExpirations();
+        std::ignore = again.feed.processExpirations();
         QVERIFY(again.isAlive("was-alive"));
     }
 

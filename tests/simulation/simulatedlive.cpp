@@ -33,9 +33,9 @@ SimulatedLive::SimulatedLive(World &world, SimulatedNode &node, Random random, C
     : m_world(world)
     , m_node(node)
     , m_random(random)
-    , m_hooks(hooks)
     , m_liveness(node.store(), clocks(), reaper(), notedTime)
     , m_events(QByteArray::number(m_random.next(), 36), static_cast<size_t>(world.bufferedEvents))
+    , m_feed(m_liveness, {&hooks, &m_visible, &m_events})
     , m_reads(m_events, m_state, longPollCallbacks())
     , m_streams(m_events, m_state, streamCallbacks())
 {
@@ -45,7 +45,7 @@ SimulatedLive::SimulatedLive(World &world, SimulatedNode &node, Random random, C
 
 void SimulatedLive::start()
 {
-    m_liveness.start({&m_hooks, &m_visible, &m_events}, [this] { lookAfter(0); });
+    m_liveness.start([this] { lookAfter(0); });
     lookAfter(0);
 }
 
@@ -53,7 +53,7 @@ void SimulatedLive::committed(const Commit &commit)
 {
     m_isFromOthers = std::ranges::none_of(
         commit.changes, [this](const Change &change) { return change.after->author == m_node.author(); });
-    m_liveness.committed(commit);
+    m_feed.committed(commit);
     m_isFromOthers = false;
 }
 
@@ -105,12 +105,13 @@ Liveness::Reaper SimulatedLive::reaper()
                     if (const RecordPointer host = m_node.store().find(request.document.path))
                         m_world.deaths.reaped(m_node, *host);
                     m_node.submit(std::move(request));
-                }};
+                },
+            .noteTime = [] {}}; // SimulatedNode notes the time every second.
 }
 
 void SimulatedLive::processExpirations()
 {
-    if (const auto next = m_liveness.processExpirations())
+    if (const auto next = m_feed.processExpirations())
         lookAfter(next->count());
 }
 

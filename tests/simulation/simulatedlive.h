@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "live/changefeed.h"
 #include "live/eventbuffer.h"
 #include "live/liveness.h"
 #include "random.h"
@@ -76,7 +77,7 @@ public:
 private:
     using Clock = RequestHandler::Clock;
 
-    /// Records what Liveness reports.
+    /// Records what the ChangeFeed reports.
     struct Tap final : CommitListener {
         explicit Tap(SimulatedLive &owner)
             : live(owner)
@@ -104,10 +105,10 @@ private:
     World &m_world;
     SimulatedNode &m_node;
     Random m_random;
-    CommitListener &m_hooks;
     Liveness m_liveness;
     EventBuffer m_events;
     Tap m_visible{*this};
+    ChangeFeed m_feed;
     std::map<QByteArray, VirtualTime> m_heardAt; ///< By the text of the path, without the records at the start.
     mutable RepresentationCache m_representations;
     LiveState m_state;
