@@ -27,7 +27,7 @@ struct Hook {
     std::unique_ptr<ChangeSummary> sent{}; ///< Changes in flight.
     MonotonicMs since = 0; ///< Time of the oldest undelivered change; unused while it is idle.
     MonotonicMs summarySince = 0; ///< Time of the oldest change in `summary`.
-    MonotonicMs nextTry = 0; ///< While it is ready or waiting.
+    MonotonicMs nextTry = 0; ///< While it is ready or waiting. While it is failing: the earliest next attempt.
     quint64 turn = 0; ///< Its place in the order of ready hooks.
     quint64 attempt = 0; ///< While it is in flight.
     std::optional<quint64> id{}; ///< Id of the last notification, unless something has changed since then.
@@ -143,7 +143,6 @@ struct NotificationQueue::Private {
     void enter(Hook &hook, Phase phase);
     void leave(Hook &hook);
     void makeReady(Hook &hook, MonotonicMs now);
-    void makeWait(Hook &hook, MonotonicMs now);
     [[nodiscard]] DueDelivery begin(Hook &hook, MonotonicMs now);
 
     void updateRounds(Receiver &receiver);
@@ -153,7 +152,7 @@ struct NotificationQueue::Private {
 
     void endWaits(MonotonicMs now);
     void succeeded(Hook &hook, MonotonicMs now);
-    void failed(Hook &hook, bool isOfFormerReceiver, MonotonicMs now);
+    void failed(Hook &hook, bool isOfFormerReceiver, MonotonicMs retryAfter, MonotonicMs now);
     [[nodiscard]] MonotonicMs backOff(int failures) const;
 };
 
@@ -262,12 +261,6 @@ void NotificationQueue::Private::makeReady(Hook &hook, MonotonicMs now)
     enter(hook, Phase::Ready);
 }
 
-void NotificationQueue::Private::makeWait(Hook &hook, MonotonicMs now)
-{
-    hook.nextTry = now + backOff(hook.failures);
-    enter(hook, Phase::Waiting);
-}
-
 /// Begins a delivery for a ready hook.
 DueDelivery NotificationQueue::Private::begin(Hook &hook, MonotonicMs now)
 {
@@ -371,7 +364,7 @@ void NotificationQueue::Private::succeeded(Hook &hook, MonotonicMs now)
         enter(hook, Phase::Idle);
 }
 
-void NotificationQueue::Private::failed(Hook &hook, bool isOfFormerReceiver, MonotonicMs now)
+void NotificationQueue::Private::failed(Hook &hook, bool isOfFormerReceiver, MonotonicMs retryAfter, MonotonicMs now)
 {
     leave(hook);
     const bool hasChanged = hook.summary != nullptr; // During the attempt.
@@ -385,6 +378,7 @@ void NotificationQueue::Private::failed(Hook &hook, bool isOfFormerReceiver, Mon
         return;
     }
     ++hook.failures;
+    hook.nextTry = now + std::min(retryAfter, settings.maxRetryDelay);
     const bool isGivenUp = now - hook.since >= settings.giveUpAfter;
     if (isGivenUp && !hasChanged) {
         enter(hook, Phase::Failing);
@@ -392,7 +386,8 @@ void NotificationQueue::Private::failed(Hook &hook, bool isOfFormerReceiver, Mon
     }
     if (isGivenUp)
         hook.since = hook.summarySince;
-    makeWait(hook, now);
+    hook.nextTry = std::max(hook.nextTry, now + backOff(hook.failures));
+    enter(hook, Phase::Waiting);
 }
 
 MonotonicMs NotificationQueue::Private::backOff(int failures) const
@@ -422,7 +417,10 @@ void NotificationQueue::changed(const ResourcePath &hook, const QByteArray &rece
         return;
     d->leave(changed);
     changed.since = now;
-    d->makeReady(changed, now);
+    if (changed.phase == Phase::Failing && changed.nextTry > now)
+        d->enter(changed, Phase::Waiting);
+    else
+        d->makeReady(changed, now);
 }
 
 void NotificationQueue::resume(const ResourcePath &hook, const QByteArray &receiver, const ChangeSummary &summary,
@@ -498,7 +496,7 @@ void NotificationQueue::ended(quint64 attempt, const DeliveryOutcome &outcome, M
         if (outcome.received)
             d->succeeded(*hook, now);
         else
-            d->failed(*hook, hook->receiver != receiver, now);
+            d->failed(*hook, hook->receiver != receiver, outcome.retryAfterMs, now);
     }
     d->release(*receiver);
 }

@@ -54,6 +54,7 @@ struct DeliveryOutcome {
     bool received = false;
     QByteArray status{}; ///< "200", or the reason for the failure in one word, such as "timeout".
     qint64 endedAtMs = 0; ///< Wall clock, since 1970.
+    MonotonicMs retryAfterMs = 0; ///< The receiver asks for this wait before the next attempt.
 };
 
 /// The delivery state of a hook.
@@ -70,8 +71,9 @@ struct HookState {
 
 /// Decides which hook is notified of what, and when. At most one delivery per hook is in flight; changes that happen
 /// meanwhile are merged into the next one. A failed delivery is repeated for a day with exponential back-off and
-/// jitter, and new changes do not make it earlier. After that day the hook is failing. The next change or successful
-/// test starts a new series of attempts. Each change is followed by at least one attempt.
+/// jitter, and new changes do not make it earlier. The receiver can ask for a longer wait, up to maxRetryDelay. After
+/// that day the hook is failing. The next change or successful test starts a new series of attempts. Each change is
+/// followed by at least one attempt.
 ///
 /// Deliveries are fair: receivers take turns, and so do the hooks of one receiver. A slow receiver only uses its own
 /// share of the deliveries in flight. Retries may use at most half of each share and half of the total, but at least

@@ -40,7 +40,8 @@ DeliveryOutcome outcomeOf(const HookResponse &response)
 {
     return {.received = response.kind == HookResponse::Kind::Received,
             .status = response.status != 0 ? QByteArray::number(response.status) : toText(response.kind).toByteArray(),
-            .endedAtMs = response.startedAtMs + response.durationUs / 1000};
+            .endedAtMs = response.startedAtMs + response.durationUs / 1000,
+            .retryAfterMs = response.retryAfterMs};
 }
 
 bool isHook(const Change &change)

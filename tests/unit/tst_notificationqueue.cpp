@@ -53,6 +53,11 @@ DeliveryOutcome refused(qint64 endedAtMs = 0)
     return {false, "500", endedAtMs};
 }
 
+DeliveryOutcome deferred(MonotonicMs retryAfterMs)
+{
+    return {.status = "429", .retryAfterMs = retryAfterMs};
+}
+
 /// A queue whose jitter always gives the shortest delay, with the functions that most tests need.
 struct Bench {
     explicit Bench(NotificationQueue::Settings settings = {})
@@ -470,6 +475,14 @@ private Q_SLOTS:
     void aHookThatWasGivenUpIsTriedWithTheNextChange();
     void aChangeDuringTheLastAttemptIsTriedAfterIt();
 
+    void aRetryWaitsAsLongAsTheReceiverAsks_data();
+    void aRetryWaitsAsLongAsTheReceiverAsks();
+    void retryAfterCountsForOneAttemptOfOneHook();
+    void retryAfterOfASuccessIsIgnored();
+    void retryAfterDoesNotDelayAnotherReceiver_data();
+    void retryAfterDoesNotDelayAnotherReceiver();
+    void retryAfterOfTheLastAttemptDelaysTheNextChange();
+
     void receiversTakeTurns();
     void hooksOfAReceiverTakeTurns();
     void newReceiversDoNotKeepOthersFromTheirTurn();
@@ -830,6 +843,89 @@ void TestNotificationQueue::aChangeDuringTheLastAttemptIsTriedAfterIt()
     const auto again = bench.take(last + 6 * minute);
     QCOMPARE(again.size(), 1U);
     QCOMPARE(again[0].summary.changes.size(), 2U);
+}
+
+void TestNotificationQueue::aRetryWaitsAsLongAsTheReceiverAsks_data()
+{
+    QTest::addColumn<MonotonicMs>("asked");
+    QTest::addColumn<MonotonicMs>("wait");
+    QTest::newRow("longer than the back-off") << 2 * minute << 2 * minute;
+    QTest::newRow("shorter than the back-off") << MonotonicMs(100) << MonotonicMs(800);
+    QTest::newRow("negative") << std::numeric_limits<MonotonicMs>::min() << MonotonicMs(800);
+    QTest::newRow("longer than the longest wait") << day << 5 * minute;
+    QTest::newRow("the largest number") << std::numeric_limits<MonotonicMs>::max() << 5 * minute;
+}
+
+void TestNotificationQueue::aRetryWaitsAsLongAsTheReceiverAsks()
+{
+    QFETCH(const MonotonicMs, asked);
+    QFETCH(const MonotonicMs, wait);
+    Bench bench;
+    bench.queue.changed(hookOf(1), otherReceiver, summaryOf(1, 1), 0);
+    const auto first = bench.take(0);
+    bench.queue.changed(hookOf(1), otherReceiver, summaryOf(2, 2), 5); // During the attempt.
+    bench.end(first, deferred(asked), 10);
+    QCOMPARE(*bench.queue.state(hookOf(1))->nextTry, 10 + wait);
+
+    bench.queue.changed(hookOf(1), otherReceiver, summaryOf(3, 3), 20); // During the wait.
+    QCOMPARE(*bench.queue.state(hookOf(1))->nextTry, 10 + wait);
+    QVERIFY(!bench.queue.next(10 + wait - 1));
+    const auto due = bench.take(10 + wait);
+    QCOMPARE(due.size(), 1U);
+    QCOMPARE(due[0].summary.changes.size(), 3U);
+}
+
+void TestNotificationQueue::retryAfterCountsForOneAttemptOfOneHook()
+{
+    Bench bench;
+    bench.queue.changed(hookOf(1), otherReceiver, summaryOf(1), 0);
+    bench.end(bench.take(0), deferred(minute), 0);
+    bench.queue.changed(hookOf(2), otherReceiver, summaryOf(1), 1);
+    QCOMPARE(bench.turns(1), QByteArrayList{"2"});
+
+    bench.end(bench.take(minute), refused(), minute);
+    QCOMPARE(*bench.queue.nextTime(), minute + 1600);
+}
+
+void TestNotificationQueue::retryAfterOfASuccessIsIgnored()
+{
+    Bench bench;
+    bench.queue.changed(hookOf(1), otherReceiver, summaryOf(1), 0);
+    bench.end(bench.take(0), {.received = true, .status = "202", .retryAfterMs = minute}, 0);
+    bench.queue.changed(hookOf(1), otherReceiver, summaryOf(2), 1);
+    QCOMPARE(bench.take(1).size(), 1U);
+}
+
+void TestNotificationQueue::retryAfterDoesNotDelayAnotherReceiver_data()
+{
+    QTest::addColumn<MonotonicMs>("failedAt");
+    QTest::newRow("waiting") << MonotonicMs(0);
+    QTest::newRow("given up") << day;
+}
+
+void TestNotificationQueue::retryAfterDoesNotDelayAnotherReceiver()
+{
+    QFETCH(const MonotonicMs, failedAt);
+    Bench bench;
+    bench.queue.changed(hookOf(1), otherReceiver, summaryOf(1), 0);
+    bench.end(bench.take(0), deferred(minute), failedAt);
+    bench.queue.changed(hookOf(1), another, summaryOf(2), failedAt + 1);
+    QCOMPARE(bench.take(failedAt + 1).size(), 1U);
+}
+
+void TestNotificationQueue::retryAfterOfTheLastAttemptDelaysTheNextChange()
+{
+    Bench bench;
+    bench.queue.changed(hookOf(1), otherReceiver, summaryOf(1), 0);
+    bench.end(bench.take(0), deferred(minute), day);
+    QVERIFY(bench.queue.state(hookOf(1))->isFailing);
+    QVERIFY(!bench.queue.state(hookOf(1))->nextTry);
+
+    bench.queue.changed(hookOf(1), otherReceiver, summaryOf(2), day + 1);
+    QVERIFY(!bench.queue.state(hookOf(1))->isFailing);
+    QCOMPARE(*bench.queue.state(hookOf(1))->nextTry, day + minute);
+    QVERIFY(!bench.queue.next(day + minute - 1));
+    QCOMPARE(bench.take(day + minute).size(), 1U);
 }
 
 // ---- Fairness
