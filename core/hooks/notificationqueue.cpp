@@ -451,21 +451,8 @@ void NotificationQueue::remove(const ResourcePath &hook)
 
 void NotificationQueue::clear()
 {
-    d->fresh.clear();
-    d->retries.clear();
-    d->waiting.clear();
-    d->pending.clear();
-    d->hooks.clear();
-    d->hooksInFlight = 0;
-    d->hooksFailing = 0;
-    for (auto &[number, attempt] : d->attempts)
-        attempt.hook = nullptr;
-    std::erase_if(d->receivers, [](const auto &entry) { return entry.second.inFlight == 0; });
-    for (auto &[name, receiver] : d->receivers) {
-        receiver.users = receiver.inFlight;
-        receiver.fresh = {};
-        receiver.retries = {};
-    }
+    while (!d->hooks.empty())
+        remove(d->hooks.begin()->first);
 }
 
 std::optional<DueDelivery> NotificationQueue::next(MonotonicMs now)
