@@ -284,12 +284,15 @@ void Node::Private::join()
         writer->notedTime());
     const QByteArray ownUrl = scheme() + "://" + address.toText();
     hooks
-        = std::make_unique<HookService>(HookSetup{.security = security,
+        = std::make_unique<HookService>(HookSetup{.store = store,
+                                                  .writer = *writer,
+                                                  .gossip = *gossip,
+                                                  .liveness = *liveness,
+                                                  .security = security,
                                                   .publicUrl = options.publicUrl.isEmpty() ? ownUrl : options.publicUrl,
                                                   .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
                                                              .timeoutMs = options.hookTimeoutMs,
-                                                             .policy = hookPolicy}},
-                                        store, *writer, *gossip, *liveness);
+                                                             .policy = hookPolicy}});
     feed = std::make_unique<ChangeFeed>(*liveness, std::vector<CommitListener *>{hooks.get(), &events});
     expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
 }

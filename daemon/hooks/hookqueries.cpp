@@ -75,16 +75,21 @@ std::optional<Result<HookAttempt, Problem>> parseTestResponse(const QJsonObject 
 
 } // namespace
 
-HookQueries::HookQueries(Sources sources)
-    : m_sources(std::move(sources))
+HookQueries::HookQueries(const HookSetup &setup, const Notifier &notifier, const AttemptLog &attempts, HookPeers &peers,
+                         TestHere testHere)
+    : m_setup(setup)
+    , m_notifier(notifier)
+    , m_attempts(attempts)
+    , m_peers(peers)
+    , m_testHere(std::move(testHere))
 {
 }
 
 std::optional<NetworkAddress> HookQueries::otherLeader() const
 {
-    const std::shared_ptr<const ClusterView> view = m_sources.gossip.view();
+    const std::shared_ptr<const ClusterView> view = m_setup.gossip.view();
     const auto leader = std::ranges::find(view->members, view->leader, &Member::id);
-    if (m_sources.notifier.isLeading() || view->leader == view->self || leader == view->members.end())
+    if (m_notifier.isLeading() || view->leader == view->self || leader == view->members.end())
         return std::nullopt;
     return leader->address;
 }
@@ -113,15 +118,15 @@ void HookQueries::states(HookSelection hooks, const HookService::StatesFound &fo
         hooks.selection.after = next;
         states(std::move(hooks), found, std::move(known));
     };
-    m_sources.peers.send(*leader, statesRequest(part), statesTimeoutMs, std::move(received));
+    m_peers.send(*leader, statesRequest(part), statesTimeoutMs, std::move(received));
 }
 
 Members HookQueries::find(const HookSelection &hooks) const
 {
     if (hooks.path.kind() != ResourcePath::Kind::Hook)
-        return m_sources.store.members(hooks.path, hooks.selection);
+        return m_setup.store.members(hooks.path, hooks.selection);
     Members one;
-    if (RecordPointer hook = m_sources.store.find(hooks.path))
+    if (RecordPointer hook = m_setup.store.find(hooks.path))
         one.records.push_back(std::move(hook));
     return one;
 }
@@ -135,7 +140,7 @@ ShownHookStates HookQueries::ownStates(const Members &hooks)
     ShownHookStates states;
     for (const RecordPointer &hook : hooks.records) {
         const ResourcePath path = hook->path();
-        if (const auto state = m_sources.notifier.queue().state(path))
+        if (const auto state = m_notifier.queue().state(path))
             states[path] = {.lastDelivery = state->lastDeliveryMs ? timeText(*state->lastDeliveryMs) : QByteArray(),
                             .lastStatus = state->lastStatus,
                             .failures = state->failures,
@@ -148,7 +153,7 @@ ShownHookStates HookQueries::ownStates(const Members &hooks)
 /// Collects the attempts of all live members, because earlier leaders may know some.
 void HookQueries::attempts(const ResourcePath &hook, const HookService::AttemptsFound &found)
 {
-    const std::shared_ptr<const ClusterView> view = m_sources.gossip.view();
+    const std::shared_ptr<const ClusterView> view = m_setup.gossip.view();
     const std::vector<Member> others = CheckpointSchedule::liveOthers(view->members, view->self);
     const auto add = [found, all = std::make_shared<std::vector<HookAttempt>>(),
                       outstanding = std::make_shared<size_t>(others.size() + 1)](const std::vector<HookAttempt> &more) {
@@ -160,20 +165,20 @@ void HookQueries::attempts(const ResourcePath &hook, const HookService::Attempts
         all->resize(std::min(all->size(), HookService::maxAttempts));
         found(std::move(*all));
     };
-    add(m_sources.attempts.of(hook));
+    add(m_attempts.of(hook));
     for (const Member &member : others) {
-        m_sources.peers.send(member.address, hookRequest(u"attempts"_s, hook), attemptsTimeoutMs,
-                             [add](const std::optional<QJsonObject> &json) {
-                                 add(parseEach(json.value_or(QJsonObject()).value("attempts"_L1), parseAttempt));
-                             });
+        m_peers.send(member.address, hookRequest(u"attempts"_s, hook), attemptsTimeoutMs,
+                     [add](const std::optional<QJsonObject> &json) {
+                         add(parseEach(json.value_or(QJsonObject()).value("attempts"_L1), parseAttempt));
+                     });
     }
 }
 
 void HookQueries::test(const ResourcePath &hook, const HookService::Tested &tested)
 {
     const auto leader = otherLeader();
-    if (!leader || !m_sources.store.find(hook)) {
-        m_sources.testHere(hook, tested);
+    if (!leader || !m_setup.store.find(hook)) {
+        m_testHere(hook, tested);
         return;
     }
     const auto received = [this, hook, tested](const std::optional<QJsonObject> &json) {
@@ -182,9 +187,10 @@ void HookQueries::test(const ResourcePath &hook, const HookService::Tested &test
         if (result && !isUnknownThere)
             tested(*std::move(result));
         else
-            m_sources.testHere(hook, tested); // The leader is down or does not know the hook yet.
+            m_testHere(hook, tested); // The leader is down or does not know the hook yet.
     };
-    m_sources.peers.send(*leader, hookRequest(u"test"_s, hook), m_sources.maxDeliveryMs + forwardTimeoutMs, received);
+    const int timeoutMs = m_setup.sender.connectTimeoutMs + m_setup.sender.timeoutMs + forwardTimeoutMs;
+    m_peers.send(*leader, hookRequest(u"test"_s, hook), timeoutMs, received);
 }
 
 void HookQueries::respond(const QJsonObject &request, const HookPeers::Received &responded)
@@ -199,9 +205,9 @@ void HookQueries::respond(const QJsonObject &request, const HookPeers::Received 
             response.insert(u"next"_s, QString::fromLatin1(path->keyOf(found.records.back()->pathText())));
         responded(std::move(response));
     } else if (ask == "attempts"_L1 && isOneHook) {
-        responded(QJsonObject{{u"attempts"_s, toJsonArray(m_sources.attempts.of(*path))}});
+        responded(QJsonObject{{u"attempts"_s, toJsonArray(m_attempts.of(*path))}});
     } else if (ask == "test"_L1 && isOneHook) {
-        m_sources.testHere(*path, [responded](const Result<HookAttempt, Problem> &result) {
+        m_testHere(*path, [responded](const Result<HookAttempt, Problem> &result) {
             responded(result ? QJsonObject{{u"attempt"_s, toJson(*result)}}
                              : QJsonObject{{u"problem"_s, toJson(result.error())}});
         });

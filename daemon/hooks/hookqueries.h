@@ -23,16 +23,9 @@ namespace nesoi
 class HookQueries
 {
 public:
-    struct Sources {
-        const Store &store;
-        const GossipService &gossip;
-        const Notifier &notifier;
-        const AttemptLog &attempts;
-        HookPeers &peers;
-        std::function<void(const ResourcePath &hook, HookService::Tested tested)> testHere;
-        int maxDeliveryMs = 0;
-    };
-    explicit HookQueries(Sources sources);
+    using TestHere = std::function<void(const ResourcePath &hook, const HookService::Tested &tested)>;
+    HookQueries(const HookSetup &setup, const Notifier &notifier, const AttemptLog &attempts, HookPeers &peers,
+                TestHere testHere);
 
     /// known: the states that earlier responses of the leader have brought.
     void states(HookSelection hooks, const HookService::StatesFound &found, ShownHookStates &&known = {});
@@ -46,7 +39,11 @@ private:
     [[nodiscard]] Members find(const HookSelection &hooks) const;
     [[nodiscard]] ShownHookStates ownStates(const Members &hooks);
 
-    const Sources m_sources;
+    const HookSetup &m_setup;
+    const Notifier &m_notifier;
+    const AttemptLog &m_attempts;
+    HookPeers &m_peers;
+    const TestHere m_testHere; ///< Sends a test notification from this node.
     qint64 m_wallAhead = 0; ///< The wall clock minus the monotonic clock, in ms.
 };
 

@@ -52,17 +52,13 @@ bool isHook(const Change &change)
 } // namespace
 
 struct HookService::Private final : QObject, HookCoordinator::Environment {
-    Private(HookSetup given, const Store &data, Writer &disk, const GossipService &members, const Liveness &hosts)
+    explicit Private(HookSetup given)
         : setup(std::move(given))
-        , store(data)
-        , writer(disk)
-        , gossip(members)
-        , liveness(hosts)
     {
     }
 
     [[nodiscard]] MonotonicMs now() const override { return monotonicMilliseconds(); }
-    [[nodiscard]] qint64 clusterMicroseconds() const override { return liveness.now(); }
+    [[nodiscard]] qint64 clusterMicroseconds() const override { return setup.liveness.now(); }
     [[nodiscard]] HookCoordinator::Cluster cluster() const override;
     void callAfter(MonotonicMs delay, std::function<void()> callback) override;
     void setLeading(bool isLeading) override;
@@ -81,26 +77,13 @@ struct HookService::Private final : QObject, HookCoordinator::Environment {
                  const std::function<void(const HookAttempt &)> &ended);
 
     const HookSetup setup;
-    const Store &store;
-    Writer &writer;
-    const GossipService &gossip;
-    const Liveness &liveness;
-    Notifier notifier{writer.author(),
-                      store,
-                      [this] { return liveness.dead(); },
-                      {.maxPerReceiver = HookSender::connectionsPerReceiver()},
-                      randomBits};
-    HookCoordinator coordinator{*this, notifier, writer.checkpoints()};
-    HookPeers peers{gossip.view()->cluster, setup.security, this};
+    Notifier notifier{setup.writer.author(), setup.store, [this] { return setup.liveness.dead(); },
+                      NotificationQueue::Settings{.maxPerReceiver = HookSender::connectionsPerReceiver()}, randomBits};
+    HookCoordinator coordinator{*this, notifier, setup.writer.checkpoints()};
+    HookPeers peers{setup.gossip.view()->cluster, setup.security, this};
     AttemptLog attempts;
     HookLogger logger;
-    HookQueries queries{{.store = store,
-                         .gossip = gossip,
-                         .notifier = notifier,
-                         .attempts = attempts,
-                         .peers = peers,
-                         .testHere = std::bind_front(&Private::testHere, this),
-                         .maxDeliveryMs = setup.sender.connectTimeoutMs + setup.sender.timeoutMs}};
+    HookQueries queries{setup, notifier, attempts, peers, std::bind_front(&Private::testHere, this)};
     QSet<ResourcePath> tests; ///< Hooks with a test in flight.
     std::unique_ptr<HookSender> sender; ///< Null before the start and after the stop.
 
@@ -111,9 +94,8 @@ struct HookService::Private final : QObject, HookCoordinator::Environment {
     Statistics statistics;
 };
 
-HookService::HookService(HookSetup setup, const Store &store, Writer &writer, const GossipService &gossip,
-                         const Liveness &liveness)
-    : d(std::make_unique<Private>(std::move(setup), store, writer, gossip, liveness))
+HookService::HookService(HookSetup setup)
+    : d(std::make_unique<Private>(std::move(setup)))
 {
     m_thread.setObjectName(u"hooks"_s); // Becomes the thread's name.
     d->moveToThread(&m_thread);
@@ -165,7 +147,7 @@ void HookService::Private::callAfter(MonotonicMs delay, std::function<void()> ca
 
 HookCoordinator::Cluster HookService::Private::cluster() const
 {
-    const std::shared_ptr<const ClusterView> view = gossip.view();
+    const std::shared_ptr<const ClusterView> view = setup.gossip.view();
     return {.self = view->self, .leader = view->leader, .isReady = view->isReady, .members = view->members};
 }
 
@@ -183,7 +165,7 @@ void HookService::committed(const Commit &commit)
     const bool changesHooks = std::ranges::any_of(commit.changes, isHook);
     if (!changesHooks && !d->wantsCommits.load(std::memory_order_acquire))
         return;
-    const bool isUrgent = changesHooks || d->store.size().hooks > 0;
+    const bool isUrgent = changesHooks || d->setup.store.size().hooks > 0;
     std::unique_lock lock(d->mutex);
     d->commits.push_back(commit);
     const bool calls = (isUrgent || d->commits.size() >= maxWaitingCommits) && !std::exchange(d->isCalled, true);
@@ -205,8 +187,8 @@ void HookService::Private::takeCommits()
 
 void HookService::Private::keep(std::vector<Checkpoint> &&checkpoints, Done done)
 {
-    writer.keepCheckpoints(std::move(checkpoints),
-                           [this, done](bool isOnDisk) { post(std::bind_front(done, isOnDisk)); });
+    setup.writer.keepCheckpoints(std::move(checkpoints),
+                                 [this, done](bool isOnDisk) { post(std::bind_front(done, isOnDisk)); });
 }
 
 void HookService::Private::request(const Member &member, Received received)
@@ -243,7 +225,7 @@ void HookService::Private::respond(const QByteArray &text, const HookPeers::Rece
 
 void HookService::Private::deliver(const HookDelivery &delivery)
 {
-    const Notification notification = notificationOf(delivery, store, setup.publicUrl);
+    const Notification notification = notificationOf(delivery, setup.store, setup.publicUrl);
     attempt(delivery.record, notification, false, [this, delivery](const HookAttempt &result) {
         takeCommits();
         const auto before = notifier.queue().state(delivery.hook);
@@ -254,7 +236,7 @@ void HookService::Private::deliver(const HookDelivery &delivery)
 
 void HookService::Private::testHere(const ResourcePath &hook, const Tested &tested)
 {
-    const RecordPointer record = store.find(hook);
+    const RecordPointer record = setup.store.find(hook);
     const auto state = notifier.queue().state(hook);
     if (!record || !sender) {
         tested(Problem{404, "not-found", "There is no web-hook " + hook.text() + ": register it first."});
@@ -286,8 +268,9 @@ void HookService::Private::attempt(const RecordPointer &hook, const Notification
             ++statistics.latency[static_cast<size_t>(bucket - latencyBounds.begin())];
             statistics.latencySum += seconds;
         }
-        const HookAttempt result{.id = id, .node = writer.nodeId(), .isTest = isTest, .response = std::move(response)};
-        if (store.find(path))
+        const HookAttempt result{
+            .id = id, .node = setup.writer.nodeId(), .isTest = isTest, .response = std::move(response)};
+        if (setup.store.find(path))
             attempts.add(path, result);
         else
             attempts.forget(path);

@@ -28,6 +28,10 @@ class GossipService;
 class PeerSecurity;
 
 struct HookSetup {
+    const Store &store;
+    Writer &writer;
+    const GossipService &gossip;
+    const Liveness &liveness;
     PeerSecurity &security;
     /// The beginning of `uri` in notifications: "http://10.0.0.1:6553", without a slash at the end.
     QByteArray publicUrl;
@@ -82,8 +86,7 @@ class HookService : public QObject, public CommitListener
     Q_OBJECT
 
 public:
-    HookService(HookSetup setup, const Store &store, Writer &writer, const GossipService &gossip,
-                const Liveness &liveness);
+    explicit HookService(HookSetup setup);
     ~HookService() override;
 
     void start();
