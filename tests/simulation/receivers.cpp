@@ -85,7 +85,7 @@ void Receivers::arrive(const SimulatedDelivery &delivery, VirtualTime sentAt)
     // A host that was registered and deleted at once leaves the subject as it was.
     const bool isRepeated = delivery.subject == view.sent && delivery.changedAt <= view.changedAt;
     m_arrivals.push_back({delivery.hook->path(), sentAt, isRepeated ? std::optional(view.arrivedAt) : std::nullopt});
-    view.sent = delivery.subject;
+    view.sent = delivery.isOutdated ? std::nullopt : std::optional(delivery.subject);
     view.changedAt = delivery.changedAt;
     view.arrivedAt = m_timeline.now();
 }

@@ -26,7 +26,8 @@ struct SimulatedDelivery {
     RecordPointer hook; ///< In the version of its sender.
     QByteArray id;
     Checkpoint checkpoint; ///< The checkpoint that its sender recorded.
-    Subject subject; ///< As it was when the notification was made.
+    Subject subject; ///< As it was when the notification was sent.
+    bool isOutdated = false; ///< The subject has changed while the checkpoint was written. Another one must follow.
     HybridTime changedAt; ///< Time of the newest change in it.
     std::function<std::optional<Subject>()> read; ///< Reads the subject at the sender; nothing if that is down.
 };
@@ -79,7 +80,7 @@ private:
     [[nodiscard]] static Key keyOf(const Record &hook) { return {hook.path().text(), hook.time, hook.author}; }
     struct View {
         Subject subject; ///< As read last.
-        std::optional<Subject> sent; ///< When the last notification was made; nothing: it must be repeated.
+        std::optional<Subject> sent; ///< When the last notification was sent; nothing: it must be repeated.
         HybridTime changedAt{}; ///< SimulatedDelivery::changedAt of that one.
         VirtualTime arrivedAt = 0;
         std::optional<Checkpoint> last{}; ///< Of the last notification.

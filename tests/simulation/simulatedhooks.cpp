@@ -147,10 +147,13 @@ void SimulatedHooks::deliver(const HookDelivery &delivery)
         const bool isNotified = isAccepted || m_world.mutant == Mutant::DropOnFailure;
         m_coordinator.ended(delivery, {.received = isNotified, .status = isNotified ? "200" : "timeout"});
     };
+    const Checkpoint &checkpoint = *checkpoints().find(delivery.hook);
+    const quint64 state = subjectState(m_node.store(), delivery.hook.subject(), m_node.live().liveness().dead());
     m_world.receivers.deliver({.hook = delivery.record,
                                .id = notification.id,
-                               .checkpoint = *m_notifier.checkpoints().find(delivery.hook),
+                               .checkpoint = checkpoint,
                                .subject = m_node.subjectOf(delivery.hook),
+                               .isOutdated = state != checkpoint.state,
                                .changedAt = delivery.summary.time,
                                .read = m_node.reader(delivery.hook)},
                               m_node.whileAlive(ended));
