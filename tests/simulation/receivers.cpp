@@ -35,6 +35,15 @@ Receivers::Receivers(Timeline &timeline, Random random)
 {
 }
 
+/// A web-hook that was registered before, even if it was deleted since then, may be notified of what it has missed.
+void Receivers::registered(const Record &hook, const Subject &subject)
+{
+    const QByteArray path = hook.path().text();
+    const auto earlier = m_views.lower_bound({path, {}, {}});
+    const bool isNew = earlier == m_views.end() || std::get<0>(earlier->first) != path;
+    m_views[keyOf(hook)] = {.subject = subject, .sent = isNew ? std::optional(subject) : std::nullopt};
+}
+
 std::optional<QByteArray> Receivers::objection(const Record &hook, const Subject &subject) const
 {
     const View &view = m_views.at(keyOf(hook));

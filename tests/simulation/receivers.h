@@ -39,12 +39,8 @@ class Receivers
 public:
     Receivers(Timeline &timeline, Random random);
 
-    /// subject: the state that its client sees. isNew: there was no previous registration with notifications that may
-    /// be pending.
-    void registered(const Record &hook, const Subject &subject, bool isNew)
-    {
-        m_views[keyOf(hook)] = {.subject = subject, .sent = isNew ? std::optional(subject) : std::nullopt};
-    }
+    /// subject: the state that its client sees.
+    void registered(const Record &hook, const Subject &subject);
     /// Returns how the view of a web-hook's receiver differs from the subject.
     [[nodiscard]] std::optional<QByteArray> objection(const Record &hook, const Subject &subject) const;
     /// Call this when a disk is lost. If no node knows the last notification of a web-hook, its view need not be

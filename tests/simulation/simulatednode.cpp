@@ -208,9 +208,8 @@ void SimulatedNode::write(const ResourcePath &path, const std::optional<QByteArr
         return;
     }
     submit([this, request, subject = subjectOf(path)](Batch &batch) {
-        const bool isNew = !m_store->find(request.document.path);
         batch.add(WriteRequest(request));
-        m_world.receivers.registered(*batch.records().back(), subject, isNew);
+        m_world.receivers.registered(*batch.records().back(), subject);
     });
 }
 
