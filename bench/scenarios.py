@@ -7,6 +7,7 @@ Within a scenario the servers take turns, round by round, so that whatever else 
 whose turn it is not are frozen.
 """
 
+import shutil
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -46,9 +47,8 @@ ALL_SERVERS = (Nesoid, Baseline, EtcdV2, EtcdV3, Consul, Nginx, Redis)
 BUSY_SERVERS = (Nesoid, Redis)
 # Operation and number of connections, by key of the results.
 BUSY_LOADS = {"get-1": ("GET", 1), "get-64": ("GET", 64), "put-1": ("PUT", 1), "put-64": ("PUT", 64), "put-256": ("PUT", 256)}
-BASELINE_ROUNDS = 7  # of one second, for each round of the plan. Many short turns cancel more noise than a few long ones.
 BASELINE_MUST = 0.95  # times the baseline's rate
-BASELINE_SERIES = 5  # of these rounds, at most
+BASELINE_MAX_PAIRS = 100  # of turns
 WATCHER_ROUNDS = 3  # for each round of the plan
 SECURE_SERVERS = (Nesoid, NesoidWithTokens, NesoidWithTls)
 SECURE_LOADS = {"get": ("GET", 64), "put": ("PUT", 64)}
@@ -192,27 +192,36 @@ def busy(plan: Plan) -> dict[str, Numbers]:
 
 def baseline(plan: Plan) -> dict[str, Numbers]:
     """The same loads beside another build, by load. Each ratio is that of two turns that follow each other."""
-    turns = replace(plan, rounds=plan.rounds * BASELINE_ROUNDS, seconds=1)
-
-    def ratios_of(samples: Samples) -> list[float]:
-        return [new.rate / old.rate for new, old in zip(samples[Nesoid.key], samples[Baseline.key])]
-
-    def needs_more(samples: Samples) -> bool:
-        """A sign test: whether the median is within two standard deviations of the must."""
-        ratios = ratios_of(samples)
-        is_close = abs(sum(ratio < BASELINE_MUST for ratio in ratios) - len(ratios) / 2) < len(ratios) ** 0.5
-        return is_close and not plan.is_quick and len(ratios) < BASELINE_SERIES * turns.rounds
-
-    numbers = {}
-    for key, samples in _idle_and_busy(turns, plan.servers("baseline", Nesoid, Baseline), needs_more).items():
-        ratios = ratios_of(samples)
-        numbers[key] = {server: median_of(rounds).rate for server, rounds in samples.items()}
-        numbers[key] |= zip(("low", "ratio", "high", "pairs"), (*quantiles(ratios, n=4), len(ratios)))
-    return numbers
+    return {f"{key}-{state}": _beside_baseline(replace(plan, rounds=_baseline_rounds(plan), seconds=1, loads=[key],
+                                                       states=(state,)))
+            for key in plan.loads for state in plan.states}
 
 
-def _idle_and_busy(plan: Plan, servers: list[Server],
-                   needs_more: Callable[[Samples], bool] = lambda _samples: False) -> dict[str, Samples]:
+def _baseline_rounds(plan: Plan) -> int:
+    """Many short turns cancel more noise than a few long ones. The number is even, so each build begins as often."""
+    return 4 if plan.is_quick else 10
+
+
+def _beside_baseline(plan: Plan) -> Numbers:
+    """Measures one load. Each series has new nodes, because even two nodes of one build can differ."""
+    samples: Samples = {Nesoid.key: [], Baseline.key: []}
+    while True:
+        for order in (1, -1):  # in which the nodes start
+            series, = _idle_and_busy(plan, plan.servers("baseline", Nesoid, Baseline)[::order]).values()
+            shutil.rmtree(plan.work / "baseline")
+            samples = {server: rounds + series[server] for server, rounds in samples.items()}
+        ratios = [new.rate / old.rate for new, old in zip(samples[Nesoid.key], samples[Baseline.key])]
+        # A sign test: the median is two standard deviations away from the must.
+        is_clear = abs(sum(ratio < BASELINE_MUST for ratio in ratios) - len(ratios) / 2) >= len(ratios) ** 0.5
+        if is_clear or plan.is_quick or len(ratios) >= BASELINE_MAX_PAIRS:
+            break
+        plan.progress.total += 4 * plan.rounds
+    low, ratio, high = quantiles(ratios, n=4)
+    rates = {server: median_of(rounds).rate for server, rounds in samples.items()}
+    return rates | {"low": low, "ratio": ratio, "high": high, "pairs": len(ratios)}
+
+
+def _idle_and_busy(plan: Plan, servers: list[Server]) -> dict[str, Samples]:
     """Returns the samples by keys such as "put-64-idle"."""
     def fill(server: Server) -> None:
         if isinstance(server, Nesoid):
@@ -235,12 +244,7 @@ def _idle_and_busy(plan: Plan, servers: list[Server],
             for state in plan.states:
                 what = f"{operation}, connections: {connections}, {state} machine"
                 with busy_cores() if state == "busy" else nullcontext():
-                    run = run_with(operation, connections)
-                    results[f"{key}-{state}"] = samples = _take_turns(plan, what, servers, run)
-                    while needs_more(samples):
-                        plan.progress.total += plan.rounds * len(servers)
-                        for server, rounds in _take_turns(plan, f"{what}, again", servers, run).items():
-                            samples[server] += rounds
+                    results[f"{key}-{state}"] = samples = _take_turns(plan, what, servers, run_with(operation, connections))
                 if failed := [server for server, rounds in samples.items() if median_of(rounds).errors]:
                     raise BenchError(f"{what}: requests to {' and '.join(failed)} have failed.")
     return results
@@ -393,7 +397,7 @@ def steps(plan: Plan, names: list[str]) -> int:
             "watchers": count(*STORES, Baseline) * plan.rounds * WATCHER_ROUNDS,
             "cluster": sum(steps_of(kind.key) for kind in CLUSTER_KINDS if kind.key in plan.programs),
             "hooks": hook_steps(plan.programs), "live": live_steps(plan.programs),
-            "busy": loads * plan.rounds * count(*BUSY_SERVERS), "baseline": loads * plan.rounds * BASELINE_ROUNDS * 2,
+            "busy": loads * plan.rounds * count(*BUSY_SERVERS), "baseline": loads * 4 * _baseline_rounds(plan),
             "secure": len(SECURE_LOADS) * len(SECURE_SERVERS) * plan.rounds + 2 if Nesoid.key in plan.programs else 0}
     return sum(each[name] for name in names)
 
