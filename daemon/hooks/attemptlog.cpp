@@ -7,7 +7,6 @@
 #include "resource/hookregistration.h"
 
 #include <memory>
-#include <numeric>
 #include <utility>
 
 namespace nesoi
@@ -35,8 +34,9 @@ void AttemptLog::add(const ResourcePath &hook, HookAttempt attempt)
     if (attempts->size() == HookService::maxAttempts)
         attempts->pop_back();
     attempts->insert(attempts->begin(), std::move(attempt));
-    const qsizetype bytes
-        = std::transform_reduce(attempts->begin(), attempts->end(), qsizetype(0), std::plus(), bytesOf);
+    qsizetype bytes = 0;
+    for (const HookAttempt &one : *attempts)
+        bytes += bytesOf(one);
     m_hooks.insert(hook, attempts.release(), bytes);
 }
 
