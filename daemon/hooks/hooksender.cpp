@@ -4,17 +4,22 @@
 #include "hooks/hooksender.h"
 
 #include "clocks.h"
-#include "hooks/hooknetwork.h"
+#include "hooks/socksguard.h"
+#include "http/textfile.h"
+#include "logging.h"
 #include "resource/hookregistration.h"
 
+#include <QDateTime>
+#include <QDir>
 #include <QElapsedTimer>
 #include <QMessageAuthenticationCode>
+#include <QNetworkAccessManager>
 #include <QNetworkReply>
-#include <QNetworkRequest>
-#include <QUrl>
+#include <QRegularExpression>
+#include <QSslConfiguration>
 
+#include <algorithm>
 #include <array>
-#include <optional>
 #include <utility>
 
 namespace nesoi
@@ -25,47 +30,129 @@ namespace
 
 using namespace Qt::StringLiterals;
 
+/// Returns the certificates in a PEM file, or in all files of a folder.
+QList<QSslCertificate> readAuthorities(const QString &path)
+{
+    const QFileInfo named(path);
+    const QFileInfoList files = named.isDir() ? QDir(path).entryInfoList(QDir::Files) : QFileInfoList{named};
+    QList<QSslCertificate> found;
+    for (const QFileInfo &file : files) {
+        if (const auto text = readTextFile(file.filePath()))
+            found += QSslCertificate::fromData(*text);
+    }
+    if (found.isEmpty())
+        qCWarning(lcNode, "%ls has no PEM certificate that this user may read. Correct SSL_CERT_FILE or SSL_CERT_DIR.",
+                  qUtf16Printable(path));
+    return found;
+}
+
+/// Returns the authorities of the system and of OpenSSL's variables, which Qt ignores. Returns none if no variable is
+/// set.
+QList<QSslCertificate> authoritiesOfEnvironment()
+{
+    QStringList paths = qEnvironmentVariable("SSL_CERT_DIR").split(u':') << qEnvironmentVariable("SSL_CERT_FILE");
+    paths.removeAll(QString());
+    if (paths.isEmpty())
+        return {};
+    QList<QSslCertificate> all = QSslConfiguration::systemCaCertificates();
+    for (const QString &path : paths)
+        all += readAuthorities(path);
+    return QSet<QSslCertificate>(all.cbegin(), all.cend()).values();
+}
+
 /// key: nothing: the request is not signed.
-QNetworkRequest networkRequest(const HookRequest &request, const std::optional<QByteArray> &key)
+void prepareNotification(QNetworkRequest &network, const HookRequest &request, const std::optional<QByteArray> &key)
 {
     const QByteArray timestamp = QByteArray::number(wallMicroseconds() / 1'000'000);
-    QNetworkRequest network(QUrl::fromEncoded(request.endpoint, QUrl::StrictMode));
     network.setRawHeader("User-Agent", "nesoi/" NESOI_VERSION);
     network.setRawHeader("Content-Type", "application/json");
-    network.setRawHeader("Accept-Encoding", "identity"); // The excerpt is shown to users.
+    network.setRawHeader("Accept-Encoding", "identity"); // With this field, Qt decompresses nothing.
+    network.setRawHeader("Accept-Language", "*"); // Otherwise Qt sends the language of the system.
     network.setRawHeader("webhook-id", request.id);
     network.setRawHeader("webhook-timestamp", timestamp);
     if (key)
         network.setRawHeader("webhook-signature", webhookSignature(*key, request.id, timestamp, request.body));
-    return network;
+    network.setAttribute(QNetworkRequest::Http2AllowedAttribute, false); // Its compressed fields evade the byte limit.
+    network.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
+    network.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
+    network.setAttribute(QNetworkRequest::AuthenticationReuseAttribute, QNetworkRequest::Manual);
+    network.setAttribute(QNetworkRequest::ConnectionCacheExpiryTimeoutSecondsAttribute, 30);
+    if (network.url().scheme() != "https"_L1)
+        return;
+    static const QList<QSslCertificate> authorities = authoritiesOfEnvironment();
+    QSslConfiguration configuration = network.sslConfiguration();
+    if (!authorities.isEmpty())
+        configuration.addCaCertificates(authorities);
+    network.setSslConfiguration(configuration);
 }
 
-HookResponse::Kind kindOf(QNetworkReply::NetworkError error)
-{
-    switch (error) {
-    case QNetworkReply::NoError:
-        return HookResponse::Kind::Received;
-    case QNetworkReply::UnknownContentError:
-        return HookResponse::Kind::Refused;
-    case QNetworkReply::TimeoutError:
-        return HookResponse::Kind::TimedOut;
-    case QNetworkReply::SslHandshakeFailedError:
-        return HookResponse::Kind::TlsFailed;
-    case QNetworkReply::ContentAccessDenied:
-        return HookResponse::Kind::Forbidden;
-    default:
-        return HookResponse::Kind::Unreachable;
+/// Gives each request the password that is the fragment of its URL. Qt does not send fragments.
+struct TunnelChooser : QNetworkProxyFactory {
+    QList<QNetworkProxy> queryProxy(const QNetworkProxyQuery &query) override
+    {
+        return {guard->proxy(query.url().fragment())};
     }
-}
+    const SocksGuard *guard = nullptr;
+};
 
-HookResponse responseOf(QNetworkReply &reply)
+/// The body of a request, which cannot be read again. Otherwise Qt would send a POST up to four times.
+struct OneTimeBody : QIODevice {
+    explicit OneTimeBody(QByteArray content)
+        : bytes(std::move(content))
+    {
+        open(ReadOnly | Unbuffered);
+    }
+    [[nodiscard]] qint64 size() const override { return bytes.size(); }
+    bool reset() override { return false; }
+    qint64 readData(char *data, qint64 max) override
+    {
+        return std::ranges::copy(bytes.mid(pos(), max), data).out - data;
+    }
+    qint64 writeData(const char * /*data*/, qint64 /*size*/) override { return -1; }
+    const QByteArray bytes;
+};
+
+/// A notification from send() until its result.
+struct HookExchange : QObject {
+    using QObject::QObject;
+    void readBody() { excerpt += reply->readAll().left(HookResponse::maxExcerpt - excerpt.size()); }
+    [[nodiscard]] HookResponse response() const;
+
+    QNetworkRequest request;
+    QByteArray body;
+    QByteArray receiver;
+    HookSender::Answered answered;
+    qint64 startedAtMs = wallMicroseconds() / 1000;
+    QElapsedTimer elapsed;
+    QTimer timer;
+    HookTunnel *tunnel = nullptr; ///< Null while the notification waits, like the reply.
+    QNetworkReply *reply = nullptr;
+    QList<std::shared_ptr<QNetworkAccessManager>> networks; ///< The owners of its replies.
+    QByteArray excerpt;
+    bool isInHandshake = false; ///< The connection is new and its TLS handshake has not succeeded yet.
+    QString tlsProblem = u"The TLS handshake with the receiver failed."_s;
+};
+
+/// Returns the result when the reply has finished or the time is up. Qt's error texts are not used: they have the URL.
+HookResponse HookExchange::response() const
 {
-    HookResponse response{.kind = kindOf(reply.error()),
-                          .status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt(),
-                          .excerpt = reply.read(HookResponse::maxExcerpt)};
-    if (response.kind != HookResponse::Kind::Received)
-        response.reason = reply.errorString();
-    return response;
+    using Kind = HookResponse::Kind;
+    const int status = reply ? reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt() : 0;
+    if (status / 100 == 2)
+        return {.kind = Kind::Received, .status = status, .excerpt = excerpt};
+    if (status >= 100 && status <= 999)
+        return {.kind = Kind::Refused,
+                .status = status,
+                .excerpt = excerpt,
+                .reason = u"The receiver responded with status %1."_s.arg(status),
+                .retryAfterMs = parseRetryAfter(reply->rawHeader("Retry-After"), wallMicroseconds() / 1000)};
+    if (!reply || (!reply->isFinished() && status == 0) || reply->error() == QNetworkReply::TimeoutError
+        || tunnel->progress().failure.kind == Kind::TimedOut)
+        return {.kind = Kind::TimedOut,
+                .reason = u"The receiver did not respond within %1 ms."_s.arg(elapsed.elapsed())};
+    if (isInHandshake && tunnel->progress().isSent)
+        return {.kind = Kind::TlsFailed, .reason = tlsProblem};
+    return tunnel->progress().failure;
 }
 
 } // namespace
@@ -78,19 +165,21 @@ QByteArrayView toText(HookResponse::Kind kind)
 }
 
 struct HookSender::Private {
-    Private(Settings &&chosen, HookSender *sender)
-        : settings(std::move(chosen))
-        , network(settings, sender)
-    {
-    }
+    void start(HookExchange *exchange, HookTunnel *kept);
+    void end(HookExchange *exchange);
+    static void answer(HookExchange *exchange, HookResponse response);
 
     const Settings settings;
-    HookNetwork network; ///< A child of the sender, so that both move to a thread together.
+    SocksGuard guard{settings};
+    std::shared_ptr<QNetworkAccessManager> network{};
+    quint64 tunnelsOpened = 0;
+    /// By receiver, the oldest first. The first connectionsPerReceiver() are in flight.
+    QHash<QByteArray, QList<HookExchange *>> exchanges{};
 };
 
 HookSender::HookSender(Settings settings, QObject *parent)
     : QObject(parent)
-    , d(std::make_unique<Private>(std::move(settings), this))
+    , d(new Private{.settings = std::move(settings)})
 {
 }
 
@@ -98,32 +187,144 @@ HookSender::~HookSender() = default;
 
 void HookSender::send(const HookRequest &request, Answered answered)
 {
+    auto *exchange = new HookExchange(this);
+    exchange->answered = std::move(answered);
+    exchange->elapsed.start();
     const auto key = signingKey(request.secret);
-    if (!request.secret.isEmpty() && !key) {
-        HookResponse response{.kind = HookResponse::Kind::Forbidden,
-                              .reason = u"The hook's secret cannot be used to sign; nothing was sent."_s,
-                              .startedAtMs = wallMicroseconds() / 1000};
-        QMetaObject::invokeMethod(
-            this, [answered = std::move(answered), response]() mutable { answered(std::move(response)); },
-            Qt::QueuedConnection);
+    const auto target = parseTarget(request.endpoint);
+    if (!target || (!request.secret.isEmpty() && !key)) {
+        const QString reason = target ? u"The hook's secret cannot be used to sign; nothing was sent."_s
+                                      : u"The endpoint is not an http or https URI with a host; nothing was sent."_s;
+        Private::answer(exchange, {.kind = HookResponse::Kind::Forbidden, .reason = reason});
         return;
     }
-    const qint64 startedAtMs = wallMicroseconds() / 1000;
-    QElapsedTimer elapsed;
-    elapsed.start();
-    QNetworkReply *reply = d->network.post(networkRequest(request, key), request.body);
-    connect(reply, &QNetworkReply::finished, this, [reply, elapsed, startedAtMs, answered = std::move(answered)] {
-        reply->deleteLater();
-        HookResponse response = responseOf(*reply);
-        response.startedAtMs = startedAtMs;
-        response.durationUs = elapsed.nsecsElapsed() / 1000;
-        answered(std::move(response));
+    exchange->request = *target;
+    prepareNotification(exchange->request, request, key);
+    exchange->body = request.body;
+    exchange->receiver = receiverOf(request.endpoint);
+    exchange->timer.setTimerType(Qt::PreciseTimer);
+    exchange->timer.callOnTimeout(exchange, [this, exchange] { d->end(exchange); });
+    exchange->timer.start(d->settings.timeoutMs);
+    QList<HookExchange *> &queue = d->exchanges[exchange->receiver];
+    queue.append(exchange);
+    if (queue.size() <= connectionsPerReceiver())
+        d->start(exchange, d->guard.takeKept(exchange->receiver));
+}
+
+/// Sends the request on a kept connection, or on a new one if kept is null.
+void HookSender::Private::start(HookExchange *exchange, HookTunnel *kept)
+{
+    // A manager remembers each connection for 30 s, also a closed one. A new manager limits the memory for that.
+    if (!kept && tunnelsOpened++ % 1024 == 0) {
+        auto *chooser = new TunnelChooser;
+        chooser->guard = &guard;
+        network = std::make_shared<QNetworkAccessManager>();
+        network->setProxyFactory(chooser);
+    }
+    exchange->networks.append(network);
+    exchange->tunnel = kept ? kept : guard.open(exchange->request);
+    QUrl url = exchange->request.url();
+    url.setFragment(exchange->tunnel->objectName());
+    exchange->request.setUrl(url);
+    exchange->isInHandshake = !kept && url.scheme() == "https"_L1;
+    auto *body = new OneTimeBody(exchange->body);
+    QNetworkReply *reply = exchange->reply = network->post(exchange->request, body);
+    body->setParent(reply);
+    // Otherwise Qt keeps 4 GiB for each chunk with a negative size. The limit works only after the reply has started.
+    QMetaObject::invokeMethod(
+        reply, [reply] { reply->setReadBufferSize(1024); }, Qt::QueuedConnection);
+    connect(reply, &QNetworkReply::readyRead, exchange, &HookExchange::readBody);
+    connect(reply, &QNetworkReply::encrypted, exchange, [exchange] { exchange->isInHandshake = false; });
+    connect(reply, &QNetworkReply::sslErrors, exchange, [exchange](const QList<QSslError> &errors) {
+        exchange->tlsProblem = u"The receiver's certificate is not trusted: %1"_s.arg(errors.value(0).errorString());
     });
+    connect(reply, &QNetworkReply::metaDataChanged, exchange, [exchange] {
+        static constexpr int maxBodyMs = 250; // The rest of the response after the status is not important.
+        exchange->timer.start(std::min(maxBodyMs, exchange->timer.remainingTime()));
+    });
+    connect(reply, &QNetworkReply::finished, exchange, [this, exchange] { end(exchange); });
+}
+
+void HookSender::Private::end(HookExchange *exchange)
+{
+    QNetworkReply *reply = exchange->reply;
+    if (reply)
+        exchange->readBody();
+    const HookResponse response = exchange->response();
+    if (reply) {
+        const bool isRepeated
+            = response.kind == HookResponse::Kind::Unreachable && exchange->tunnel->progress().mayRepeat;
+        const bool isComplete = reply->isFinished() && response.status >= 200
+            && (reply->error() == QNetworkReply::NoError || reply->error() > QNetworkReply::UnknownProxyError);
+        reply->disconnect(exchange);
+        reply->deleteLater();
+        guard.release(exchange->tunnel, exchange->receiver, isComplete);
+        if (isRepeated) { // The receiver may have closed the kept connection before the request arrived.
+            start(exchange, nullptr);
+            return;
+        }
+    }
+    answer(exchange, response);
+    QList<HookExchange *> &queue = exchanges[exchange->receiver];
+    queue.removeOne(exchange);
+    if (reply && queue.size() >= connectionsPerReceiver())
+        start(queue.at(connectionsPerReceiver() - 1), guard.takeKept(exchange->receiver));
+    if (queue.isEmpty())
+        exchanges.remove(exchange->receiver);
+}
+
+/// Calls back from the event loop, because the callback may destroy the sender.
+void HookSender::Private::answer(HookExchange *exchange, HookResponse response)
+{
+    response.startedAtMs = exchange->startedAtMs;
+    response.durationUs = exchange->elapsed.nsecsElapsed() / 1000;
+    auto call = [answered = std::move(exchange->answered), response]() mutable { answered(std::move(response)); };
+    QMetaObject::invokeMethod(exchange->parent(), std::move(call), Qt::QueuedConnection);
+    exchange->timer.stop();
+    exchange->deleteLater();
 }
 
 int HookSender::connectionsPerReceiver()
 {
-    return HookNetwork::connectionsPerReceiver;
+    return 12;
+}
+
+std::optional<QNetworkRequest> parseTarget(const QByteArray &endpoint)
+{
+    QUrl url = QUrl::fromEncoded(endpoint, QUrl::StrictMode);
+    const bool isHttp = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
+    if (!url.isValid() || !isHttp || url.host().isEmpty() || url.port() == 0)
+        return std::nullopt;
+    QNetworkRequest request;
+    const QString host = url.host(QUrl::EncodeUnicode).replace(u"%25"_s, u"%"_s); // A zone's percent sign.
+    request.setPeerVerifyName(host);
+    // A zone is only valid on this host, so it is not sent (RFC 6874).
+    const QString field = host.contains(u':') ? u"[%1]"_s.arg(host.section(u'%', 0, 0)) : host;
+    request.setRawHeader("Host",
+                         field.toLatin1() + (url.port() < 0 ? QByteArray() : ':' + QByteArray::number(url.port())));
+    if (!url.userInfo().isEmpty()) { // Qt would send them only after a 401.
+        const QString credentials = url.userName(QUrl::FullyDecoded) + u':' + url.password(QUrl::FullyDecoded);
+        request.setRawHeader("Authorization", "Basic " + credentials.toUtf8().toBase64());
+    }
+    if (host.contains(u':'))
+        url.setHost(u"ipv6.invalid"_s); // Qt does not ask a proxy with an IPv4 address for an IPv6 address.
+    // Qt removes dot segments. Qt 6.4 also removes a second slash at the start and segments like ".a", but not these.
+    static const QRegularExpression afterShortDotSegment(uR"((?<=/\.[^./]/))"_s);
+    QString path = url.path(QUrl::FullyEncoded).replace(afterShortDotSegment, u"x/../"_s);
+    url.setPath(path.startsWith("//"_L1) ? path.prepend("/."_L1) : path, QUrl::TolerantMode);
+    request.setUrl(url.adjusted(QUrl::RemoveUserInfo));
+    return request;
+}
+
+qint64 parseRetryAfter(const QByteArray &value, qint64 nowMs)
+{
+    static constexpr qint64 maxSeconds = qint64(24) * 60 * 60;
+    if (value.isEmpty() || value.size() > 64)
+        return 0;
+    if (std::ranges::all_of(value, [](char c) { return c >= '0' && c <= '9'; }))
+        return static_cast<qint64>(std::min<double>(value.toDouble(), maxSeconds)) * 1000;
+    const auto date = QDateTime::fromString(QString::fromLatin1(value).replace("GMT"_L1, "+0000"_L1), Qt::RFC2822Date);
+    return date.isValid() ? std::clamp<qint64>(date.toMSecsSinceEpoch() - nowMs, 0, maxSeconds * 1000) : 0;
 }
 
 QByteArray webhookSignature(const QByteArray &key, QByteArrayView id, QByteArrayView timestamp, QByteArrayView body)

@@ -7,11 +7,13 @@
 
 #include <QByteArray>
 #include <QByteArrayView>
+#include <QNetworkRequest>
 #include <QObject>
 #include <QString>
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace nesoi
 {
@@ -50,16 +52,15 @@ struct HookResponse {
 /// "forbidden".
 [[nodiscard]] QByteArrayView toText(HookResponse::Kind kind);
 
-/// Sends notifications by HTTP POST, with timeouts, over persistent connections, to addresses that the policy allows
-/// (HookNetwork, a QNetworkAccessManager). It looks up names itself and connects to the address that was checked. So a
-/// name that changes its address in between (DNS rebinding) has no effect. Redirects, proxies and cookies are not used,
-/// and at most some kilobytes of a response are read. If a receiver closes a persistent connection before it responds,
-/// the request is repeated once with the same id.
+/// Sends notifications by HTTP POST with a QNetworkAccessManager. All its connections go through a SocksGuard, because
+/// Qt reads responses without a limit and does not tell which address it connects to. Redirects, cookies, compression
+/// and the proxies of the system are not used. If a receiver closes a persistent connection before it responds, the
+/// request is repeated once with the same id.
 ///
 /// Requests are signed as Standard Webhooks (https://www.standardwebhooks.com) defines it: webhook-id,
 /// webhook-timestamp, and with a secret webhook-signature (HMAC-SHA256).
 ///
-/// Threads: one, with Qt's event loop.
+/// Threads: the one that created it, with Qt's event loop.
 class HookSender : public QObject
 {
     Q_OBJECT
@@ -86,6 +87,13 @@ private:
     struct Private;
     std::unique_ptr<Private> d;
 };
+
+/// Returns a request to an endpoint, with the fields Host and Authorization. Its peerVerifyName() is the host: a name
+/// in ASCII, or an address with its zone. Returns nothing if the endpoint is not an http or https URI with a host.
+[[nodiscard]] std::optional<QNetworkRequest> parseTarget(const QByteArray &endpoint);
+
+/// Returns the milliseconds that Retry-After asks for (RFC 9110, 10.2.3), at most a day. Returns 0 if it is malformed.
+[[nodiscard]] qint64 parseRetryAfter(const QByteArray &value, qint64 nowMs);
 
 /// Returns the value of webhook-signature: "v1," and the Base64 of HMAC-SHA256 over "ID.TIMESTAMP.BODY" (Standard
 /// Webhooks). timestamp: the value of webhook-timestamp, in seconds since 1970.

@@ -25,7 +25,8 @@ apart:
     /endless-head             fields that never end; /endless-line: one line that never ends
     /trickle?ms=20            a body, byte by byte
     /interim                  100 and 103, then 200
-    /chunked                  200 in two chunks
+    /chunked                  200 in two chunks, with a trailer
+    /raw?hex=48545450         these bytes; &ms=1: one at a time; then &close=1, or &repeat=HEX without end
     /cookie                   200 that sets a cookie
     /garbage                  what is no HTTP
     /close-after              200, then closes without having said so
@@ -163,7 +164,7 @@ class Connection(asyncio.Protocol):
         return method, target, fields, body
 
     def answer(self, method, target, fields, body):
-        parts = urlsplit(target)
+        parts = urlsplit("//host" + target)
         query = dict(parse_qsl(parts.query))
         if method == "GET":
             return self.run(self.tell(parts.path, query))
@@ -289,6 +290,17 @@ class Connection(asyncio.Protocol):
         await self.write(b"HTTP/1.1 200 ")
         while True:
             await self.write(FLOOD)
+
+    async def run_raw(self, query):
+        data = bytes.fromhex(query.get("hex", ""))
+        size = 1 if "ms" in query else len(data) + 1
+        for at in range(0, len(data), size):
+            await asyncio.sleep(int(query.get("ms", 0)) / 1000 if at else 0)
+            await self.write(data[at:][:size])
+        while "repeat" in query:
+            await self.write(bytes.fromhex(query["repeat"]) * 1000)
+        if "close" in query:
+            self.transport.close()
 
     async def run_trickle(self, query):
         await self.write(b"HTTP/1.1 200 OK\r\nContent-Length: 100000\r\n\r\n")

@@ -4,12 +4,13 @@
 #include "clocks.h"
 #include "endpointpolicies.h"
 #include "hookreceiver.h"
-#include "hooks/connectionpool.h"
 #include "hooks/hooksender.h"
+#include "hooks/socksguard.h"
 #include "nodeprocess.h"
 #include "reservedport.h"
 
 #include <QDeadlineTimer>
+#include <QDir>
 #include <QEventLoop>
 #include <QFile>
 #include <QHostInfo>
@@ -19,10 +20,13 @@
 #include <QSslCertificate>
 #include <QSslConfiguration>
 #include <QTcpServer>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
+#include <array>
+#include <optional>
 #include <vector>
 
 namespace tst_hooksender
@@ -43,12 +47,23 @@ private Q_SLOTS:
     void init();
 
     void aNotificationArrivesAsItWasSent();
+    void theTargetIsThatOfTheEndpoint_data();
+    void theTargetIsThatOfTheEndpoint();
     void aSignatureIsTakenByOthers();
     void withASecretThatIsNoneNothingIsSent();
     void credentialsGoIntoAFieldOfTheirOwn();
 
     void responsesAreDistinguished_data();
     void responsesAreDistinguished();
+    void unusualResponsesAreRead_data();
+    void unusualResponsesAreRead();
+    void whatNeverEndsIsCutOff_data();
+    void whatNeverEndsIsCutOff();
+    void aCompressedBodyIsNotUnpacked();
+    void aChallengeIsNotMet_data();
+    void aChallengeIsNotMet();
+    void retryAfterIsReported();
+    void aReceiverMayRespondBeforeItReads();
     void aRedirectIsNotFollowed();
     void gigabytesAreNotKept_data();
     void gigabytesAreNotKept();
@@ -58,12 +73,16 @@ private Q_SLOTS:
     void reasonsTellNoSecrets();
 
     void connectionsAreKept();
+    void eachResponseHasItsOwnLimit();
+    void bytesBetweenResponsesEndAConnection();
     void keptConnectionsAreBounded();
+    void thousandsOfConnectionsLeaveNothingBehind();
     void aConnectionThatWasClosedMeanwhileIsReplaced();
     void whatARequestOnANewConnectionMetIsNotTriedAgain();
     void moreThanAReceiverTakesAtATimeWaits();
     void theTimeOfThoseWhoWaitRuns();
     void aReceiverThatHangsDelaysNoOther();
+    void hooksThatHangOrFailLeaveOthersOfTheirReceiverAlone();
 
     void aNameIsLookedUp();
     void theNextAddressIsTriedWhereOneRefuses();
@@ -79,6 +98,12 @@ private Q_SLOTS:
     void aCertificateOfAnotherNameIsNotTrusted();
     void aTrustedReceiverGetsItByTls();
     void aReceiverThatSpeaksNoTlsFails();
+    void aReceiverThatClosesInTheHandshakeFails();
+    void anIPv6AddressIsVerifiedByTls();
+    void theLimitsHoldWithTls();
+
+    void theGuardAdmitsOnlyItsPassword();
+    void strangersAtTheGuardAreBounded();
 
     void answersComeFromTheEventLoop();
     void aSenderMayBeDestroyedByItsCallback();
@@ -147,6 +172,25 @@ bool areAll(const std::vector<HookResponse> &responses, Kind kind)
         && std::ranges::all_of(responses, [kind](const HookResponse &response) { return response.kind == kind; });
 }
 
+/// Returns the path at which a receiver responds with these bytes.
+QByteArray raw(const QByteArray &response, const QByteArray &options = {})
+{
+    return "/raw?hex=" + response.toHex() + options;
+}
+
+qsizetype connectionsOf(const std::vector<ReceivedNotification> &notifications)
+{
+    QSet<int> connections;
+    for (const ReceivedNotification &notification : notifications)
+        connections.insert(notification.connection);
+    return connections.size();
+}
+
+qsizetype openDescriptors()
+{
+    return QDir(u"/proc/self/fd"_s).entryList(QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot).size();
+}
+
 qint64 rssKiB()
 {
     QFile status(u"/proc/self/status"_s);
@@ -168,7 +212,7 @@ void TestHookSender::initTestCase()
     openssl.start(u"openssl"_s,
                   {u"req"_s, u"-x509"_s, u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s, u"ec_paramgen_curve:prime256v1"_s,
                    u"-nodes"_s, u"-days"_s, u"2"_s, u"-subj"_s, u"/CN=localhost"_s, u"-addext"_s,
-                   u"subjectAltName=DNS:localhost"_s, u"-keyout"_s, m_folder.filePath(u"key.pem"_s), u"-out"_s,
+                   u"subjectAltName=DNS:localhost,IP:::1"_s, u"-keyout"_s, m_folder.filePath(u"key.pem"_s), u"-out"_s,
                    m_folder.filePath(u"certificate.pem"_s)});
     openssl.waitForFinished(); // Without openssl, tests of TLS are skipped.
 }
@@ -211,6 +255,33 @@ void TestHookSender::aNotificationArrivesAsItWasSent()
     QVERIFY(timestamp >= before / 1000 && timestamp <= wallMicroseconds() / 1'000'000);
     QVERIFY(notification.field("webhook-signature").isNull());
     QVERIFY(notification.field("Authorization").isNull());
+    QCOMPARE(notification.field("Accept-Language"), QByteArray("*"));
+    QCOMPARE(notification.fields.size(), size_t(9)); // With Content-Length and Connection.
+}
+
+void TestHookSender::theTargetIsThatOfTheEndpoint_data()
+{
+    QTest::addColumn<QByteArray>("path");
+    QTest::addColumn<QByteArray>("target");
+    for (const char *path :
+         {"/ok/", "/ok//a//", "//ok", "/ok/a%2Fb%3F%25", "/ok/%C3%BC%FF", "/ok/a;b=c,d:@!$&'()*+", "/ok?",
+          "/ok?a=b+c%2B%26&&d=/../?", "/ok/.a/..b/...", "/.a/.b//.c/", "/.well-known/ok", "///ok"})
+        QTest::newRow(path) << QByteArray(path) << QByteArray(path);
+    QTest::newRow("no path") << QByteArray() << "/"_ba;
+    QTest::newRow("only a query") << "?a"_ba
+                                  << "/?a"_ba;
+    QTest::newRow("a fragment") << "/ok#a"_ba
+                                << "/ok"_ba;
+    QTest::newRow("dot segments") << "/ok/a/.././b"_ba
+                                  << "/ok/b"_ba; // The same resource (RFC 9110, 4.2.3).
+}
+
+void TestHookSender::theTargetIsThatOfTheEndpoint()
+{
+    QFETCH(const QByteArray, path);
+    HookSender sender(settings());
+    QVERIFY(send(sender, m_receiver.url(path)).status != 0);
+    QTEST(m_receiver.received(m_seen).at(0).target, "target");
 }
 
 void TestHookSender::aSignatureIsTakenByOthers()
@@ -261,7 +332,7 @@ void TestHookSender::responsesAreDistinguished_data()
     row("/ok?bytes=200000", Kind::Received, 200, QByteArray(512, 'x'));
     row("/status?code=202", Kind::Received, 202, "status 202");
     row("/status?code=299", Kind::Received, 299, "status 299");
-    for (const int status : {300, 301, 304, 400, 401, 403, 404, 407, 410, 429, 500, 503, 599}) {
+    for (const int status : {300, 301, 304, 307, 308, 400, 401, 403, 404, 407, 410, 429, 500, 503, 599}) {
         const QByteArray code = QByteArray::number(status);
         row("/status?code=" + code, Kind::Refused, status, status == 304 ? QByteArray() : "status " + code);
     }
@@ -302,6 +373,160 @@ void TestHookSender::responsesAreDistinguished()
     QVERIFY(kind != Kind::TimedOut || response.durationUs >= briefMs * 990); // A hanging receiver uses all of the time.
     // The next notification is not affected.
     QCOMPARE(send(sender, m_receiver.url()).kind, Kind::Received);
+}
+
+void TestHookSender::unusualResponsesAreRead_data()
+{
+    QTest::addColumn<QByteArray>("response");
+    QTest::addColumn<int>("status");
+    QTest::addColumn<QByteArray>("excerpt"); // Null: any.
+    const auto row = [](const char *name, const QByteArray &response, int status, const char *excerpt = nullptr) {
+        QTest::newRow(name) << response << status << QByteArray(excerpt);
+    };
+    const QByteArray ok = "HTTP/1.1 200 OK\r\n";
+    const QByteArray chunked = ok + "Transfer-Encoding: chunked\r\n\r\n";
+    row("no content", "HTTP/1.1 204 No Content\r\n\r\n", 204, "");
+    row("no words", "HTTP/1.1 204\r\n\r\n", 204, "");
+    row("a length", ok + "content-length: 2\r\n\r\nhi", 200, "hi");
+    row("bare line feeds", "HTTP/1.1 200 OK\nContent-Length: 2\n\nhi", 200, "hi");
+    row("the same length twice", ok + "Content-Length: 2\r\nContent-Length: 2\r\n\r\nhi", 200, "hi");
+    row("chunks", chunked + "2;x=y\r\nhi\r\n1\r\n!\r\n0\r\nA: b\r\n\r\n", 200, "hi!");
+    row("to be closed", ok + "Connection: x, Close\r\nContent-Length: 0\r\n\r\n", 200, "");
+    row("HTTP/1.0", "HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n", 200, "");
+    row("interim responses", "HTTP/1.1 102 Wait\r\n\r\nHTTP/1.1 103 Hints\r\nA: b\r\n\r\nHTTP/1.1 204 No\r\n\r\n", 204,
+        "");
+    row("another protocol", "HTTP/1.1 101 Switching\r\n\r\nxyz", 101);
+    row("until it closes", ok + "\r\nhi", 200, "hi");
+    row("a body that is missing", ok + "Content-Length: 3\r\n\r\nhi", 200, "hi");
+    row("two lengths", ok + "Content-Length: 2\r\nContent-Length: 3\r\n\r\nhi", 200, "hi");
+    row("a negative length", ok + "Content-Length: -2\r\n\r\nhi", 200, "hi");
+    row("a length that overflows", ok + "Content-Length: 18446744073709551614\r\n\r\nhi", 200, "hi");
+    row("length and chunks", ok + "Content-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\nhi", 200);
+    row("another coding", ok + "Transfer-Encoding: gzip\r\n\r\nhi", 200, "hi");
+    row("a malformed field", ok + "no colon\r\n\r\n", 200, "");
+    row("no chunk", chunked + "zz\r\n", 200, "");
+    row("a negative chunk", chunked + "-2\r\nhi", 200, "");
+    row("a chunk that overflows", chunked + "-80000001\r\nhi", 200);
+    row("a chunk too long", chunked + "1\r\nhi\r\n0\r\n\r\n", 200, "h");
+    row("half a head", ok + "Content-Length: 2\r\n", 0, "");
+    row("only an interim response", "HTTP/1.1 100 Continue\r\n\r\n", 0, "");
+    row("no HTTP", "SSH-2.0-OpenSSH\r\n", 0, "");
+    row("HTTP/2", "HTTP/2 200\r\n\r\n", 0, "");
+    row("no status", "HTTP/1.1 OK\r\n\r\n", 0, "");
+    row("a status of four digits", "HTTP/1.1 2000 OK\r\n\r\n", 0, "");
+    row("a status of two digits", "HTTP/1.1 20\r\n\r\n", 0, "");
+    row("a status below 100", "HTTP/1.1 099 OK\r\n\r\n", 0, "");
+    row("an empty line", "\r\n", 0, "");
+}
+
+/// The receiver sends the response at once and byte by byte, and then closes the connection.
+void TestHookSender::unusualResponsesAreRead()
+{
+    QFETCH(const QByteArray, response);
+    QFETCH(const int, status);
+    QFETCH(const QByteArray, excerpt);
+    HookSender sender(settings());
+    for (int i = 0; i < 8; ++i) { // More failures than Qt has connections to a host.
+        const HookResponse result = send(sender, m_receiver.url(raw(response, "&close=1")));
+        QCOMPARE(result.status, status);
+        QCOMPARE(result.kind, status == 0 ? Kind::Unreachable : status / 100 == 2 ? Kind::Received : Kind::Refused);
+        QCOMPARE(result.excerpt, excerpt.isNull() ? result.excerpt : excerpt);
+    }
+    QCOMPARE(m_receiver.received(m_seen).size(), size_t(8));
+    QCOMPARE(send(sender, m_receiver.url(raw(response, "&close=1&ms=1"))).status, status);
+}
+
+void TestHookSender::whatNeverEndsIsCutOff_data()
+{
+    QTest::addColumn<QByteArray>("begin");
+    QTest::addColumn<QByteArray>("piece");
+    QTest::addColumn<Kind>("kind");
+    const QByteArray chunked = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n";
+    QTest::newRow("empty lines") << QByteArray() << "\r\n"_ba << Kind::Unreachable;
+    QTest::newRow("one field") << "HTTP/1.1 200 OK\r\nA: "_ba
+                               << "xxxxxxxxxx"_ba << Kind::Unreachable;
+    QTest::newRow("interim responses") << QByteArray() << "HTTP/1.1 100 Continue\r\n\r\n"_ba << Kind::Unreachable;
+    QTest::newRow("trailers") << QByteArray(chunked + "0\r\n") << "A: b\r\n"_ba << Kind::Received;
+    QTest::newRow("a chunk's size") << chunked << "0000000000"_ba << Kind::Received;
+    QTest::newRow("negative chunks") << chunked << "-80000001\r\nx\r\n"_ba << Kind::Received;
+}
+
+void TestHookSender::whatNeverEndsIsCutOff()
+{
+    QFETCH(const QByteArray, begin);
+    QFETCH(const QByteArray, piece);
+    HookSender sender(settings());
+    QTEST(send(sender, m_receiver.url(raw(begin, "&repeat=" + piece.toHex()))).kind, "kind");
+    QCOMPARE(m_receiver.received(m_seen).size(), size_t(1));
+    QCOMPARE(send(sender, m_receiver.url()).kind, Kind::Received);
+}
+
+void TestHookSender::aCompressedBodyIsNotUnpacked()
+{
+    const QByteArray body = qCompress(QByteArray(4'000'000, 'x')).sliced(4); // Without Qt's prefix, it is "deflate".
+    const QByteArray head
+        = "HTTP/1.1 200 OK\r\nContent-Encoding: deflate\r\nContent-Length: " + QByteArray::number(body.size());
+    HookSender sender(settings());
+    QCOMPARE(send(sender, m_receiver.url(raw(head + "\r\n\r\n" + body))).excerpt, body.first(HookResponse::maxExcerpt));
+}
+
+void TestHookSender::aChallengeIsNotMet_data()
+{
+    QTest::addColumn<QByteArray>("challenge");
+    for (const char *challenge :
+         {"Basic realm=\"x\"", "Digest realm=\"x\", nonce=\"1\"", "NTLM", "Negotiate", "Bearer"})
+        QTest::newRow(challenge) << QByteArray(challenge);
+}
+
+/// Above all, a receiver must not get the password of the guard.
+void TestHookSender::aChallengeIsNotMet()
+{
+    QFETCH(const QByteArray, challenge);
+    HookSender sender(settings());
+    const QByteArray rest = " No\r\nWWW-Authenticate: " + challenge + "\r\nProxy-Authenticate: " + challenge
+        + "\r\nContent-Length: 2\r\n\r\nno";
+    for (const int status : {401, 407}) {
+        QByteArray endpoint = m_receiver.url(raw("HTTP/1.1 " + QByteArray::number(status) + rest));
+        const HookResponse response = send(sender, endpoint.replace("http://", "http://user:secret@"));
+        QCOMPARE(response.status, status);
+        QCOMPARE(response.excerpt, QByteArray("no"));
+    }
+    QCOMPARE(send(sender, m_receiver.url()).kind, Kind::Received);
+    const auto received = m_receiver.received(m_seen);
+    QCOMPARE(received.size(), size_t(3));
+    QVERIFY(received.back().field("Authorization").isNull());
+    for (const ReceivedNotification &notification : received)
+        QVERIFY(notification.field("Proxy-Authorization").isNull());
+}
+
+void TestHookSender::retryAfterIsReported()
+{
+    HookSender sender(settings());
+    const auto waitMs = [&](const QByteArray &status, const QByteArray &fields) {
+        const QByteArray response = "HTTP/1.1 " + status + " x\r\nContent-Length: 0\r\n" + fields + "\r\n";
+        return send(sender, m_receiver.url(raw(response))).retryAfterMs;
+    };
+    QCOMPARE(waitMs("429", "Retry-After: 120\r\n"), 120'000);
+    QCOMPARE(waitMs("503", "retry-after: Fri, 31 Dec 9999 23:59:59 GMT\r\n"), 86'400'000);
+    QCOMPARE(waitMs("503", ""), 0);
+    QCOMPARE(waitMs("200", "Retry-After: 120\r\n"), 0);
+}
+
+/// As `echo … | nc -l` does.
+void TestHookSender::aReceiverMayRespondBeforeItReads()
+{
+    QTcpServer server;
+    QVERIFY(server.listen(QHostAddress::LocalHost));
+    QByteArray received;
+    connect(&server, &QTcpServer::newConnection, &server, [&] {
+        QTcpSocket *socket = server.nextPendingConnection();
+        socket->write("HTTP/1.1 204 No Content\r\n\r\n");
+        connect(socket, &QTcpSocket::readyRead, socket, [&received, socket] { received += socket->readAll(); });
+    });
+    HookSender sender(settings());
+    const HookRequest request = requestTo("http://127.0.0.1:" + QByteArray::number(server.serverPort()));
+    QCOMPARE(send(sender, request).status, 204);
+    QTRY_VERIFY(received.endsWith(request.body));
 }
 
 void TestHookSender::aRedirectIsNotFollowed()
@@ -393,34 +618,75 @@ void TestHookSender::reasonsTellNoSecrets()
 void TestHookSender::connectionsAreKept()
 {
     HookSender sender(settings());
-    QSet<int> connections;
-    for (const char *path : {"/ok", "/ok?bytes=60000", "/status?code=500", "/status?code=401", "/chunked", "/interim",
-                             "/status?code=204", "/ok"})
+    // Without a trailer, after which Qt closes the connection.
+    const QByteArray chunked = raw("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nhi\r\n0\r\n\r\n");
+    for (const char *path : {"/ok", "/ok?bytes=60000", "/status?code=500", "/status?code=401", chunked.constData(),
+                             "/interim", "/status?code=204", "/ok"})
         QVERIFY(send(sender, m_receiver.url(path)).status != 0);
-    for (const ReceivedNotification &notification : m_receiver.received(m_seen))
-        connections.insert(notification.connection);
-    QCOMPARE(connections.size(), qsizetype(1));
+    QCOMPARE(connectionsOf(m_receiver.received(m_seen)), 1);
+}
+
+void TestHookSender::eachResponseHasItsOwnLimit()
+{
+    HookSender sender(settings());
+    for (const char *path : {"/ok?bytes=100000", "/ok?bytes=100000", "/ok?bytes=100000", "/ok?bytes=140000"})
+        QCOMPARE(send(sender, m_receiver.url(path)).kind, Kind::Received);
+    QCOMPARE(connectionsOf(m_receiver.received(m_seen)), 1);
+    QCOMPARE(send(sender, m_receiver.url()).kind, Kind::Received);
+    QCOMPARE(connectionsOf(m_receiver.received(m_seen)), 2);
+}
+
+/// Otherwise they would count as the response to the next notification.
+void TestHookSender::bytesBetweenResponsesEndAConnection()
+{
+    QTcpServer server;
+    QVERIFY(server.listen(QHostAddress::LocalHost));
+    QTcpSocket *socket = nullptr;
+    connect(&server, &QTcpServer::newConnection, &server, [&] {
+        socket = server.nextPendingConnection();
+        socket->write("HTTP/1.1 204 No Content\r\n\r\n");
+    });
+    HookSender sender(settings());
+    const QByteArray endpoint = "http://127.0.0.1:" + QByteArray::number(server.serverPort());
+    QCOMPARE(send(sender, endpoint).status, 204);
+    socket->write("HTTP/1.1 408 Request Timeout\r\nContent-Length: 0\r\n\r\n");
+    QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
+    QCOMPARE(send(sender, endpoint).status, 204);
 }
 
 void TestHookSender::keptConnectionsAreBounded()
 {
-    ConnectionPool pool;
-    QTcpServer server;
-    server.setMaxPendingConnections(1024);
-    QVERIFY(server.listen(QHostAddress::LocalHost));
-    const Destination destination{QHostAddress(QHostAddress::LocalHost), server.serverPort()};
-    for (size_t i = 0; i < ConnectionPool::maxKept + 10; ++i) {
-        QTcpSocket *socket = pool.make(destination);
-        ConnectionPool::open(destination, socket);
-        QTRY_COMPARE(socket->state(), QAbstractSocket::ConnectedState);
-        pool.keep(destination, socket);
-    }
-    size_t taken = 0;
-    while (QTcpSocket *socket = pool.takeKept(destination)) {
-        pool.drop(socket);
-        ++taken;
-    }
-    QCOMPARE(taken, ConnectionPool::maxKept);
+    HookReceiver receiver(u"0.0.0.0"_s);
+    QVERIFY(receiver.start());
+    HookSender sender(settings());
+    const auto endpoint = [&receiver](qsizetype number) {
+        return receiver.url().replace("0.0.0.0", QHostAddress(0x7f000001 + quint32(number)).toString().toLatin1());
+    };
+    QCOMPARE(send(sender, endpoint(0)).kind, Kind::Received);
+    const qsizetype before = openDescriptors();
+    for (qsizetype i = 1; i < SocksGuard::maxKept + 30; ++i)
+        QCOMPARE(send(sender, endpoint(i)).kind, Kind::Received);
+    QTRY_COMPARE(openDescriptors() - before, 3 * (SocksGuard::maxKept - 1)); // Two more between Qt and the guard.
+}
+
+void TestHookSender::thousandsOfConnectionsLeaveNothingBehind()
+{
+    HookReceiver closing;
+    QVERIFY(closing.start());
+    HookSender sender(settings());
+    QCOMPARE(send(sender, m_receiver.url()).kind, Kind::Received);
+    const qsizetype before = openDescriptors();
+    std::optional<HookResponse> held;
+    sender.send(requestTo(m_receiver.url("/held")), [&held](HookResponse &&response) { held = std::move(response); });
+    const QByteArray endpoint = closing.url(raw("HTTP/1.0 204 No Content\r\n\r\n", "&close=1"));
+    QVERIFY(areAll(sendAll(sender, std::vector(2100, requestTo(endpoint))), Kind::Received));
+    QCOMPARE(closing.received().size(), size_t(2100));
+    QVERIFY(m_receiver.answer("/none", 200));
+    QTRY_VERIFY(held);
+    QCOMPARE(held->kind, Kind::Received);
+    QCOMPARE(send(sender, m_receiver.url()).kind, Kind::Received);
+    QCOMPARE(m_receiver.received(m_seen).size(), size_t(3));
+    QTRY_COMPARE(openDescriptors(), before);
 }
 
 void TestHookSender::aConnectionThatWasClosedMeanwhileIsReplaced()
@@ -485,6 +751,24 @@ void TestHookSender::aReceiverThatHangsDelaysNoOther()
     for (int i = 0; i < 100; ++i)
         sender.send(requestTo(hanging.url("/hang")), [&ended](HookResponse &&) { ++ended; });
     QVERIFY(areAll(sendAll(sender, std::vector(100, requestTo(m_receiver.url()))), Kind::Received));
+    QCOMPARE(ended, 0);
+}
+
+/// Qt alone has six connections to a host, and fails all waiting requests if one of them fails.
+void TestHookSender::hooksThatHangOrFailLeaveOthersOfTheirReceiverAlone()
+{
+    int ended = 0;
+    HookSender sender(settings());
+    for (int i = 0; i < HookSender::connectionsPerReceiver() - 2; ++i)
+        sender.send(requestTo(m_receiver.url("/hang")), [&ended](HookResponse &&) { ++ended; });
+    const std::array paths{"/ok", "/close-at-once", "/ok", "/garbage", "/ok", "/endless-head", "/ok", "/close-in-head"};
+    std::vector<HookRequest> requests;
+    for (size_t i = 0; i < 200; ++i)
+        requests.push_back(requestTo(m_receiver.url(paths[i % paths.size()])));
+    const auto responses = sendAll(sender, requests);
+    QCOMPARE(responses.size(), requests.size());
+    for (size_t i = 0; i < responses.size(); ++i)
+        QCOMPARE(responses[i].kind, i % 2 == 0 ? Kind::Received : Kind::Unreachable);
     QCOMPARE(ended, 0);
 }
 
@@ -651,6 +935,100 @@ void TestHookSender::aReceiverThatSpeaksNoTlsFails()
     QVERIFY(response.kind == Kind::TlsFailed || response.kind == Kind::TimedOut);
     QVERIFY(m_receiver.received(m_seen).empty());
     QCOMPARE(send(sender, m_receiver.url()).kind, Kind::Received);
+}
+
+void TestHookSender::aReceiverThatClosesInTheHandshakeFails()
+{
+    QTcpServer server;
+    QVERIFY(server.listen(QHostAddress::LocalHost));
+    int connections = 0;
+    connect(&server, &QTcpServer::newConnection, &server, [&] {
+        ++connections;
+        server.nextPendingConnection()->close();
+    });
+    HookSender sender(settings());
+    const QByteArray rest = "://127.0.0.1:" + QByteArray::number(server.serverPort());
+    for (int i = 0; i < 10; ++i) {
+        QCOMPARE(send(sender, "https" + rest).kind, Kind::TlsFailed);
+        QCOMPARE(send(sender, "http" + rest).reason, u"The receiver closed the connection before it responded."_s);
+    }
+    QCOMPARE(connections, 20);
+}
+
+void TestHookSender::anIPv6AddressIsVerifiedByTls()
+{
+    HookReceiver receiver(u"::1"_s);
+    if (!hasCertificate() || !receiver.start(0, tlsOptions()))
+        QSKIP("There is no openssl or no IPv6 here.");
+    const Trust trust(m_folder.filePath(u"certificate.pem"_s));
+    HookSender sender(settings());
+    QCOMPARE(send(sender, receiver.url().replace("http:", "https:")).reason, QString());
+}
+
+void TestHookSender::theLimitsHoldWithTls()
+{
+    if (!hasCertificate())
+        QSKIP("There is no openssl here.");
+    const Trust trust(m_folder.filePath(u"certificate.pem"_s));
+    HookReceiver receiver;
+    QVERIFY(receiver.start(0, tlsOptions()));
+    HookSender sender(settings());
+    const auto kindAt = [&](const char *path) {
+        return send(sender, receiver.url(path).replace("http://127.0.0.1", "https://localhost")).kind;
+    };
+    for (int i = 0; i < 3; ++i)
+        QCOMPARE(kindAt("/ok?bytes=100000"), Kind::Received);
+    QCOMPARE(connectionsOf(receiver.received()), 1);
+    QCOMPARE(kindAt("/flood?code=200"), Kind::Received);
+    for (const char *path : {"/endless-line", "/garbage", "/close-at-once"}) {
+        for (int i = 0; i < 8; ++i)
+            QCOMPARE(kindAt(path), Kind::Unreachable);
+    }
+    for (int i = 0; i < 20; ++i)
+        QCOMPARE(kindAt("/close-after"), Kind::Received);
+    QCOMPARE(receiver.received().size(), size_t(3 + 1 + 3 * 8 + 20)); // None of them came twice.
+}
+
+void TestHookSender::theGuardAdmitsOnlyItsPassword()
+{
+    const HookSender::Settings chosen = settings();
+    SocksGuard guard(chosen);
+    const QString password = guard.open(*parseTarget(m_receiver.url()))->objectName();
+    const auto connects = [](const QNetworkProxy &proxy) {
+        QTcpSocket socket;
+        socket.setProxy(proxy);
+        socket.connectToHost(QHostAddress(QHostAddress::LocalHost), closedPort); // The tunnel knows where it leads.
+        return QTest::qWaitFor([&socket] { return socket.state() != QAbstractSocket::ConnectingState; }, testPatienceMs)
+            && socket.state() == QAbstractSocket::ConnectedState;
+    };
+    const QNetworkProxy proxy = guard.proxy(password);
+    QCOMPARE(proxy.hostName(), u"127.0.0.1"_s);
+    QVERIFY(!connects(guard.proxy(QString(password.size(), u'0'))));
+    QVERIFY(!connects(QNetworkProxy(QNetworkProxy::Socks5Proxy, proxy.hostName(), proxy.port())));
+    QVERIFY(connects(proxy));
+    QVERIFY(!connects(proxy)); // It works once.
+}
+
+void TestHookSender::strangersAtTheGuardAreBounded()
+{
+    const HookSender::Settings chosen = settings();
+    SocksGuard guard(chosen);
+    const QString password = guard.open(*parseTarget(m_receiver.url()))->objectName();
+    const qsizetype before = openDescriptors();
+    std::vector<QTcpSocket> strangers(2 * SocksGuard::maxStrangers);
+    for (QTcpSocket &stranger : strangers) {
+        stranger.connectToHost(QHostAddress(QHostAddress::LocalHost), guard.proxy(password).port());
+        QVERIFY(stranger.waitForConnected());
+    }
+    QTcpSocket own;
+    own.setProxy(guard.proxy(password));
+    own.connectToHost(QHostAddress(QHostAddress::LocalHost), m_receiver.port());
+    QTRY_COMPARE_WITH_TIMEOUT(own.state(), QAbstractSocket::ConnectedState, testPatienceMs);
+    QVERIFY(openDescriptors() - before <= std::ssize(strangers) + SocksGuard::maxStrangers + 4);
+    strangers.back().write(QByteArray(1'000'000, 'x'));
+    for (const QTcpSocket &stranger : strangers)
+        QTRY_COMPARE_WITH_TIMEOUT(stranger.state(), QAbstractSocket::UnconnectedState, testPatienceMs);
+    QCOMPARE(own.state(), QAbstractSocket::ConnectedState);
 }
 
 void TestHookSender::answersComeFromTheEventLoop()

@@ -3,51 +3,21 @@
 
 #include "fuzzing.h"
 #include "hooks/hookpeers.h"
-#include "hooks/hookreply.h"
-#include "hooks/httpresponseparser.h"
+#include "hooks/hooksender.h"
 #include "resource/hookregistration.h"
 
 #include <QJsonDocument>
-
-#include <algorithm>
 
 using namespace nesoi;
 
 namespace
 {
 
-constexpr qsizetype excerptLimit = 512;
-
-struct Read {
-    bool hasHead = false;
-    int status = 0;
-    QByteArray excerpt;
-    bool mayBeKept = false;
-
-    bool operator==(const Read &) const = default;
-};
-
-/// step: number of bytes at a time.
-Read read(QByteArrayView answer, qsizetype step)
+/// Parses the Retry-After of a receiver.
+void parseWait(QByteArrayView input)
 {
-    HttpResponseParser reader(excerptLimit);
-    while (!answer.isEmpty() && !reader.isDone()) {
-        const qsizetype size = std::min(step, answer.size());
-        reader.feed(answer.first(size));
-        answer = answer.sliced(size);
-    }
-    require(reader.excerpt().size() <= excerptLimit, "an excerpt is bounded");
-    return {reader.hasHead(), reader.status(), reader.excerpt(), reader.mayBeKept() && answer.isEmpty()};
-}
-
-/// Parses the response of a receiver.
-void readReceiversAnswer(QByteArrayView input)
-{
-    const Read whole = read(input, input.size());
-    const Read bytes = read(input, 1);
-    require(whole.hasHead == bytes.hasHead && whole.status == bytes.status, "how an answer is cut makes no difference");
-    require(!whole.hasHead || whole.status == 101 || (whole.status >= 200 && whole.status <= 999),
-            "it is a final status");
+    const qint64 waitMs = parseRetryAfter(input.toByteArray(), 1'800'000'000'000);
+    require(waitMs >= 0 && waitMs <= 86'400'000, "a wait is bounded");
 }
 
 /// Parses the JSON of another member.
@@ -67,9 +37,11 @@ void parseEndpoint(QByteArrayView input)
 {
     const QByteArray text = input.toByteArray();
     if (const auto target = parseTarget(text)) {
-        for (const QByteArray &part : {target->hostField, target->path, target->authorization})
+        for (const QByteArray &part :
+             {target->rawHeader("Host"), target->url().toEncoded(), target->rawHeader("Authorization")})
             require(!part.contains('\n') && !part.contains('\r'), "no endpoint breaks out of its line");
-        require(target->path.startsWith('/') && target->port != 0, "a target is one");
+        require(target->url().isValid() && target->url().userInfo().isEmpty() && target->url().port() != 0,
+                "a target is one");
     }
     std::ignore = receiverOf(text);
     if (const auto key = signingKey(text))
@@ -82,5 +54,5 @@ void parseEndpoint(QByteArrayView input)
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    return feedOneOf(std::array{readReceiversAnswer, readMembersText, parseEndpoint}, data, size);
+    return feedOneOf(std::array{parseWait, readMembersText, parseEndpoint}, data, size);
 }

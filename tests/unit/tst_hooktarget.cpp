@@ -1,8 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "hooks/hookreply.h"
-
 #include "hooks/hooksender.h"
 #include "resource/hookregistration.h"
 
@@ -13,7 +11,7 @@ namespace tst_hooktarget
 
 using namespace nesoi;
 
-/// Parses endpoints and secrets.
+/// Parses endpoints, secrets and Retry-After.
 class TestHookTarget : public QObject
 {
     Q_OBJECT
@@ -29,6 +27,8 @@ private Q_SLOTS:
     void aSecretStandsForAKey_data();
     void aSecretStandsForAKey();
     void theSignatureIsThatOfStandardWebhooks();
+    void retryAfterIsSecondsOrADate_data();
+    void retryAfterIsSecondsOrADate();
 };
 
 void TestHookTarget::anEndpointIsTakenApart_data()
@@ -45,9 +45,9 @@ void TestHookTarget::anEndpointIsTakenApart_data()
                                       << QByteArray(field) << QByteArray(path);
           };
     row("http://localhost:4322/web-hooks", false, "localhost", 4322, "localhost:4322", "/web-hooks");
-    row("http://Example.ORG", false, "example.org", 80, "example.org", "/");
+    row("http://Example.ORG", false, "example.org", 80, "example.org", "");
     row("HTTPS://example.org/a%20b?c=%2F&d", true, "example.org", 443, "example.org", "/a%20b?c=%2F&d");
-    row("https://example.org:443?x", true, "example.org", 443, "example.org:443", "/?x");
+    row("https://example.org:443?x", true, "example.org", 443, "example.org:443", "?x");
     row("http://[::1]:80/", false, "::1", 80, "[::1]:80", "/");
     row("http://[fe80::1%25eth0]:81/", false, "fe80::1%eth0", 81, "[fe80::1]:81", "/");
     row("http://user:secret@10.0.0.1/x", false, "10.0.0.1", 80, "10.0.0.1", "/x");
@@ -60,11 +60,14 @@ void TestHookTarget::anEndpointIsTakenApart()
     QFETCH(const QByteArray, endpoint);
     const auto target = parseTarget(endpoint);
     QVERIFY(target);
-    QTEST(target->isTls, "isTls");
-    QTEST(target->host, "host");
-    QTEST(int(target->port), "port");
-    QTEST(target->hostField, "hostField");
-    QTEST(target->path, "path");
+    const QUrl url = target->url();
+    const bool isTls = url.scheme() == QLatin1String("https");
+    QTEST(isTls, "isTls");
+    QTEST(target->peerVerifyName(), "host");
+    QTEST(url.port(isTls ? 443 : 80), "port");
+    QTEST(target->rawHeader("Host"), "hostField");
+    QTEST(url.toEncoded(QUrl::RemoveScheme | QUrl::RemoveAuthority), "path");
+    QVERIFY(url.userInfo().isEmpty());
 }
 
 void TestHookTarget::whatIsNoEndpointHasNoTarget_data()
@@ -83,9 +86,10 @@ void TestHookTarget::whatIsNoEndpointHasNoTarget()
 
 void TestHookTarget::credentialsAreSentAsBasic()
 {
-    QCOMPARE(parseTarget("http://user:p%40ss@host/")->authorization, "Basic " + QByteArray("user:p@ss").toBase64());
-    QCOMPARE(parseTarget("http://user@host/")->authorization, "Basic " + QByteArray("user:").toBase64());
-    QVERIFY(parseTarget("http://host/")->authorization.isEmpty());
+    QCOMPARE(parseTarget("http://user:p%40ss@host/")->rawHeader("Authorization"),
+             "Basic " + QByteArray("user:p@ss").toBase64());
+    QCOMPARE(parseTarget("http://user@host/")->rawHeader("Authorization"), "Basic " + QByteArray("user:").toBase64());
+    QVERIFY(parseTarget("http://host/")->rawHeader("Authorization").isEmpty());
 }
 
 void TestHookTarget::aReceiverIsSchemeHostAndPort_data()
@@ -140,6 +144,28 @@ void TestHookTarget::theSignatureIsThatOfStandardWebhooks()
     QVERIFY(key);
     QCOMPARE(webhookSignature(*key, "msg_p5jXN8AQM9LWM0D4loKWxJek", "1614265330", R"({"test": 2432232314})"),
              QByteArray("v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="));
+}
+
+void TestHookTarget::retryAfterIsSecondsOrADate_data()
+{
+    QTest::addColumn<QByteArray>("value");
+    QTest::addColumn<qint64>("waitMs");
+    const auto row = [](const char *value, qint64 waitMs) { QTest::newRow(value) << QByteArray(value) << waitMs; };
+    row("120", 120'000);
+    row("007", 7000);
+    row("Sun, 06 Nov 1994 08:49:37 GMT", 37'000);
+    row("Sun Nov  6 08:49:37 1994", 37'000);
+    for (const char *value : {"86401", "99999999999999999999999999", "Fri, 31 Dec 9999 23:59:59 GMT"})
+        row(value, 86'400'000);
+    for (const char *value : {"", "0", "-5", "+5", "1.5", "1e3", "5, 6", "soon", "Sun, 06 Nov 1994 08:48:37 GMT",
+                              "Sun, 36 Nov 1994 08:49:37 GMT"})
+        row(value, 0);
+}
+
+void TestHookTarget::retryAfterIsSecondsOrADate()
+{
+    QFETCH(const QByteArray, value);
+    QTEST(parseRetryAfter(value, 784'111'740'000), "waitMs"); // 1994-11-06 08:49:00 UTC
 }
 
 QTEST_APPLESS_MAIN(TestHookTarget)
