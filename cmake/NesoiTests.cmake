@@ -29,5 +29,5 @@ function(nesoi_tests program)
     endforeach()
     # Qt Test's own limit for a function is for all its rows together.
     set_tests_properties(${tests} PROPERTIES LABELS ${program} TIMEOUT 900 ENVIRONMENT
-        "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.httpserver=false;QTEST_FUNCTION_TIMEOUT=850000")
+        "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=850000")
 endfunction()

@@ -8,7 +8,6 @@
 #include <array>
 #include <atomic>
 #include <cerrno>
-#include <cstring>
 
 #include <unistd.h>
 
@@ -106,12 +105,8 @@ void handleMessage(QtMsgType type, const QMessageLogContext &context, const QStr
 void filterCategory(QLoggingCategory *category)
 {
     qtFilter(category); // Qt's defaults and QT_LOGGING_RULES, which may disable more.
-    const bool isHttpServer = std::strcmp(category->categoryName(), "qt.httpserver") == 0;
-    for (const QtMsgType type : {QtDebugMsg, QtInfoMsg, QtWarningMsg, QtCriticalMsg}) {
-        // QHttpServer warns that it is not listening. This is intended: it receives connections from this program.
-        const bool isNoise = isHttpServer && type == QtWarningMsg;
-        category->setEnabled(type, category->isEnabled(type) && levelOf(type) >= leastLevel && !isNoise);
-    }
+    for (const QtMsgType type : {QtDebugMsg, QtInfoMsg, QtWarningMsg, QtCriticalMsg})
+        category->setEnabled(type, category->isEnabled(type) && levelOf(type) >= leastLevel);
 }
 
 } // namespace

@@ -23,7 +23,6 @@ using namespace nesoi;
 using namespace Qt::StringLiterals;
 
 Q_LOGGING_CATEGORY(lcTest, "nesoi.test")
-Q_LOGGING_CATEGORY(lcHttpServer, "qt.httpserver")
 
 namespace
 {
@@ -93,7 +92,6 @@ private Q_SLOTS:
     void levelIsTheLeastThatIsLogged_data();
     void levelIsTheLeastThatIsLogged();
     void suppressedMessagesAreNotEvenPutTogether();
-    void httpServerDoesNotWarn();
     void linesOfThreadsStayWhole();
 };
 
@@ -191,16 +189,6 @@ void LoggingTest::suppressedMessagesAreNotEvenPutTogether()
     bool wasPutTogether = false;
     qCInfo(lcTest) << (wasPutTogether = true);
     QVERIFY(!wasPutTogether);
-}
-
-void LoggingTest::httpServerDoesNotWarn()
-{
-    Capture capture(LogFormat::Text, LogLevel::Debug);
-    qCWarning(lcHttpServer, "The TCP server is not listening");
-    qCCritical(lcHttpServer, "this matters");
-    const QList<QByteArray> lines = capture.lines();
-    QCOMPARE(lines.size(), 1);
-    QVERIFY(lines.first().endsWith("error qt.httpserver: this matters\n"));
 }
 
 void LoggingTest::linesOfThreadsStayWhole()

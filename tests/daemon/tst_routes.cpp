@@ -65,6 +65,7 @@ private Q_SLOTS:
     void aLongCookieHidesNoCondition();
     void aFieldThatIsTooLongForQtIsRefused();
     void manyWritesWaitTogether();
+    void cleanupTestCase() { QVERIFY2(!m_node.log().contains("qt.") && !m_node.log().contains("QTcp"), m_node.log()); }
 
 private:
     NodeProcess m_node;
