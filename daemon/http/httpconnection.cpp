@@ -213,8 +213,8 @@ qsizetype HttpConnection::consume(QByteArrayView input)
 
 /// Passes a request to QHttpServer, and calls a function with the Request that it has routed.
 template <typename Receive>
-HttpServer::Responder HttpConnection::route(const RequestHead &head, const Target &target, QByteArrayView body,
-                                            Receive receive)
+std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &head, const Target &target,
+                                                             QByteArrayView body, Receive receive)
 {
     const auto handler = [&](const QHttpServerRequest &message, std::optional<size_t> rule) {
         receive(Request{.message = message,
@@ -465,14 +465,14 @@ void HttpConnection::send(Response &&response)
     const ResponseHead head(response, m_worker.date(), m_closeAfter, m_http10, m_headOnly);
     const bool hasBody = response.hasBody() && !m_headOnly;
     QByteArray body = hasBody ? std::move(response.body) : QByteArray();
-    HttpServer::Responder responder = std::move(m_responder);
+    const auto responder = std::move(m_responder);
     if (hasBody && response.isStream) {
         m_worker.m_metrics.streamsBegun.add();
         m_state = State::Streaming;
         setTcpUserTimeout();
         sendPart(head.print(), std::move(body));
     } else if (responder) {
-        auto [written, shared] = HttpServer::write(std::move(responder), head, body);
+        auto [written, shared] = responder->write(head, body);
         startSending(std::move(written), std::move(shared));
     } else {
         startSending(head.print(), std::move(body));

@@ -96,7 +96,8 @@ private:
     void sendContinue();
     void updateInputState();
     template <typename Receive>
-    HttpServer::Responder route(const RequestHead &head, const Target &target, QByteArrayView body, Receive receive);
+    std::unique_ptr<HttpServer::Responder> route(const RequestHead &head, const Target &target, QByteArrayView body,
+                                                 Receive receive);
     [[nodiscard]] Allowance allowance(const RequestHead &head);
     [[nodiscard]] std::optional<Problem> refusal(const RequestHead &head);
     [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body);
@@ -139,7 +140,7 @@ private:
     qsizetype m_needed = 0; ///< Number of bytes that are needed before parsing again makes sense.
     Clock::time_point m_startedAt{}; ///< When the request being handled was complete.
     Handling m_handling;
-    HttpServer::Responder m_responder; ///< Null: ResponseHead prints the response.
+    std::unique_ptr<HttpServer::Responder> m_responder; ///< Null: ResponseHead prints the response.
     quint8 m_method = 0; ///< Index into HttpMetrics::methods.
     bool m_headOnly = false;
     bool m_http10 = false;

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <string>
 
 namespace nesoi
 {
@@ -21,6 +22,9 @@ namespace
 constexpr qsizetype channelBytes = 20 * 1024; ///< Memory of a channel without the body of its request.
 constexpr qsizetype maxHeldBytes = 32 * 1024 * 1024;
 constexpr size_t maxIdleChannels = 256;
+/// Whether QHttpServer does not read a channel while a responder of it lives. Otherwise one channel serves all
+/// requests.
+constexpr bool responderBlocksChannel = QT_VERSION >= QT_VERSION_CHECK(6, 5, 0);
 
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
 using ResponderArgument = QHttpServerResponder &;
@@ -34,8 +38,7 @@ using ResponderArgument = QHttpServerResponder &&;
 class HttpServer::ServerChannel : public QTcpSocket
 {
 public:
-    explicit ServerChannel(HttpServer &owner)
-        : server(owner)
+    ServerChannel()
     {
         setSocketState(ConnectedState);
         setOpenMode(ReadWrite);
@@ -49,20 +52,16 @@ public:
     }
     Q_DISABLE_COPY_MOVE(ServerChannel)
 
-    [[nodiscard]] qint64 bytesAvailable() const override
-    {
-        return QTcpSocket::bytesAvailable() + input[0].size() + input[1].size() + input[2].size();
-    }
+    /// Qt parses a head byte by byte. QIODevice has a fast path for that, but not for sequential devices.
+    [[nodiscard]] bool isSequential() const override { return false; }
+    [[nodiscard]] qint64 bytesAvailable() const override { return std::max<qint64>(inputEnd - pos(), 0); }
     void disconnectFromHost() override { } ///< QHttpServer calls this if it cannot parse a request.
-    void writeResponse(const ResponseHead &head);
 
-    HttpServer &server;
     std::array<QByteArrayView, 3> input;
+    qint64 inputEnd = 0; ///< pos() behind the input.
     qsizetype bodySize = 0; ///< Of the last request, which QHttpServer keeps until the next one.
-    bool isInOrder = false; ///< QHttpServer has understood the last request.
-    std::optional<QHttpServerResponder> responder;
-    QByteArray output; ///< What the responder has written, without the body.
-    QByteArray body; ///< Of the response.
+    std::string output; ///< What the responder has written, without the body.
+    QByteArray responseBody;
 
 protected:
     qint64 readData(char *data, qint64 maxSize) override
@@ -78,43 +77,66 @@ protected:
     }
     qint64 writeData(const char *data, qint64 size) override
     {
-        if (data != body.constData())
-            output.append(data, size);
+        if (data != responseBody.constData())
+            output.append(data, static_cast<size_t>(size));
         return size;
     }
 };
 
-void HttpServer::ServerChannel::writeResponse(const ResponseHead &head)
+HttpServer::Responder::Responder(HttpServer &server, std::shared_ptr<ServerChannel> channel,
+                                 QHttpServerResponder &&responder)
+    : m_server(server)
+    , m_channel(std::move(channel))
+    , m_responder(std::move(responder))
+    , m_heldBytes(channelBytes + m_channel->bodySize)
 {
+    m_server.m_heldBytes += m_heldBytes;
+}
+
+HttpServer::Responder::~Responder()
+{
+    m_server.m_heldBytes -= m_heldBytes;
+    m_responder.reset();
+    if (responderBlocksChannel) {
+        QCoreApplication::removePostedEvents(m_channel.get()); // A readyRead(), which no event loop would take.
+        m_server.reuse(m_channel);
+    }
+}
+
+std::pair<QByteArray, QByteArray> HttpServer::Responder::write(const ResponseHead &head, const QByteArray &body)
+{
+    m_channel->responseBody = body;
+    std::string &output = m_channel->output;
     [[maybe_unused]] const auto status = static_cast<QHttpServerResponder::StatusCode>(head.status());
-    output.reserve(head.maxSize());
+    output.clear();
 #if QT_VERSION < QT_VERSION_CHECK(6, 5, 0)
-    responder->writeStatusLine(status);
+    m_responder->writeStatusLine(status);
     for (const auto &[name, value] : head.fields())
-        responder->writeHeader(QByteArray::fromRawData(name.data(), name.size()),
-                               QByteArray::fromRawData(value.data(), value.size()));
-    responder->writeBody(body);
+        m_responder->writeHeader(QByteArray::fromRawData(name.data(), name.size()),
+                                 QByteArray::fromRawData(value.data(), value.size()));
+    m_responder->writeBody(body);
 #elif QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
     QHttpHeaders fields;
     fields.reserve(head.fields().size() + 1);
     for (const auto &[name, value] : head.fields())
         fields.append(QLatin1StringView(name), QLatin1StringView(value));
-    responder->write(body, fields, status);
+    m_responder->write(body, fields, status);
     // Qt has added a Content-Length, also to responses that must not have one. And it writes names in lower case, but
     // scripts search for "ETag".
-    output.resize(output.lastIndexOf("content-length"));
+    output.resize(output.rfind("content-length"));
     output.append("\r\n");
-    qsizetype line = 0;
+    size_t line = 0;
     for (const auto &[name, value] : head.fields()) {
-        line = output.indexOf('\n', line) + 1;
-        if (QByteArrayView(output).sliced(line).left(name.size()).compare(name, Qt::CaseInsensitive) == 0)
-            std::ranges::copy(name, output.data() + line);
+        line = output.find('\n', line) + 1;
+        if (qstrnicmp(&output[line], name.data(), static_cast<size_t>(name.size())) == 0)
+            std::ranges::copy(name, &output[line]);
     }
 #else // The responders of these versions do not keep the order of fields.
-    output = head.print();
+    output = head.print().toStdString();
 #endif
     if (head.status() == 413) // Qt has the name that RFC 9110 has replaced.
-        output.replace("Request Entity Too Large", reasonPhrase(413));
+        output.replace(0, output.find('\r'), "HTTP/1.1 413 " + reasonPhrase(413).toByteArray().toStdString());
+    return {QByteArray::fromStdString(output), std::exchange(m_channel->responseBody, {})};
 }
 
 /// The server that QHttpServer takes the channels from. Its socket has no port, so no client can reach it.
@@ -148,60 +170,47 @@ HttpServer::HttpServer(const std::vector<RouteRule> &rules)
 
 HttpServer::~HttpServer() = default;
 
-HttpServer::Responder HttpServer::deliver(const RequestHead &head, QByteArrayView body, const Handler &handler)
+std::unique_ptr<HttpServer::Responder> HttpServer::deliver(const RequestHead &head, QByteArrayView body,
+                                                           const Handler &handler)
 {
     if (m_idle.empty())
-        m_source->addPendingConnection(m_idle.emplace_back(std::make_unique<ServerChannel>(*this)).get());
-    Responder channel(m_idle.back().release());
+        m_source->addPendingConnection(m_idle.emplace_back(std::make_shared<ServerChannel>()).get());
+    m_channel = std::move(m_idle.back());
     m_idle.pop_back();
-    const QByteArray length = body.isEmpty() ? QByteArrayLiteral("\r\n")
-                                             : "Content-Length: " + QByteArray::number(body.size()) + "\r\n\r\n";
-    channel->input = {head.forwarded, length, body};
-    channel->bodySize = body.size();
-    channel->isInOrder = false;
-    m_heldBytes += channelBytes + body.size();
-    m_channel = channel.get();
+    const std::string length = body.isEmpty() ? "\r\n" : "Content-Length:" + std::to_string(body.size()) + "\r\n\r\n";
+    m_channel->input = {head.forwarded, length, body};
+    m_channel->inputEnd = m_channel->pos() + head.forwarded.size() + std::ssize(length) + body.size();
+    m_channel->bodySize = body.size();
     m_handler = &handler;
     m_fieldCount = head.forwardedFields + (body.isEmpty() ? 0 : 1);
-    Q_EMIT channel->readyRead();
-    return channel->isInOrder ? std::move(channel) : nullptr;
+    Q_EMIT m_channel->readyRead();
+    if (m_responder && !responderBlocksChannel)
+        reuse(m_channel);
+    m_channel.reset();
+    return std::move(m_responder);
 }
 
 /// Called by QHttpServer, from within deliver().
 void HttpServer::receive(const QHttpServerRequest &request, std::optional<size_t> rule,
                          QHttpServerResponder &&responder)
 {
-    m_channel->responder.emplace(std::move(responder));
     // If one field is too long for Qt, it silently drops all of them, also the conditions of a write.
-    m_channel->isInOrder = m_channel->bytesAvailable() == 0 && request.headers().size() == m_fieldCount;
-    if (m_channel->isInOrder)
-        (*m_handler)(request, rule);
+    if (m_channel->bytesAvailable() > 0 || request.headers().size() != m_fieldCount)
+        return;
+    m_responder = std::make_unique<Responder>(*this, m_channel, std::move(responder));
+    (*m_handler)(request, rule);
 }
 
-std::pair<QByteArray, QByteArray> HttpServer::write(Responder responder, const ResponseHead &head,
-                                                    const QByteArray &body)
+/// Keeps a channel for another request, unless that would keep much memory.
+void HttpServer::reuse(const std::shared_ptr<ServerChannel> &channel)
 {
-    responder->body = body;
-    responder->writeResponse(head);
-    return {std::exchange(responder->output, {}), std::exchange(responder->body, {})};
+    if (channel->bodySize <= channelBytes && m_idle.size() < maxIdleChannels)
+        m_idle.push_back(channel);
 }
 
 bool HttpServer::isCrowded() const
 {
     return m_heldBytes > maxHeldBytes;
-}
-
-void HttpServer::Release::operator()(ServerChannel *channel) const
-{
-    std::unique_ptr<ServerChannel> owned(channel);
-    HttpServer &server = channel->server;
-    channel->responder.reset();
-#if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
-    QCoreApplication::removePostedEvents(channel); // A readyRead() after each response. No event loop would take it.
-#endif
-    server.m_heldBytes -= channelBytes + channel->bodySize;
-    if (channel->isInOrder && channel->bodySize <= channelBytes && server.m_idle.size() < maxIdleChannels)
-        server.m_idle.push_back(std::move(owned));
 }
 
 std::optional<QByteArray> findField(const QHttpServerRequest &request, QByteArrayView name)

@@ -39,12 +39,23 @@ public:
     /// rule: the index of the first rule that takes the request; nothing if there is none.
     using Handler = std::function<void(const QHttpServerRequest &, std::optional<size_t> rule)>;
 
-    struct Release {
-        void operator()(ServerChannel *channel) const;
+    /// The QHttpServerResponder of a request, with its channel. Must not outlive the server.
+    class Responder
+    {
+    public:
+        Responder(HttpServer &server, std::shared_ptr<ServerChannel> channel, QHttpServerResponder &&responder);
+        ~Responder();
+        Q_DISABLE_COPY_MOVE(Responder)
+
+        /// Writes the response. Returns its bytes in two parts, so that the body stays shared.
+        [[nodiscard]] std::pair<QByteArray, QByteArray> write(const ResponseHead &head, const QByteArray &body);
+
+    private:
+        HttpServer &m_server;
+        std::shared_ptr<ServerChannel> m_channel;
+        std::optional<QHttpServerResponder> m_responder;
+        const qsizetype m_heldBytes;
     };
-    /// The channel with the QHttpServerResponder of a request. It serves no other request meanwhile, because Qt 6.8
-    /// does not read it. Must not outlive the server.
-    using Responder = std::unique_ptr<ServerChannel, Release>;
 
     explicit HttpServer(const std::vector<RouteRule> &rules);
     ~HttpServer();
@@ -52,22 +63,22 @@ public:
 
     /// Passes a request to QHttpServer, which calls the handler. Returns null without that call if QHttpServer has not
     /// understood the whole request.
-    [[nodiscard]] Responder deliver(const RequestHead &head, QByteArrayView body, const Handler &handler);
-    /// Lets the responder write a response. Returns its bytes in two parts, so that the body stays shared.
-    [[nodiscard]] static std::pair<QByteArray, QByteArray> write(Responder responder, const ResponseHead &head,
-                                                                 const QByteArray &body);
+    [[nodiscard]] std::unique_ptr<Responder> deliver(const RequestHead &head, QByteArrayView body,
+                                                     const Handler &handler);
     /// Returns whether responders hold too much memory to keep another one until a later response.
     [[nodiscard]] bool isCrowded() const;
 
 private:
     void receive(const QHttpServerRequest &request, std::optional<size_t> rule, QHttpServerResponder &&responder);
+    void reuse(const std::shared_ptr<ServerChannel> &channel);
 
     QHttpServer m_server;
     ChannelSource *m_source; ///< A child of m_server.
-    std::vector<std::unique_ptr<ServerChannel>> m_idle;
-    qsizetype m_heldBytes = 0; ///< By the channels in use.
+    std::vector<std::shared_ptr<ServerChannel>> m_idle;
+    qsizetype m_heldBytes = 0; ///< By all responders.
     // During deliver():
-    ServerChannel *m_channel = nullptr;
+    std::shared_ptr<ServerChannel> m_channel;
+    std::unique_ptr<Responder> m_responder;
     const Handler *m_handler = nullptr;
     qsizetype m_fieldCount = 0;
 };

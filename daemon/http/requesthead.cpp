@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <string_view>
 #include <utility>
 
 namespace nesoi
@@ -55,9 +56,9 @@ bool consistsOf(QByteArrayView text, quint8 octetClass)
     return true;
 }
 
-bool isSameToken(QByteArrayView a, QByteArrayView b)
+bool isSameToken(QByteArrayView a, std::string_view b)
 {
-    return a.size() == b.size() && qstrnicmp(a.data(), a.size(), b.data(), b.size()) == 0;
+    return a.size() == std::ssize(b) && qstrnicmp(a.data(), a.size(), b.data(), a.size()) == 0;
 }
 
 bool isHost(QByteArrayView text)
@@ -85,7 +86,7 @@ Problem badRequest(QByteArray detail)
 }
 
 /// Returns whether a comma-separated list of tokens contains this one.
-bool listHolds(QByteArrayView list, QByteArrayView token)
+bool listHolds(QByteArrayView list, std::string_view token)
 {
     while (!list.isEmpty()) {
         const qsizetype comma = list.indexOf(',');
@@ -263,10 +264,10 @@ std::optional<Problem> parseFields(const Fields &fields, RequestHead &head)
 
 std::optional<AbsoluteForm> parseAbsoluteForm(QByteArrayView target)
 {
-    for (const QByteArrayView scheme : {QByteArrayView("http://"), QByteArrayView("https://")}) {
-        if (target.size() < scheme.size() || !isSameToken(target.first(scheme.size()), scheme))
+    for (const std::string_view scheme : {"http://", "https://"}) {
+        if (target.size() < std::ssize(scheme) || !isSameToken(target.first(std::ssize(scheme)), scheme))
             continue;
-        const QByteArrayView behind = target.sliced(scheme.size());
+        const QByteArrayView behind = target.sliced(std::ssize(scheme));
         const auto isEnd = [](char c) { return c == '/' || c == '?' || c == '#'; };
         const qsizetype size = std::ranges::find_if(behind, isEnd) - behind.begin();
         return AbsoluteForm{behind.first(size), behind.sliced(size)};
@@ -276,8 +277,9 @@ std::optional<AbsoluteForm> parseAbsoluteForm(QByteArrayView target)
 
 ParsedHead parseRequestHead(QByteArrayView input, qint64 maxHead)
 {
-    const QByteArrayView end("\r\n\r\n");
-    const qsizetype found = input.first(qMin<qsizetype>(input.size(), maxHead)).indexOf(end);
+    constexpr std::string_view end("\r\n\r\n");
+    const std::string_view searched(input.data(), static_cast<size_t>(qMin<qsizetype>(input.size(), maxHead)));
+    const auto found = static_cast<qsizetype>(searched.find(end));
     if (found < 0) {
         if (input.size() >= maxHead)
             return Problem{431, "head-too-large",
@@ -293,7 +295,7 @@ ParsedHead parseRequestHead(QByteArrayView input, qint64 maxHead)
     }
 
     RequestHead head;
-    head.size = found + end.size();
+    head.size = found + std::ssize(end);
     head.forwarded.reserve(head.size);
     QByteArrayView lines = input.first(found + 2);
     Fields fields;

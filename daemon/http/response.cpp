@@ -50,22 +50,18 @@ ResponseHead::ResponseHead(const Response &response, QByteArrayView date, bool c
         add("Connection", close ? "close" : "keep-alive");
 }
 
-qsizetype ResponseHead::maxSize() const
-{
-    qsizetype size = 96;
-    for (const auto &[name, value] : m_fields)
-        size += name.size() + value.size() + 4;
-    return size;
-}
-
 QByteArray ResponseHead::print() const
 {
-    QByteArray text;
-    text.reserve(maxSize());
-    text.append("HTTP/1.1 ").append(QByteArray::number(m_status)).append(' ').append(reasonPhrase(m_status));
+    QVarLengthArray<char, 1024> text; // Appending to it is several times as fast as to a QByteArray.
+    const auto add = [&text](std::initializer_list<QByteArrayView> parts) {
+        for (const QByteArrayView part : parts)
+            text.append(part.data(), part.size());
+    };
+    add({"HTTP/1.1 ", QByteArray::number(m_status), " ", reasonPhrase(m_status), "\r\n"});
     for (const auto &[name, value] : m_fields)
-        text.append("\r\n").append(name).append(": ").append(value);
-    return std::move(text.append("\r\n\r\n"));
+        add({name, ": ", value, "\r\n"});
+    add({"\r\n"});
+    return {text.data(), text.size()};
 }
 
 } // namespace nesoi

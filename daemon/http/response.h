@@ -51,7 +51,6 @@ public:
 
     [[nodiscard]] int status() const { return m_status; }
     [[nodiscard]] const auto &fields() const { return m_fields; }
-    [[nodiscard]] qsizetype maxSize() const; ///< Of its text.
     /// Returns its text, the empty line included. This is for responses that have no QHttpServerResponder.
     [[nodiscard]] QByteArray print() const;
 

@@ -37,6 +37,8 @@ int hexDigit(char c)
 /// Percent-decodes a text once. slashes: accepts encoded slashes (in a query they are allowed).
 Result<QByteArray, Problem> decode(QByteArrayView text, bool isQuery)
 {
+    if (std::ranges::all_of(text, [](char c) { return c > '+' && c < 0x7f; })) // Neither "%" nor "+" nor a control.
+        return text.toByteArray();
     QByteArray decoded;
     decoded.reserve(text.size());
     for (qsizetype i = 0; i < text.size(); ++i) {

@@ -9,6 +9,7 @@
 #include "resource/hookregistration.h"
 
 #include <QRandomGenerator>
+#include <QStringBuilder>
 #include <QUrl>
 
 #include <array>
@@ -194,7 +195,7 @@ Response notFound(const ResourcePath &path)
 
 void addSubscriptionsLink(Response &response, const ResourcePath &subject, const QByteArray &baseUrl)
 {
-    response.addField("Link", '<' + baseUrl + subject.hooks().text() + ">; rel=\"Subscriptions\"");
+    response.addField("Link", '<' % baseUrl % subject.text() % "/web-hooks>; rel=\"Subscriptions\"");
 }
 
 } // namespace nesoi
