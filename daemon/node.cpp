@@ -51,7 +51,7 @@ namespace
 
 constexpr int drainLimitMs = 10'000;
 constexpr int portAttempts = 50; ///< Attempts to find a port that is free for TCP and UDP.
-constexpr int ownDescriptors = 1200; ///< Descriptors for files of the node and for refused connections.
+constexpr int ownDescriptors = 2900; ///< For files of the node, web-hooks and refused connections.
 
 /// Returns how many connections the process's limit on open files allows.
 int affordableConnections(int wanted)
