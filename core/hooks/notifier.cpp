@@ -142,12 +142,13 @@ void Notifier::stepDown()
 
 void Notifier::committed(const Commit &commit, MonotonicMs now)
 {
+    const bool mayNotify = m_isLeading && m_store.size().hooks > 0;
     for (const Change &change : commit.changes) {
         if (change.kind == Change::Kind::Stale)
             continue;
         if (change.after->pathKind() == Kind::Hook)
             hookChanged(change, now);
-        else if (m_isLeading)
+        else if (mayNotify)
             changed(change, std::ranges::find(commit.revived, change.after) != commit.revived.end(), now);
     }
     if (!m_isLeading)

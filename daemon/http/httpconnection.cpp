@@ -221,12 +221,13 @@ std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &
                         .rule = rule,
                         .head = head,
                         .target = target,
+                        .body = body,
                         .client = m_client,
                         .mailbox = m_worker.m_mailbox,
                         .token = m_id,
                         .isAlone = m_worker.servesOnlyOne()});
     };
-    return m_worker.m_server->deliver(head, body, std::cref(handler));
+    return m_worker.m_server->deliver(head, std::cref(handler));
 }
 
 /// Returns what the route of a request allows, with at least the usual size of a body.

@@ -10,7 +10,6 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <array>
 #include <string>
 
 namespace nesoi
@@ -19,9 +18,6 @@ namespace nesoi
 namespace
 {
 
-constexpr qsizetype channelBytes = 20 * 1024; ///< Memory of a channel without the body of its request.
-constexpr qsizetype maxHeldBytes = 32 * 1024 * 1024;
-constexpr size_t maxIdleChannels = 256;
 /// Whether QHttpServer does not read a channel while a responder of it lives. Otherwise one channel serves all
 /// requests.
 constexpr bool responderBlocksChannel = QT_VERSION >= QT_VERSION_CHECK(6, 5, 0);
@@ -57,22 +53,17 @@ public:
     [[nodiscard]] qint64 bytesAvailable() const override { return std::max<qint64>(inputEnd - pos(), 0); }
     void disconnectFromHost() override { } ///< QHttpServer calls this if it cannot parse a request.
 
-    std::array<QByteArrayView, 3> input;
+    QByteArrayView input;
     qint64 inputEnd = 0; ///< pos() behind the input.
-    qsizetype bodySize = 0; ///< Of the last request, which QHttpServer keeps until the next one.
     std::string output; ///< What the responder has written, without the body.
     QByteArray responseBody;
 
 protected:
     qint64 readData(char *data, qint64 maxSize) override
     {
-        qint64 size = 0;
-        for (QByteArrayView &part : input) {
-            const qsizetype taken = std::min<qsizetype>(part.size(), maxSize - size);
-            std::copy_n(part.data(), taken, data + size);
-            part = part.sliced(taken);
-            size += taken;
-        }
+        const qsizetype size = std::min<qsizetype>(input.size(), maxSize);
+        std::copy_n(input.data(), size, data);
+        input = input.sliced(size);
         return size;
     }
     qint64 writeData(const char *data, qint64 size) override
@@ -88,18 +79,17 @@ HttpServer::Responder::Responder(HttpServer &server, std::shared_ptr<ServerChann
     : m_server(server)
     , m_channel(std::move(channel))
     , m_responder(std::move(responder))
-    , m_heldBytes(channelBytes + m_channel->bodySize)
 {
-    m_server.m_heldBytes += m_heldBytes;
+    ++m_server.m_responders;
 }
 
 HttpServer::Responder::~Responder()
 {
-    m_server.m_heldBytes -= m_heldBytes;
+    --m_server.m_responders;
     m_responder.reset();
     if (responderBlocksChannel) {
         QCoreApplication::removePostedEvents(m_channel.get()); // A readyRead(), which no event loop would take.
-        m_server.reuse(m_channel);
+        m_server.m_idle.push_back(m_channel);
     }
 }
 
@@ -170,22 +160,19 @@ HttpServer::HttpServer(const std::vector<RouteRule> &rules)
 
 HttpServer::~HttpServer() = default;
 
-std::unique_ptr<HttpServer::Responder> HttpServer::deliver(const RequestHead &head, QByteArrayView body,
-                                                           const Handler &handler)
+std::unique_ptr<HttpServer::Responder> HttpServer::deliver(const RequestHead &head, const Handler &handler)
 {
     if (m_idle.empty())
         m_source->addPendingConnection(m_idle.emplace_back(std::make_shared<ServerChannel>()).get());
     m_channel = std::move(m_idle.back());
     m_idle.pop_back();
-    const std::string length = body.isEmpty() ? "\r\n" : "Content-Length:" + std::to_string(body.size()) + "\r\n\r\n";
-    m_channel->input = {head.forwarded, length, body};
-    m_channel->inputEnd = m_channel->pos() + head.forwarded.size() + std::ssize(length) + body.size();
-    m_channel->bodySize = body.size();
+    m_channel->input = head.forwarded;
+    m_channel->inputEnd = m_channel->pos() + head.forwarded.size();
     m_handler = &handler;
-    m_fieldCount = head.forwardedFields + (body.isEmpty() ? 0 : 1);
+    m_fieldCount = head.forwardedFields;
     Q_EMIT m_channel->readyRead();
     if (m_responder && !responderBlocksChannel)
-        reuse(m_channel);
+        m_idle.push_back(m_channel);
     m_channel.reset();
     return std::move(m_responder);
 }
@@ -199,18 +186,6 @@ void HttpServer::receive(const QHttpServerRequest &request, std::optional<size_t
         return;
     m_responder = std::make_unique<Responder>(*this, m_channel, std::move(responder));
     (*m_handler)(request, rule);
-}
-
-/// Keeps a channel for another request, unless that would keep much memory.
-void HttpServer::reuse(const std::shared_ptr<ServerChannel> &channel)
-{
-    if (channel->bodySize <= channelBytes && m_idle.size() < maxIdleChannels)
-        m_idle.push_back(channel);
-}
-
-bool HttpServer::isCrowded() const
-{
-    return m_heldBytes > maxHeldBytes;
 }
 
 std::optional<QByteArray> findField(const QHttpServerRequest &request, QByteArrayView name)

@@ -54,28 +54,27 @@ public:
         HttpServer &m_server;
         std::shared_ptr<ServerChannel> m_channel;
         std::optional<QHttpServerResponder> m_responder;
-        const qsizetype m_heldBytes;
     };
 
     explicit HttpServer(const std::vector<RouteRule> &rules);
     ~HttpServer();
     Q_DISABLE_COPY_MOVE(HttpServer)
 
-    /// Passes a request to QHttpServer, which calls the handler. Returns null without that call if QHttpServer has not
-    /// understood the whole request.
-    [[nodiscard]] std::unique_ptr<Responder> deliver(const RequestHead &head, QByteArrayView body,
-                                                     const Handler &handler);
-    /// Returns whether responders hold too much memory to keep another one until a later response.
-    [[nodiscard]] bool isCrowded() const;
+    /// Passes the head of a request to QHttpServer, which calls the handler. Returns null without that call if
+    /// QHttpServer has not understood all of it.
+    [[nodiscard]] std::unique_ptr<Responder> deliver(const RequestHead &head, const Handler &handler);
+    /// Returns whether there are too many responders to keep another one until a later response.
+    [[nodiscard]] bool isCrowded() const { return m_responders > maxResponders; }
 
 private:
+    static constexpr size_t maxResponders = 1024; ///< With its channel, each needs about 20 KiB.
+
     void receive(const QHttpServerRequest &request, std::optional<size_t> rule, QHttpServerResponder &&responder);
-    void reuse(const std::shared_ptr<ServerChannel> &channel);
 
     QHttpServer m_server;
     ChannelSource *m_source; ///< A child of m_server.
     std::vector<std::shared_ptr<ServerChannel>> m_idle;
-    qsizetype m_heldBytes = 0; ///< By all responders.
+    size_t m_responders = 0;
     // During deliver():
     std::shared_ptr<ServerChannel> m_channel;
     std::unique_ptr<Responder> m_responder;

@@ -21,10 +21,11 @@ namespace nesoi
 
 /// A request for the API. It is valid only during handle(): copy what is needed later.
 struct Request {
-    const QHttpServerRequest &message;
+    const QHttpServerRequest &message; ///< RequestHead::forwarded. Its body() is empty.
     std::optional<size_t> rule; ///< Which of RequestHandler::rules() QHttpServer has picked; nothing: none takes it.
     const RequestHead &head;
     const Target &target;
+    QByteArrayView body; ///< Decoded by the guard. QHttpServer would copy it twice and keep it.
     const QByteArray &client; ///< Its IP address; empty if it had disconnected at once.
     const std::shared_ptr<Mailbox> &mailbox; ///< The worker's.
     quint64 token = 0; ///< Identifies the exchange in HttpWorker::answer().

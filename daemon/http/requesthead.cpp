@@ -151,16 +151,10 @@ std::optional<Problem> parseRequestLine(QByteArrayView line, RequestHead &head)
 /// Notes a field that is not only for the transport, and forwards it.
 std::optional<Problem> forwardField(QByteArrayView name, QByteArrayView value, RequestHead &head, Fields &fields)
 {
-    if (isSameToken(name, "host")) {
-        if (fields.host)
-            return badRequest("Host occurs twice: send it once.");
-        fields.host = value;
-    } else if (isSameToken(name, "authorization")) {
-        if (std::exchange(fields.hasAuthorization, !value.isEmpty()))
-            return badRequest("Authorization occurs twice: send it once.");
-    } else if (isSameToken(name, "cookie")) { // Nesoi sets none. Those of other programs can be too long for Qt.
+    if (isSameToken(name, "authorization") && std::exchange(fields.hasAuthorization, !value.isEmpty()))
+        return badRequest("Authorization occurs twice: send it once.");
+    if (isSameToken(name, "cookie")) // Nesoi sets none. Those of other programs can be too long for Qt.
         return std::nullopt;
-    }
     head.forwarded.append(name).append(':').append(value).append("\r\n");
     ++head.forwardedFields;
     return std::nullopt;
@@ -176,6 +170,10 @@ std::optional<Problem> noteField(QByteArrayView name, QByteArrayView value, Requ
         addToList(fields.transferEncoding, value);
     } else if (isSameToken(name, "content-encoding")) {
         addToList(fields.contentEncoding, value);
+    } else if (isSameToken(name, "host")) {
+        if (fields.host)
+            return badRequest("Host occurs twice: send it once.");
+        fields.host = value;
     } else if (isSameToken(name, "connection")) {
         fields.close |= listHolds(value, "close");
         fields.keepAlive |= listHolds(value, "keep-alive");
@@ -313,6 +311,7 @@ ParsedHead parseRequestHead(QByteArrayView input, qint64 maxHead)
     }
     if (auto problem = parseFields(fields, head))
         return *std::move(problem);
+    head.forwarded.append("\r\n");
     return head;
 }
 

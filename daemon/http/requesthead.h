@@ -22,10 +22,10 @@ struct RequestHead {
     /// The host of an absolute-form target, otherwise the Host field (letters, digits, ".-_:[]%" only). Empty if
     /// HTTP/1.0 has none.
     QByteArrayView host;
-    /// The request line and the fields for QHttpServer, without the empty line. It lacks Cookie and the fields that
-    /// concern only the transport. Qt would act on some of them, such as Upgrade and Expect.
+    /// The head for QHttpServer. It lacks Cookie and the fields of the transport, which the other members describe. Qt
+    /// would act on some of them, such as Upgrade and Expect.
     QByteArray forwarded;
-    int forwardedFields = 0; ///< Their number.
+    int forwardedFields = 0; ///< The number of its fields.
     qsizetype size = 0; ///< Bytes of the head, the empty line at its end included.
     qint64 contentLength = 0; ///< Bytes of the body that follows; 0 if it is chunked.
     bool isChunked = false; ///< A chunked body follows (see ChunkedBody).

@@ -218,7 +218,7 @@ void TestRoutes::aFieldThatIsTooLongForQtIsRefused()
     QCOMPARE(RestClient(m_node.port()).get("/app/long").status, 404);
 }
 
-/// Each write that waits for the disk keeps a channel. Some of their clients leave.
+/// Each write that waits for the disk keeps a responder. Some of their clients leave.
 void TestRoutes::manyWritesWaitTogether()
 {
     std::vector<RawClient> clients;
@@ -226,9 +226,7 @@ void TestRoutes::manyWritesWaitTogether()
         clients.emplace_back(m_node.port());
     const auto nameAt = [](size_t i) { return "many" + QByteArray::number(qint64(i)); };
     for (size_t i = 0; i < clients.size(); ++i) {
-        const QByteArray padding(i % 10 == 0 ? 40'000 : 0, ' ');
-        QVERIFY(
-            clients[i].send(RawClient::requestBytes("PUT", "/app/" + nameAt(i), applicationBody(nameAt(i)) + padding)));
+        QVERIFY(clients[i].send(RawClient::requestBytes("PUT", "/app/" + nameAt(i), applicationBody(nameAt(i)))));
         if (i % 7 == 0)
             clients[i].reset();
     }

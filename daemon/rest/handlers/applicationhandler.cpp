@@ -30,8 +30,7 @@ Result<ConfigFormat, Problem> chooseFormat(const Request &request, const RecordP
     if (!stored)
         return ConfigFormat::Json;
     // After a mismatch, a client sends either the original file or the JSON that GET has returned.
-    const bool isJson
-        = stored->file.format != stored->storedFormat && parseStrictJson(asStd(request.message.body())).ok();
+    const bool isJson = stored->file.format != stored->storedFormat && parseStrictJson(asStd(request.body)).ok();
     return isJson ? ConfigFormat::Json : stored->storedFormat;
 }
 
@@ -51,7 +50,7 @@ void submitIfInHistory(const ApiCall &call, const WriteRequest &write, const Pro
 std::optional<Response> putApplication(const ApiCall &call)
 {
     constexpr auto operation = WriteRequest::Operation::Put;
-    const QByteArray body = call.request.message.body();
+    const QByteArrayView body = call.request.body;
     DocumentLimits limits = documentLimits(call.node);
     limits.acceptsMismatch = call.target.value("restore") == "true";
     auto document = parseBody(call.node, *call.resource, body, limits);
@@ -74,7 +73,7 @@ std::optional<Response> putFile(const ApiCall &call)
     const auto format = chooseFormat(call.request, current);
     if (!format)
         return Response::of(format.error());
-    const auto members = parseFileMembers(*format, call.request.message.body(), documentLimits(call.node));
+    const auto members = parseFileMembers(*format, call.request.body, documentLimits(call.node));
     if (!members)
         return Response::of(members.error());
     const auto derive = [path, file = *members](const RecordPointer &base) {

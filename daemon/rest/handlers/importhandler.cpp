@@ -70,7 +70,7 @@ Result<std::optional<Difference>, Problem> compareResource(const NodeContext &no
 /// not write it, nothing is imported.
 Result<std::vector<Difference>, Problem> compareFile(const ApiCall &call)
 {
-    const auto file = ExportDocument::parse(call.request.message.body(), call.node.budget.limits.maxDepth);
+    const auto file = ExportDocument::parse(call.request.body, call.node.budget.limits.maxDepth);
     if (!file)
         return file.error().problem;
     std::vector<Difference> differences;

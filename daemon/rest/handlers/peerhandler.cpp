@@ -38,7 +38,7 @@ template <typename Handle>
 std::optional<Response> openRequest(const ApiCall &call, Handle handle)
 {
     const NetworkAddress client = toNetworkAddress(QHostAddress(QString::fromLatin1(call.request.client)), 0);
-    const auto opened = call.node.security.openRequest(client, call.request.message.body(), monotonicMilliseconds());
+    const auto opened = call.node.security.openRequest(client, call.request.body, monotonicMilliseconds());
     if (!opened.refusal.isEmpty())
         return binary(opened.refusal, opened.error ? 403 : 200);
     if (opened.error)

@@ -128,7 +128,7 @@ Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath 
 std::optional<Response> putRecord(const ApiCall &call)
 {
     return writeDocument(call, WriteRequest::Operation::Put,
-                         parseBody(call.node, *call.resource, call.request.message.body(), documentLimits(call.node)));
+                         parseBody(call.node, *call.resource, call.request.body, documentLimits(call.node)));
 }
 
 std::optional<Response> deleteRecord(const ApiCall &call)
@@ -139,8 +139,8 @@ std::optional<Response> deleteRecord(const ApiCall &call)
 std::optional<Response> postHook(const ApiCall &call)
 {
     const ResourcePath &hooks = *call.resource;
-    auto hook = parseNewHook(hooks, asUtf8(call.request.message.body()), documentLimits(call.node),
-                             hookContext(call.node, hooks));
+    auto hook
+        = parseNewHook(hooks, asUtf8(call.request.body), documentLimits(call.node), hookContext(call.node, hooks));
     return writeDocument(call, WriteRequest::Operation::Create, checkEndpoint(call.node.hookPolicy, std::move(hook)));
 }
 
