@@ -52,7 +52,7 @@ struct HttpMetrics {
     static constexpr size_t routeCount = 64; ///< Upper limit of Handling::route.
 
     void count(size_t route, size_t method, int status, double seconds);
-    void count(Refusal refusal, quint64 times = 1) { refusals[static_cast<size_t>(refusal)].add(times); }
+    void count(Refusal refusal) { refusals[static_cast<size_t>(refusal)].add(); }
 
     std::array<std::array<std::array<Counter, statuses.size() + 1>, methods.size()>, routeCount> requests{};
     std::array<std::array<Counter, latencyBounds.size() + 1>, routeCount> latency{}; ///< Not cumulative.

@@ -47,16 +47,8 @@ HttpWorker::HttpWorker(HttpBudget &budget, HandlerFactory makeHandler)
 HttpWorker::~HttpWorker()
 {
     if (m_thread.joinable()) {
-        {
-            const std::lock_guard lock(m_mutex);
-            m_stopAsked = true;
-        }
-        wake();
+        m_mailbox->post([this] { m_stopping = true; });
         m_thread.join();
-    }
-    for (const Adopted &left : m_adopted) {
-        ::close(left.descriptor);
-        m_budget.counter(left.turnAway).fetch_sub(1, std::memory_order_relaxed);
     }
     ::close(m_wakeUp);
     ::close(m_handshakes);
@@ -74,20 +66,22 @@ void HttpWorker::start(int number)
 void HttpWorker::adopt(int descriptor, bool turnAway)
 {
     m_open.fetch_add(1, std::memory_order_relaxed);
-    {
-        const std::lock_guard lock(m_mutex);
-        m_adopted.push_back({descriptor, turnAway});
-    }
-    wake();
+    m_mailbox->post([this, descriptor, turnAway] {
+        m_metrics.accepted.add();
+        const quint64 id = ++m_lastId;
+        auto &connection = m_connections[id];
+        connection = std::make_unique<HttpConnection>(*this, descriptor, id, m_budget.counter(turnAway));
+        if (turnAway)
+            connection->turnAway();
+    });
 }
 
 void HttpWorker::noteTurnedAway()
 {
-    {
-        const std::lock_guard lock(m_mutex);
-        ++m_turnedAway;
-    }
-    wake();
+    m_mailbox->post([this] {
+        m_metrics.accepted.add();
+        m_metrics.count(Refusal::TooManyConnections);
+    });
 }
 
 bool HttpWorker::hangs() const
@@ -113,11 +107,10 @@ bool HttpWorker::checkLoop()
 
 void HttpWorker::drain()
 {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_drainAsked = true;
-    }
-    wake();
+    m_mailbox->post([this] {
+        if (!std::exchange(m_draining, true))
+            m_handler->drain(); // This comes before reading the received requests, so that new streams end at once.
+    });
 }
 
 void HttpWorker::answer(quint64 token, Response &&response)
@@ -220,37 +213,12 @@ void HttpWorker::takeMessages()
     if (read(m_wakeUp, &count, sizeof count) < 0) { } // Spurious.
     m_wakePending.store(false);
     m_checkPending.store(false);
-    std::vector<Adopted> adopted;
-    quint64 turnedAway = 0;
-    const bool wasDraining = m_draining;
-    {
-        const std::lock_guard lock(m_mutex);
-        adopted.swap(m_adopted);
-        turnedAway = std::exchange(m_turnedAway, 0);
-        m_stopping = m_stopAsked;
-        m_draining = m_drainAsked;
-    }
-    m_metrics.accepted.add(adopted.size() + turnedAway);
-    m_metrics.count(Refusal::TooManyConnections, turnedAway);
-    for (const Adopted &connection : adopted)
-        takeOver(connection);
-    if (m_draining && !wasDraining)
-        m_handler->drain(); // This comes before reading the received requests, so that new streams end at once.
+    m_mailbox->runTasks();
     if (m_draining) {
         for (HttpConnection *connection : connections())
             connection->drain();
     }
-    m_mailbox->runTasks();
     m_handler->woken();
-}
-
-void HttpWorker::takeOver(const Adopted &adopted)
-{
-    const quint64 id = ++m_lastId;
-    auto &connection = m_connections[id];
-    connection = std::make_unique<HttpConnection>(*this, adopted.descriptor, id, m_budget.counter(adopted.turnAway));
-    if (adopted.turnAway)
-        connection->turnAway();
 }
 
 void HttpWorker::checkDeadlines(HttpConnection::Clock::time_point now)

@@ -15,7 +15,6 @@
 #include <functional>
 #include <latch>
 #include <memory>
-#include <mutex>
 #include <thread>
 #include <unordered_map>
 #include <vector>
@@ -100,11 +99,6 @@ private:
     void continueHandshakes();
     void handleDeadlines();
     void takeMessages();
-    struct Adopted {
-        int descriptor;
-        bool turnAway;
-    };
-    void takeOver(const Adopted &adopted);
     void checkDeadlines(HttpConnection::Clock::time_point now);
     void reportDisconnects();
     /// Returns a copy, because the caller may close some of them.
@@ -131,11 +125,6 @@ private:
     std::thread m_thread;
     std::latch m_ready{1};
 
-    std::mutex m_mutex; ///< Guards the messages from other threads.
-    std::vector<Adopted> m_adopted;
-    quint64 m_turnedAway = 0; ///< noteTurnedAway()
-    bool m_drainAsked = false;
-    bool m_stopAsked = false;
     std::atomic<bool> m_wakePending{false};
     std::atomic<bool> m_checkPending{false}; ///< The event loop has not run since checkLoop().
 
