@@ -52,7 +52,8 @@ LongPolls::Callbacks RestApi::longPollCallbacks()
         });
     };
     return {.evaluate = [this](const Read &read) { return evaluateRead(m_node, read); },
-            .evaluateWith = [this](const Read &read, const auto &states) { return evaluateRead(m_node, read, states); },
+            .evaluateWith
+            = [this](const Read &read, const auto &states) { return getHooks(m_node.store, read, states); },
             .requestStates = requestStates,
             .answer = [this](quint64 token, Response &&response) { m_worker.answer(token, std::move(response)); }};
 }

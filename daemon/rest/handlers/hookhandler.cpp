@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/handlers/hookhandler.h"
-
 #include "hooks/hookservice.h"
 #include "resource/canonicaljson.h"
 #include "resource/hookregistration.h"
 #include "rest/handlers/collectionhandler.h"
+#include "rest/handlers/readhandler.h"
 #include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
+#include "rest/streams/longpolls.h"
 #include "store/hybridclock.h"
 
 #include <QCryptographicHash>
@@ -161,6 +161,8 @@ Response answerAll(const Store &store, const Read &read, const ShownHookStates &
 
 Response getHooks(const Store &store, const Read &read, const ShownHookStates &states)
 {
+    if (!read.isSeen(store))
+        return LongPolls::notSeenYet();
     return read.path.kind() == Kind::Hook ? answerOne(store, read, states) : answerAll(store, read, states);
 }
 

@@ -5,7 +5,6 @@
 
 #include "rest/handlers/collectionhandler.h"
 #include "rest/handlers/handlers.h"
-#include "rest/handlers/hookhandler.h"
 #include "rest/handlers/recordhandler.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
@@ -21,11 +20,6 @@ std::optional<Response> evaluateRead(const NodeContext &node, const Read &read)
         return node.store.holds(read.path) ? std::nullopt : std::optional(getHooks(node.store, read, {}));
     return read.path.isRecord() ? getRecord(node.store, read)
                                 : getCollection(node.store, node.liveness, node.representations, read);
-}
-
-Response evaluateRead(const NodeContext &node, const Read &read, const ShownHookStates &states)
-{
-    return read.isSeen(node.store) ? getHooks(node.store, read, states) : LongPolls::notSeenYet();
 }
 
 std::optional<Response> getResource(const ApiCall &call)

@@ -14,7 +14,7 @@ namespace nesoi
 
 /// Returns the current response to a read. Returns nothing if the delivery states of web-hooks are needed first.
 [[nodiscard]] std::optional<Response> evaluateRead(const NodeContext &node, const Read &read);
-/// Returns the response to a read of web-hooks with these states.
-[[nodiscard]] Response evaluateRead(const NodeContext &node, const Read &read, const ShownHookStates &states);
+/// Returns the same for web-hooks with these states. It is in hookhandler.cpp.
+[[nodiscard]] Response getHooks(const Store &store, const Read &read, const ShownHookStates &states);
 
 } // namespace nesoi
