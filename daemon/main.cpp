@@ -10,12 +10,14 @@
 #include "storage/sqlitelog.h"
 
 #include <QCoreApplication>
+#include <QThread>
 #include <QTimer>
 
 #include <chrono>
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
+#include <new>
 #include <optional>
 
 #ifdef NESOI_SYSTEMD
@@ -172,13 +174,29 @@ int run(const Options &options)
     return QCoreApplication::exec();
 }
 
+/// Survives a response with a negative chunk size, for which Qt's HTTP client asks for 4 GiB of address space. If the
+/// system refuses that, only this response ends, by its timeout.
+struct NodeApplication : QCoreApplication {
+    using QCoreApplication::QCoreApplication;
+    bool notify(QObject *receiver, QEvent *event) override
+    {
+        try {
+            return QCoreApplication::notify(receiver, event);
+        } catch (const std::bad_alloc &) {
+            if (QThread::currentThread()->objectName() != u"QNetworkAccessManager thread")
+                throw;
+            return true;
+        }
+    }
+};
+
 } // namespace
 
 int main(int argc, char *argv[])
 {
     prepareEnvironment();
     prepareProcess();
-    const QCoreApplication application(argc, argv);
+    const NodeApplication application(argc, argv);
 
     const auto options = Options::parse(QCoreApplication::arguments(), QProcessEnvironment::systemEnvironment());
     if (!options) {

@@ -6,6 +6,7 @@
 #include "prometheustext.h"
 #include "restclient.h"
 
+#include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QMessageAuthenticationCode>
@@ -17,6 +18,8 @@
 #include <set>
 
 #include <sqlite3.h>
+#include <sys/resource.h>
+#include <unistd.h>
 
 namespace tst_webhooks
 {
@@ -85,6 +88,7 @@ private Q_SLOTS:
     void initTestCase();
 
     void everyKindOfChangeIsReported();
+    void aNegativeChunkEndsNoNodeWithLittleAddressSpace();
     void notificationsOfAServiceNameTheChangedHosts();
     void aHostThatIsOnlyRefreshedIsNoNewsUnlessOneAsks();
     void aHostsDeathReturnAndDeletionAreDelivered();
@@ -184,6 +188,26 @@ void TestWebHooks::everyKindOfChangeIsReported()
     QCOMPARE(events, QStringList({u"created"_s, u"replaced"_s, u"deleted"_s}));
     QCOMPARE(bodyOf(received[0])["updated_at"_L1].toString(), created);
     QCOMPARE(ids.size(), size_t(3));
+}
+
+void TestWebHooks::aNegativeChunkEndsNoNodeWithLittleAddressSpace()
+{
+    NodeProcess node;
+    startOne(node,
+             "/raw?hex=" + "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n-80000001\r\n"_ba.toHex()
+                 + QByteArray(2000, 'x').toHex());
+    QFile memory(u"/proc/%1/statm"_s.arg(node.pid()));
+    QVERIFY(memory.open(QFile::ReadOnly));
+    const rlim_t bytes = memory.readAll().split(' ').first().toULongLong() * rlim_t(sysconf(_SC_PAGESIZE)) + (1U << 30);
+    const rlimit little{bytes, bytes};
+    if (!isSanitized) // Sanitizers end a program whose allocation fails.
+        QCOMPARE(prlimit(static_cast<pid_t>(node.pid()), RLIMIT_AS, &little, nullptr), 0);
+    RestClient client(node.port());
+    for (int i = 1; i <= 3; ++i) {
+        QVERIFY(client.put("/app/shop", applicationBody("shop", QByteArray::number(i))).status / 100 == 2);
+        QVERIFY(m_receiver.waitFor(i));
+    }
+    QCOMPARE(node.terminate(), 0);
 }
 
 void TestWebHooks::notificationsOfAServiceNameTheChangedHosts()
