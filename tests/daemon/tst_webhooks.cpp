@@ -193,9 +193,8 @@ void TestWebHooks::everyKindOfChangeIsReported()
 void TestWebHooks::aNegativeChunkEndsNoNodeWithLittleAddressSpace()
 {
     NodeProcess node;
-    startOne(node,
-             "/raw?hex=" + "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n-80000001\r\n"_ba.toHex()
-                 + QByteArray(2000, 'x').toHex());
+    const QByteArray response = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n-80000001\r\n";
+    startOne(node, "/raw?hex=" + response.toHex() + "&repeat=" + QByteArray(100, 'x').toHex());
     QFile memory(u"/proc/%1/statm"_s.arg(node.pid()));
     QVERIFY(memory.open(QFile::ReadOnly));
     const rlim_t bytes = memory.readAll().split(' ').first().toULongLong() * rlim_t(sysconf(_SC_PAGESIZE)) + (1U << 30);
