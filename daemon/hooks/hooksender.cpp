@@ -323,7 +323,9 @@ qint64 parseRetryAfter(const QByteArray &value, qint64 nowMs)
         return 0;
     if (std::ranges::all_of(value, [](char c) { return c >= '0' && c <= '9'; }))
         return static_cast<qint64>(std::min<double>(value.toDouble(), maxSeconds)) * 1000;
-    const auto date = QDateTime::fromString(QString::fromLatin1(value).replace("GMT"_L1, "+0000"_L1), Qt::RFC2822Date);
+    static const QRegularExpression rfc850(uR"(^(\w{3})\w+, (\d\d)-(\w{3})-(?=\d\d ))"_s); // Its year has two digits.
+    QString text = QString::fromLatin1(value).replace("GMT"_L1, "+0000"_L1);
+    const auto date = QDateTime::fromString(text.replace(rfc850, uR"(\1, \2 \3 20)"_s), Qt::RFC2822Date);
     return date.isValid() ? std::clamp<qint64>(date.toMSecsSinceEpoch() - nowMs, 0, maxSeconds * 1000) : 0;
 }
 

@@ -155,7 +155,8 @@ void TestHookTarget::retryAfterIsSecondsOrADate_data()
     row("007", 7000);
     row("Sun, 06 Nov 1994 08:49:37 GMT", 37'000);
     row("Sun Nov  6 08:49:37 1994", 37'000);
-    for (const char *value : {"86401", "99999999999999999999999999", "Fri, 31 Dec 9999 23:59:59 GMT"})
+    for (const char *value :
+         {"86401", "99999999999999999999999999", "Fri, 31 Dec 9999 23:59:59 GMT", "Friday, 25-Dec-26 19:40:00 GMT"})
         row(value, 86'400'000);
     for (const char *value : {"", "0", "-5", "+5", "1.5", "1e3", "5, 6", "soon", "Sun, 06 Nov 1994 08:48:37 GMT",
                               "Sun, 36 Nov 1994 08:49:37 GMT"})
