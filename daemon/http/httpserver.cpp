@@ -191,7 +191,7 @@ void HttpServer::receive(const QHttpServerRequest &request, std::optional<size_t
 std::optional<QByteArray> findField(const QHttpServerRequest &request, QByteArrayView name)
 {
     const auto &fields = request.headers();
-    for (qsizetype i = 0; i < fields.size(); ++i) {
+    for (qsizetype i = 0; i < fields.size(); ++i) { // NOLINT(modernize-loop-convert): QHttpHeaders has no begin().
 #if QT_VERSION >= QT_VERSION_CHECK(6, 7, 0)
         const QByteArrayView found(fields.nameAt(i));
 #else

@@ -222,6 +222,7 @@ void TestRoutes::aFieldThatIsTooLongForQtIsRefused()
 void TestRoutes::manyWritesWaitTogether()
 {
     std::vector<RawClient> clients;
+    clients.reserve(300);
     for (int i = 0; i < 300; ++i)
         clients.emplace_back(m_node.port());
     const auto nameAt = [](size_t i) { return "many" + QByteArray::number(qint64(i)); };
