@@ -53,13 +53,25 @@ constexpr int drainLimitMs = 10'000;
 constexpr int portAttempts = 50; ///< Attempts to find a port that is free for TCP and UDP.
 constexpr int ownDescriptors = 2900; ///< For files of the node, web-hooks and refused connections.
 
-/// Returns how many connections the process's limit on open files allows.
-int affordableConnections(int wanted)
+qint64 maxOpenFiles()
 {
     rlimit limit{};
     getrlimit(RLIMIT_NOFILE, &limit);
-    const auto files = static_cast<qint64>(std::min<rlim_t>(limit.rlim_cur, 1 << 30));
+    return static_cast<qint64>(std::min<rlim_t>(limit.rlim_cur, 1 << 30));
+}
+
+/// Returns how many connections the process's limit on open files allows.
+int affordableConnections(int wanted)
+{
+    const qint64 files = maxOpenFiles();
     return static_cast<int>(std::min<qint64>(wanted, std::max<qint64>(files - ownDescriptors, files / 2)));
+}
+
+/// Returns how many connections to receivers the files allow that clients leave. Each needs three.
+int affordableHookConnections(int clients)
+{
+    const qint64 left = maxOpenFiles() - clients - maxTurnedAway() - 100;
+    return static_cast<int>(std::clamp<qint64>(left / 3, 3, HookSender::Settings().maxConnections));
 }
 
 /// Returns half of the memory of the machine or of this process's control group.
@@ -283,16 +295,17 @@ void Node::Private::join()
                          .noteTime = [this] { writer->noteTime(); }},
         writer->notedTime());
     const QByteArray ownUrl = scheme() + "://" + address.toText();
-    hooks
-        = std::make_unique<HookService>(HookSetup{.store = store,
-                                                  .writer = *writer,
-                                                  .gossip = *gossip,
-                                                  .liveness = *liveness,
-                                                  .security = security,
-                                                  .publicUrl = options.publicUrl.isEmpty() ? ownUrl : options.publicUrl,
-                                                  .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
-                                                             .timeoutMs = options.hookTimeoutMs,
-                                                             .policy = hookPolicy}});
+    hooks = std::make_unique<HookService>(
+        HookSetup{.store = store,
+                  .writer = *writer,
+                  .gossip = *gossip,
+                  .liveness = *liveness,
+                  .security = security,
+                  .publicUrl = options.publicUrl.isEmpty() ? ownUrl : options.publicUrl,
+                  .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
+                             .timeoutMs = options.hookTimeoutMs,
+                             .policy = hookPolicy,
+                             .maxConnections = affordableHookConnections(budget.limits.maxConnections)}});
     feed = std::make_unique<ChangeFeed>(*liveness, std::vector<CommitListener *>{hooks.get(), &events});
     expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
 }

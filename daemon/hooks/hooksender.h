@@ -70,6 +70,10 @@ public:
         int connectTimeoutMs = 3000; ///< To look up the name and to connect, without the time in the queue.
         int timeoutMs = 3000; ///< For the whole exchange.
         EndpointPolicy policy{};
+        int maxConnections = 768; ///< To all receivers. The caller keeps maxInFlight().
+
+        [[nodiscard]] int maxKept() const { return maxConnections / 3; } ///< Idle connections.
+        [[nodiscard]] int maxInFlight() const { return maxConnections - maxKept(); }
     };
     /// Called once for each send(), on this thread, never from within send() and not after the sender is destroyed.
     using Answered = std::function<void(HookResponse &&response)>;

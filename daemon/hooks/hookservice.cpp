@@ -78,7 +78,9 @@ struct HookService::Private final : QObject, HookCoordinator::Environment {
 
     const HookSetup setup;
     Notifier notifier{setup.writer.author(), setup.store, [this] { return setup.liveness.dead(); },
-                      NotificationQueue::Settings{.maxPerReceiver = HookSender::connectionsPerReceiver()}, randomBits};
+                      NotificationQueue::Settings{.maxInFlight = setup.sender.maxInFlight(),
+                                                  .maxPerReceiver = HookSender::connectionsPerReceiver()},
+                      randomBits};
     HookCoordinator coordinator{*this, notifier, setup.writer.checkpoints()};
     HookPeers peers{setup.gossip.view()->cluster, setup.security, this};
     AttemptLog attempts;

@@ -94,7 +94,9 @@ void HookTunnel::connectNext(HookResponse::Kind kind, const QString &reason)
     connect(m_receiver, &QTcpSocket::connected, this, &HookTunnel::connected);
     connect(m_receiver, &QTcpSocket::errorOccurred, this, [this](QAbstractSocket::SocketError error) {
         const QString text = error == QAbstractSocket::ConnectionRefusedError ? u"Nothing listens at %1, port %2."_s
-                                                                              : u"There is no route to %1, port %2."_s;
+            : error == QAbstractSocket::SocketResourceError || error == QAbstractSocket::UnsupportedSocketOperationError
+            ? u"The node cannot open a socket for %1, port %2. Check its limit on open files."_s
+            : u"There is no route to %1, port %2."_s;
         connectNext(HookResponse::Kind::Unreachable, text.arg(m_host, QString::number(m_port)));
     });
     m_receiver->connectToHost(m_addresses.takeFirst(), m_port);

@@ -32,7 +32,7 @@ HookTunnel *SocksGuard::open(const QNetworkRequest &target)
 void SocksGuard::release(HookTunnel *tunnel, const QByteArray &receiver, bool mayBeKept)
 {
     m_new.remove(tunnel->objectName());
-    if (!mayBeKept || m_kept.size() >= maxKept || !tunnel->prepareNextRequest()) {
+    if (!mayBeKept || m_kept.size() >= m_settings.maxKept() || !tunnel->prepareNextRequest()) {
         delete tunnel;
         return;
     }

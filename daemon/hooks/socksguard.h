@@ -30,7 +30,6 @@ public:
     void release(HookTunnel *tunnel, const QByteArray &receiver, bool mayBeKept); ///< Keeps or deletes it.
     [[nodiscard]] QNetworkProxy proxy(const QString &password) const;
 
-    static constexpr qsizetype maxKept = 256; ///< Idle connections to receivers.
     static constexpr qsizetype maxStrangers = 128; ///< Clients in the handshake, besides one for each new tunnel.
 
 private:

@@ -27,16 +27,14 @@ constexpr int backlog = 4096;
 constexpr int retryMs = 100;
 constexpr int maxAtOnce = 256; ///< Number of connections to accept before the main thread handles other events.
 
-/// Returns how many connections beyond the limit receive a 503. More are closed without a response. They must not use
-/// the descriptors of served connections.
+} // namespace
+
 int maxTurnedAway()
 {
     rlimit files{};
     getrlimit(RLIMIT_NOFILE, &files); // Read each time, because it may change while the node is running (prlimit).
     return static_cast<int>(std::min<rlim_t>(1024, files.rlim_cur / 8));
 }
-
-} // namespace
 
 Listener::Listener(HttpBudget &budget, std::vector<HttpWorker *> workers, QObject *parent)
     : QObject(parent)

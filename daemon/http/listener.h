@@ -17,6 +17,10 @@
 namespace nesoi
 {
 
+/// Returns how many connections beyond the limit receive a 503. More are closed without a response. They must not use
+/// the descriptors of served connections.
+[[nodiscard]] int maxTurnedAway();
+
 /// Accepts connections and distributes them among the workers in turn, without those that hang. Refuses connections
 /// beyond the limit. Lives on the main thread. QTcpServer only creates the listening socket: if the process has no free
 /// descriptors, QTcpServer's own accept loop uses a whole core and reports nothing (Qt 6.4.2).

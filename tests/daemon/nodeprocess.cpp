@@ -7,6 +7,7 @@
 #include <QFile>
 
 #include <signal.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 
 using namespace Qt::StringLiterals;
@@ -92,6 +93,12 @@ std::optional<int> NodeProcess::run(const QStringList &arguments)
 {
     launch(arguments);
     return waitForExit();
+}
+
+void NodeProcess::limitOpenFiles(int count)
+{
+    m_process.setChildProcessModifier(
+        [limit = rlimit{rlim_t(count), rlim_t(count)}] { setrlimit(RLIMIT_NOFILE, &limit); });
 }
 
 bool NodeProcess::isRunning()

@@ -55,6 +55,8 @@ public:
     /// end or crashed.
     [[nodiscard]] std::optional<int> run(const QStringList &arguments);
 
+    void limitOpenFiles(int count); ///< Sets the soft and the hard limit for each later start.
+
     [[nodiscard]] bool isRunning();
     [[nodiscard]] quint16 port() const { return m_port; }
     [[nodiscard]] qint64 pid() const { return m_process.processId(); }

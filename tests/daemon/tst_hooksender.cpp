@@ -664,9 +664,10 @@ void TestHookSender::keptConnectionsAreBounded()
     };
     QCOMPARE(send(sender, endpoint(0)).kind, Kind::Received);
     const qsizetype before = openDescriptors();
-    for (qsizetype i = 1; i < SocksGuard::maxKept + 30; ++i)
+    for (qsizetype i = 1; i < HookSender::Settings().maxKept() + 30; ++i)
         QCOMPARE(send(sender, endpoint(i)).kind, Kind::Received);
-    QTRY_COMPARE(openDescriptors() - before, 3 * (SocksGuard::maxKept - 1)); // Two more between Qt and the guard.
+    QTRY_COMPARE(openDescriptors() - before,
+                 3 * (HookSender::Settings().maxKept() - 1)); // Two more between Qt and the guard.
 }
 
 void TestHookSender::thousandsOfConnectionsLeaveNothingBehind()

@@ -15,6 +15,7 @@
 
 #include <algorithm>
 #include <array>
+#include <deque>
 #include <set>
 
 #include <sqlite3.h>
@@ -88,6 +89,7 @@ private Q_SLOTS:
     void initTestCase();
 
     void everyKindOfChangeIsReported();
+    void receiversLeaveOpenFilesForClients();
     void aNegativeChunkEndsNoNodeWithLittleAddressSpace();
     void notificationsOfAServiceNameTheChangedHosts();
     void aHostThatIsOnlyRefreshedIsNoNewsUnlessOneAsks();
@@ -207,6 +209,30 @@ void TestWebHooks::aNegativeChunkEndsNoNodeWithLittleAddressSpace()
         QVERIFY(m_receiver.waitFor(i));
     }
     QCOMPARE(node.terminate(), 0);
+}
+
+/// Without a limit, the connections to these receivers would need 288 files.
+void TestWebHooks::receiversLeaveOpenFilesForClients()
+{
+    std::deque<HookReceiver> receivers;
+    NodeProcess node;
+    node.limitOpenFiles(256);
+    QVERIFY2(node.start(), node.log());
+    RestClient client(node.port());
+    constexpr int hooksEach = 12;
+    for (int i = 0; i < 8; ++i) {
+        QVERIFY(receivers.emplace_back().start());
+        for (int hook = 0; hook < hooksEach; ++hook)
+            client.post("/app/shop/web-hooks", hookBody(QByteArray::number(i * 100 + hook), receivers.back().url()));
+    }
+    QCOMPARE(client.put("/app/shop", applicationBody("shop")).status, 201);
+    for (HookReceiver &receiver : receivers)
+        QVERIFY(receiver.waitFor(hooksEach));
+    std::deque<RestClient> clients;
+    for (int i = 0; i < 120; ++i)
+        QCOMPARE(clients.emplace_back(node.port()).get("/livez").status, 200);
+    QVERIFY(client.get("/metrics").body.contains("nesoi_hook_deliveries_total{outcome=\"unreachable\"} 0\n"));
+    QVERIFY2(!node.log().contains("Cannot accept"), node.log());
 }
 
 void TestWebHooks::notificationsOfAServiceNameTheChangedHosts()
