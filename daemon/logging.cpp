@@ -17,6 +17,7 @@ namespace nesoi
 Q_LOGGING_CATEGORY(lcAccess, "nesoi.access")
 Q_LOGGING_CATEGORY(lcGossip, "nesoi.gossip")
 Q_LOGGING_CATEGORY(lcHooks, "nesoi.hooks")
+Q_LOGGING_CATEGORY(lcHttp, "nesoi.http")
 Q_LOGGING_CATEGORY(lcNode, "nesoi.node")
 Q_LOGGING_CATEGORY(lcStorage, "nesoi.storage")
 

@@ -3,7 +3,7 @@
 
 #include "http/listener.h"
 
-#include "http/httplogging.h"
+#include "logging.h"
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -17,8 +17,6 @@
 
 namespace nesoi
 {
-
-Q_LOGGING_CATEGORY(lcHttp, "nesoi.http")
 
 namespace
 {
