@@ -705,8 +705,16 @@ void TestRest::headAnswersAsGetWithoutABody()
     m_client->put("/srv/h/h", hostBody("h", ", \"master\": true"));
     m_client->put("/srv/h/i", hostBody("i"));
     m_client->put("/app/h/web-hooks/h", hookBody("h"));
-    RawResponse got = m_client->get(target, fields);
-    RawResponse headed = m_client->head(target, fields);
+    RawResponse got;
+    RawResponse headed;
+    // The ETag of a web-hook changes with each attempt to notify it.
+    QVERIFY(QTest::qWaitFor(
+        [&] {
+            got = m_client->get(target, fields);
+            headed = m_client->head(target, fields);
+            return m_client->get(target, fields).field("ETag") == got.field("ETag");
+        },
+        testPatienceMs));
     // The response to a HEAD has no Content-Length (see ResponseHead), and the connection is closed instead.
     const auto framesBody
         = [](const auto &field) { return field.first == "Content-Length" || field.first == "Connection"; };
