@@ -58,7 +58,7 @@ private:
     [[nodiscard]] RawClient client() const { return RawClient(m_node->port()); }
     /// Makes the disk hang with a write of this client.
     [[nodiscard]] bool hang(RawClient &writer);
-    void letGo() { QDir(m_switch).removeRecursively(); }
+    void letGo();
     [[nodiscard]] static bool write(RawClient &client, const QByteArray &name);
 
     QTemporaryDir m_folder;
@@ -91,6 +91,12 @@ bool TestSlowDisk::startNode(int threads, const QStringList &further)
     qunsetenv("LD_PRELOAD");
     const auto isReady = [this] { return statusOf(client().request("GET", "/readyz")) == 200; };
     return started && QTest::qWaitFor(isReady, testPatienceMs);
+}
+
+void TestSlowDisk::letGo()
+{
+    // One attempt fails if the disk creates its file again before the folder is removed.
+    QVERIFY(QTest::qWaitFor([this] { return QDir(m_switch).removeRecursively(); }, testPatienceMs));
 }
 
 bool TestSlowDisk::write(RawClient &client, const QByteArray &name)
