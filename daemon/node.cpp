@@ -353,6 +353,8 @@ void Node::Private::makeContext()
 {
     context = std::make_unique<NodeContext>(NodeContext{.store = store,
                                                         .writer = *writer,
+                                                        .dataFile = options.dataFile,
+                                                        .clock = clock,
                                                         .representations = representations,
                                                         .budget = budget,
                                                         .gossip = *gossip,

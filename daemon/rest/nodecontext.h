@@ -13,6 +13,7 @@
 
 #include <QByteArray>
 #include <QByteArrayList>
+#include <QString>
 
 #include <atomic>
 #include <chrono>
@@ -23,6 +24,7 @@
 namespace nesoi
 {
 
+class ClusterClock;
 class CompareServer;
 class DnsServer;
 class EndpointPolicy;
@@ -51,6 +53,8 @@ struct LiveState {
 struct NodeContext {
     Store &store;
     Writer &writer;
+    const QString &dataFile; ///< Options::dataFile.
+    ClusterClock &clock;
     RepresentationCache &representations;
     const HttpBudget &budget;
     GossipService &gossip;
