@@ -45,12 +45,13 @@ public:
     };
 
     static constexpr qsizetype maxClientSize = 128;
+    static constexpr qsizetype maxFieldsSize = 4096;
 
-    /// path: an Application, a Host, a Hook or a Token. changed: see changedAt; 0: this record is a change itself.
-    /// replaced: see replaces.
+    /// path: one that ResourcePath::fromRecordText() accepts. changed: see changedAt; 0: this record is a change
+    /// itself. replaced: see replaces. fields: at most maxFieldsSize bytes.
     [[nodiscard]] static Record *create(const ResourcePath &path, HybridTime writtenAt, NodeId writtenBy, Kind kind,
                                         QByteArrayView body, HybridTime changed = {}, QByteArrayView client = {},
-                                        HybridTime replaced = {});
+                                        HybridTime replaced = {}, QByteArrayView fields = {});
     /// Returns a copy without a sequence.
     [[nodiscard]] Record *copy() const { return copy(body()); }
     /// Returns a copy with another body, which may be empty.
@@ -87,6 +88,8 @@ public:
     /// Who requested the write: the name of a token; in open mode, the address of the client; "nesoi" for a reaped
     /// host.
     [[nodiscard]] QByteArrayView client() const { return {texts() + m_pathSize, m_clientSize}; }
+    /// What later versions add to a record, encoded as in the wire format. A node stores it and passes it on unchanged.
+    [[nodiscard]] QByteArrayView fields() const { return {body().data() + m_bodySize, m_fieldsSize}; }
 
     [[nodiscard]] bool isTombstone() const { return kind != Kind::Value; }
     /// Returns whether a host has merely repeated what it was.
@@ -98,7 +101,7 @@ public:
 
 private:
     Record(const ResourcePath &path, HybridTime writtenAt, NodeId writtenBy, Kind recordKind, QByteArrayView body,
-           HybridTime changed, QByteArrayView client, HybridTime replaced);
+           HybridTime changed, QByteArrayView client, HybridTime replaced, QByteArrayView fields);
 
     [[nodiscard]] const char *texts() const { return static_cast<const char *>(static_cast<const void *>(this + 1)); }
 
@@ -106,13 +109,17 @@ private:
     const quint8 m_clientSize;
     const quint8 m_nameSize;
     const quint16 m_pathSize;
+    const quint16 m_fieldsSize;
 };
 
 using RecordPointer = QExplicitlySharedDataPointer<const Record>;
 
-/// Returns whether the candidate has the later version. A record does not supersede itself.
+/// Returns whether the candidate has the later version, or the same one and the fields that the other copy has lost on
+/// its way through an old node. A record does not supersede itself.
 [[nodiscard]] inline bool supersedes(const Record &candidate, const Record &current)
 {
+    if (candidate.version() == current.version())
+        return !candidate.fields().isEmpty() && current.fields().isEmpty();
     return candidate.version() > current.version();
 }
 
