@@ -25,6 +25,7 @@ namespace nesoi
 class GossipService;
 class HistoryLoop;
 class PeerSecurity;
+class Writer;
 
 /// The versions that a HistoryQuery selects.
 struct HistoryPage {
@@ -43,9 +44,16 @@ class HistoryService
 public:
     /// The data file must be open. All references must outlive this object.
     HistoryService(const QString &dataFile, const Store &store, const GossipService &gossip, PeerSecurity &security);
+    HistoryService(const QString &dataFile, const Store &store, const GossipService &gossip, PeerSecurity &security,
+                   Writer &)
+        : HistoryService(dataFile, store, gossip, security)
+    {
+    }
     ~HistoryService();
 
     void start();
+    /// Returns whether this node has copied the history of the other members.
+    [[nodiscard]] bool isCopied() const { return m_isCopied; }
 
     using Found = Result<HistoryPage, Problem>;
     void find(const HistoryQuery &query, const std::function<void(Found &&)> &answer);
@@ -62,6 +70,7 @@ private:
 
     QThread m_thread;
     std::unique_ptr<HistoryLoop> m_loop; ///< Lives on that thread and is deleted with it.
+    std::atomic<bool> m_isCopied{false};
     std::atomic<int> m_waiting{0}; ///< Requests that the thread has not begun.
 };
 
