@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 cmake_minimum_required(VERSION 3.25)
-project(nesoi VERSION 0.1.0 DESCRIPTION "Coordination and configuration manager" LANGUAGES CXX)
+project(nesoi VERSION 0.2.0 DESCRIPTION "Coordination and configuration manager" LANGUAGES CXX)
 
 option(NESOI_GUI "Build nesoi-admin, the desktop console" ON)
 option(NESOI_WERROR "Treat warnings as errors" OFF)
@@ -29,6 +29,17 @@ include(GNUInstallDirs)
 include(CTest)
 include(cmake/NesoiDependencies.cmake)
 include(cmake/NesoiTargets.cmake)
+
+# A library of one generated file, so that a new commit compiles nothing else.
+set(NESOI_VERSION_FILE ${PROJECT_BINARY_DIR}/buildversion.cpp)
+add_custom_target(nesoi-find-version
+    COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D VERSION=${PROJECT_VERSION} -D OUTPUT=${NESOI_VERSION_FILE}
+        -P ${PROJECT_SOURCE_DIR}/cmake/BuildVersion.cmake
+    BYPRODUCTS ${NESOI_VERSION_FILE} COMMENT "Finding the version of this build" VERBATIM)
+add_library(nesoi-build-version STATIC ${NESOI_VERSION_FILE})
+add_dependencies(nesoi-build-version nesoi-find-version)
+set_target_properties(nesoi-build-version PROPERTIES AUTOMOC OFF UNITY_BUILD OFF EXPORT_COMPILE_COMMANDS OFF)
+target_include_directories(nesoi-build-version PUBLIC core)
 
 add_subdirectory(core)
 add_subdirectory(daemon)

@@ -9,7 +9,7 @@ nesoi_target(nesoi-daemon)
 qt_add_resources(nesoi-daemon openapi PREFIX / BASE ${PROJECT_SOURCE_DIR}/docs FILES ${PROJECT_SOURCE_DIR}/docs/openapi.json)
 target_include_directories(nesoi-daemon PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-daemon
-    PUBLIC nesoi-core Qt6::Network Qt6::HttpServer Threads::Threads
+    PUBLIC nesoi-core nesoi-build-version Qt6::Network Qt6::HttpServer Threads::Threads
     PRIVATE SQLite::SQLite3 ZLIB::ZLIB OpenSSL::SSL)
 
 add_executable(nesoid main.cpp)

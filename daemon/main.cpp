@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "buildversion.h"
 #include "http/tlsserver.h"
 #include "keyfile.h"
 #include "logging.h"
@@ -212,7 +213,7 @@ int main(int argc, char *argv[])
         say(stdout, Options::helpText());
         return Success;
     case Options::Action::ShowVersion:
-        say(stdout, "nesoid "_L1 + QLatin1StringView(NESOI_VERSION) + u'\n');
+        say(stdout, "nesoid "_L1 + QLatin1StringView(buildVersion()) + u'\n');
         return Success;
     case Options::Action::Check:
         return check(*options);

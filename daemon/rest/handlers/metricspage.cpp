@@ -3,6 +3,7 @@
 
 #include "rest/handlers/metricspage.h"
 
+#include "buildversion.h"
 #include "discovery/dnsserver.h"
 #include "gossip/clusterlogger.h"
 #include "gossip/gossipservice.h"
@@ -200,8 +201,8 @@ void addProcess(const NodeContext &node, MetricsText &text)
 {
     text.single("nesoi_dns_queries_total", "counter", "DNS questions.", node.dns ? double(node.dns->queries()) : 0);
     const std::chrono::duration<double> uptime = std::chrono::steady_clock::now() - node.startedAt;
-    text.family("nesoi_build_info", "gauge", "The node's version; always 1.");
-    text.sample(1, "version=\"" NESOI_VERSION "\"");
+    text.family("nesoi_build_info", "gauge", "The node's version and build; always 1.");
+    text.sample(1, QByteArray("version=\"") + buildVersion() + '"');
     text.single("nesoi_uptime_seconds", "gauge", "Since the node was started.", uptime.count());
     text.single("process_cpu_seconds_total", "counter", "User and system time.",
                 double(std::clock()) / double(CLOCKS_PER_SEC));
