@@ -38,6 +38,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <tuple>
 #include <vector>
 
@@ -137,7 +138,7 @@ struct Node::Private {
     [[nodiscard]] NetworkAddress advertised() const;
     [[nodiscard]] QByteArray scheme() const { return options.tlsCertificate.isEmpty() ? "http" : "https"; }
     void makeWorkers();
-    void makeContext();
+    void makeContext(std::function<void()> leave);
 
     // In the order of creation; they are destroyed in reverse order.
     Options options;
@@ -201,7 +202,7 @@ Result<quint16, QString> Node::start()
         return *error;
     connect(d->gossip.get(), &GossipService::ready, this, &Node::ready);
     connect(d->hooks.get(), &HookService::stopped, d->gossip.get(), &GossipService::leave);
-    d->makeContext();
+    d->makeContext([this] { QMetaObject::invokeMethod(this, &Node::stop, Qt::QueuedConnection); });
 
     d->liveness->start([expiry = d->expiry.get()] { expiry->wake(); });
     d->expiry->start();
@@ -349,7 +350,7 @@ NetworkAddress Node::Private::advertised() const
         options.address == QHostAddress::AnyIPv6 ? QHostAddress::LocalHostIPv6 : QHostAddress::LocalHost, port);
 }
 
-void Node::Private::makeContext()
+void Node::Private::makeContext(std::function<void()> leave)
 {
     context = std::make_unique<NodeContext>(NodeContext{.store = store,
                                                         .writer = *writer,
@@ -370,6 +371,8 @@ void Node::Private::makeContext()
                                                         .corsOrigins = options.corsOrigins,
                                                         .scheme = scheme(),
                                                         .publicUrl = options.publicUrl,
+                                                        .leaveFrom = options.leaveFrom,
+                                                        .leave = std::move(leave),
                                                         .dns = dns.get()});
     for (const auto &worker : workers) {
         context->workers.push_back(worker.get());

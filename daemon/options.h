@@ -41,6 +41,7 @@ struct Options {
     QString clusterKeyFile; ///< Empty: open mode.
     QString newClusterKeyFile; ///< Of Action::CreateClusterKey.
     bool isOpen = false; ///< Accept a data file that was used with a cluster key.
+    QList<Network> leaveFrom; ///< Networks besides loopback from which POST /cluster/leave is accepted.
 
     int hookTimeoutMs = 3000; ///< For a whole delivery to a web-hook. 100…60,000.
     int hookConnectTimeoutMs = 3000; ///< Part of it for looking up the name and connecting. The same range.
@@ -59,10 +60,13 @@ struct Options {
     int threads = 0; ///< HTTP workers; 0: one per core.
     qint64 historyBytes = 64 * 1024 * 1024;
     qint64 maxStorage = 0; ///< Maximum size of the stored data in bytes; 0: half of the memory.
+    QString backupDir; ///< Empty: no scheduled backups.
+    qint64 backupEverySeconds = 6 * 3600;
+    int backupKeep = 28;
     LogFormat logFormat = LogFormat::Text;
     LogLevel logLevel = LogLevel::Info;
 
-    QStringList warnings; ///< About lines of the settings file that may not say what the user meant.
+    QStringList warnings; ///< About settings that have no effect, or may not say what the user meant.
 
     /// Reads the settings from the command line, NESOI_* variables, the INI file that --config (or NESOI_CONFIG) names,
     /// and the defaults, in this order of precedence. The error is one sentence that says what is wrong and how to fix

@@ -302,6 +302,18 @@ Setting::Value newClusterKeyPath()
             }};
 }
 
+/// A setting of an earlier release. It accepts the same numbers as then, and causes a warning.
+Setting withoutEffect(QLatin1StringView name, QLatin1StringView valueName, int maximum, const QString &reason)
+{
+    const auto read = [=](Options &options, const QString &text) {
+        options.warnings << u"The setting %1 has no effect any more: %2. Remove it."_s.arg(name, reason);
+        const qint64 given = readDigits(text).value_or(0);
+        return given >= 1 && given <= maximum;
+    };
+    return {"Deprecated"_L1, name, valueName, u"Has no effect: %1."_s.arg(reason),
+            Setting::Value{u"a whole number from 1 to %1"_s.arg(maximum), read}};
+}
+
 Setting::Value actionSwitch(Options::Action action)
 {
     return {{}, [action](Options &options, const QString &) {
@@ -357,6 +369,9 @@ const std::vector<Setting> &settings()
          number(50, 60'000, of(&Options::gossipIntervalMs))},
         {"Cluster"_L1, "gossip-mtu"_L1, "BYTES"_L1, u"Maximum size of a gossip datagram."_s,
          number(512, 65'000, of(&Options::gossipMtu))},
+        {"Cluster"_L1, "leave-from"_L1, "NETWORK"_L1,
+         u"Accept POST /cluster/leave from this network, besides loopback. May be given several times."_s,
+         network(&Options::leaveFrom), Repeatable},
 
         {"Web-hooks"_L1, "hook-timeout"_L1, "SECONDS"_L1, u"Maximum time of a whole delivery."_s,
          decimalSeconds(0.1, 60, of(&Options::hookTimeoutMs))},
@@ -443,6 +458,11 @@ const std::vector<Setting> &settings()
         {"Other"_L1, "help"_L1, ""_L1, u"Print this."_s, actionSwitch(Action::ShowHelp), Optional, Scope::CommandLine},
         {"Other"_L1, "version"_L1, ""_L1, u"Print the version."_s, actionSwitch(Action::ShowVersion), Optional,
          Scope::CommandLine},
+
+        withoutEffect("fanout"_L1, "N"_L1, 100, u"each write is pushed to up to three nodes, which pass it on"_s),
+        withoutEffect("max-clock-skew"_L1, "SECONDS"_L1, 86'400,
+                      u"nodes agree on a time, and refuse no write for it"_s),
+        withoutEffect("tombstone-grace"_L1, "HOURS"_L1, 87'600, u"all nodes remember deletions for 30 days"_s),
     };
     return table;
 }

@@ -7,16 +7,19 @@
 #include "http/httpworker.h"
 #include "live/eventbuffer.h"
 #include "live/liveness.h"
+#include "network.h"
 #include "rest/access/tokenindex.h"
 #include "storage/writer.h"
 #include "store/store.h"
 
 #include <QByteArray>
 #include <QByteArrayList>
+#include <QList>
 #include <QString>
 
 #include <atomic>
 #include <chrono>
+#include <functional>
 #include <map>
 #include <memory>
 #include <vector>
@@ -24,6 +27,8 @@
 namespace nesoi
 {
 
+class BackupService;
+class ChangeCounter;
 class ClusterClock;
 class CompareServer;
 class DnsServer;
@@ -70,6 +75,10 @@ struct NodeContext {
     const QByteArrayList &corsOrigins; ///< Options::corsOrigins.
     QByteArray scheme; ///< "http", or "https" if the node has a certificate.
     const QByteArray &publicUrl; ///< Options::publicUrl.
+    const QList<Network> &leaveFrom; ///< Options::leaveFrom.
+    std::function<void()> leave; ///< Makes the node stop as after SIGTERM. Returns at once.
+    const ChangeCounter *changes = nullptr;
+    const BackupService *backups = nullptr; ///< Null without --backup-dir.
     const DnsServer *dns = nullptr; ///< Null without --dns-port.
     std::vector<const HttpWorker *> workers{};
     std::map<const HttpWorker *, std::unique_ptr<LiveState>> live{}; ///< Of each worker.

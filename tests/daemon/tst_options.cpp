@@ -61,6 +61,8 @@ QString valueOf(const QString &name, const Options &options)
         return options.seeds.join(u' ');
     if (name == "advertise"_L1)
         return options.advertise ? options.advertise->toString() : QString();
+    if (name == "leave-from"_L1)
+        return printed(options.leaveFrom);
     if (name == "hook-allow"_L1)
         return printed(options.hookAllow);
     if (name == "hook-deny"_L1)
@@ -100,6 +102,9 @@ private Q_SLOTS:
     void badValuesAreRefused();
     void badValueSaysItsSourceAndWhatIsAllowed_data();
     void badValueSaysItsSourceAndWhatIsAllowed();
+
+    void deprecatedSettingsCauseOneWarning_data();
+    void deprecatedSettingsCauseOneWarning();
 
     void commandLineOverridesEnvironmentOverridesFile();
     void lastOfRepeatedOptionsCounts();
@@ -249,6 +254,7 @@ void OptionsTest::everySettingIsReadFromEverySource_data()
     row("gossip-interval", "60000", "60000");
     row("gossip-mtu", "512", "512");
     row("gossip-mtu", "65000", "65000");
+    row("leave-from", "10.0.0.0/8, fd00::1", "10.0.0.0/8 fd00::1/128");
     row("hook-timeout", "0.1", "0.1");
     row("hook-timeout", "2.125", "2.125");
     row("hook-timeout", "60", "60");
@@ -374,6 +380,10 @@ void OptionsTest::badValuesAreRefused_data()
     rows("priority", {"", "-", "+1", "--1", "1001", "-1001", "1.5", "high", "− 1"});
     rows("gossip-interval", {"", "49", "60001", "500ms", "0.5"});
     rows("gossip-mtu", {"", "511", "65001", "1K"});
+    rows("leave-from", {"localhost", "10.0.0.1/8"});
+    rows("fanout", {"", "0", "101", "-1"});
+    rows("max-clock-skew", {"0", "86401", "1m"});
+    rows("tombstone-grace", {"0", "87601"});
     rows("hook-timeout", {"", "0", "0.099", "60.001", "-1", "1s", "1e1", ".5", "1.", "1,5", "0.1234", "99999999999"});
     rows("hook-connect-timeout", {"0", "61", "forever"});
     rows("hook-allow",
@@ -431,6 +441,30 @@ void OptionsTest::badValueSaysItsSourceAndWhatIsAllowed()
                                                : parse({u"--config"_s, file});
     QVERIFY(!options);
     QCOMPARE(options.error(), sentence.contains(u"%1"_s) ? sentence.arg(file) : sentence);
+}
+
+void OptionsTest::deprecatedSettingsCauseOneWarning_data()
+{
+    QTest::addColumn<QString>("name");
+    QTest::addColumn<QString>("text");
+    QTest::newRow("fanout") << u"fanout"_s << u"100"_s;
+    QTest::newRow("max-clock-skew") << u"max-clock-skew"_s << u"86400"_s;
+    QTest::newRow("tombstone-grace") << u"tombstone-grace"_s << u"87600"_s;
+}
+
+void OptionsTest::deprecatedSettingsCauseOneWarning()
+{
+    QFETCH(QString, name);
+    QFETCH(QString, text);
+    const QStringList option{"--"_L1 + name, text};
+    const Variables variable{{"NESOI_"_L1 + name.toUpper().replace(u'-', u'_'), text}};
+    const QStringList key{u"--config"_s, settingsFile(name.toUtf8() + " = " + text.toUtf8() + '\n')};
+    for (const auto &options : {parse(required + option), parse(required, variable), parse(required + key),
+                                parse(required + option + option + key, variable)}) {
+        QVERIFY2(options, qPrintable(faultOf(options)));
+        QCOMPARE(options->warnings.size(), 1);
+        QVERIFY(options->warnings.first().startsWith(u"The setting %1 has no effect"_s.arg(name)));
+    }
 }
 
 void OptionsTest::commandLineOverridesEnvironmentOverridesFile()
@@ -755,7 +789,7 @@ void OptionsTest::exampleFileHasEverySetting()
 {
     const QString example = QString::fromUtf8(exampleWithEverythingOn());
     for (const Setting &setting : settings()) {
-        if (setting.scope == Setting::Scope::Anywhere)
+        if (setting.scope == Setting::Scope::Anywhere && setting.group != "Deprecated"_L1)
             QVERIFY2(example.contains(u"\n%1 ="_s.arg(setting.name)), setting.name.data());
     }
 }

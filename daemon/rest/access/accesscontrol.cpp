@@ -156,6 +156,8 @@ std::optional<QByteArray> missingRight(const Token &token, const Request &reques
         return unless(rules.allowsSomeBelow("/srv", Right::Read), Right::Read, "/srv");
     case Access::Metrics:
         return unless(rules.allows(Right::Read, "/metrics"), Right::Read, "/metrics");
+    case Access::Administrator:
+        return unless(rules.allowsAllBelow("/tokens", Right::Write), Right::Write, "/tokens");
     case Access::SomeWrite:
         if (!rules.allowsSomeBelow("/", Right::Write))
             return named(Right::Write, "/");

@@ -31,6 +31,7 @@ enum class Access : quint8 {
     SomeHosts, ///< `read` on something below /srv. The handler leaves out the rest.
     SomeWrite, ///< `write` on something. The handler checks each resource.
     Metrics, ///< `read` on /metrics.
+    Administrator, ///< `write` on all of /tokens. Such a client can give itself every right.
 };
 
 /// Returns the right that a client with these rules lacks for a PUT of a resource.

@@ -3,14 +3,18 @@
 
 #include "rest/handlers/clusterhandler.h"
 
+#include "clocks.h"
 #include "gossip/gossipservice.h"
+#include "logging.h"
 #include "rest/handlers/handlers.h"
 #include "rest/jsontext.h"
 
+#include <QHostAddress>
 #include <QJsonArray>
 #include <QJsonObject>
 
 #include <algorithm>
+#include <atomic>
 #include <cmath>
 
 using namespace Qt::StringLiterals;
@@ -59,11 +63,44 @@ QJsonObject toJson(const Member &member)
     return object;
 }
 
+bool mayAskToLeave(const QHostAddress &client, const QList<Network> &leaveFrom)
+{
+    const QList<Network> loopback{{QHostAddress(u"127.0.0.0"_s), 8}, {QHostAddress(u"::1"_s), 128}};
+    return std::ranges::any_of(loopback + leaveFrom,
+                               [&client](const Network &network) { return network.contains(client); });
+}
+
 } // namespace
 
 std::optional<Response> getCluster(const ApiCall &call)
 {
     return Response{.body = toText(*call.node.gossip.view())};
+}
+
+std::optional<Response> postLeave(const ApiCall &call)
+{
+    const QByteArray &client = call.request.client;
+    if (!mayAskToLeave(QHostAddress(QString::fromLatin1(client)), call.node.leaveFrom))
+        return Response::of({403, "forbidden",
+                             "Only clients on loopback or in a network of --leave-from may stop this node, and "
+                                 + client + " is neither: add it there, or send SIGTERM on the node's host."});
+    qCInfo(lcNode, "%s has asked this node to leave.", call.client().constData());
+    call.node.leave();
+    return Response{.status = 202, .body = toText(QJsonObject{{u"status"_s, u"leaving"_s}})};
+}
+
+std::optional<Response> postCatchUp(const ApiCall &call)
+{
+    static std::atomic<MonotonicMs> nextWarning{0}; // At most one a minute, because any host can send this.
+    const MonotonicMs now = monotonicMilliseconds();
+    if (MonotonicMs due = nextWarning; now >= due && nextWarning.compare_exchange_strong(due, now + 60'000))
+        qCWarning(lcGossip,
+                  "%s has sent a request of wire format 1, which this node does not speak. Upgrade all nodes of that "
+                  "format together.",
+                  call.request.client.constData());
+    return Response::of({400, "bad-catch-up",
+                         "This request belongs to wire format 1, which this node does not speak: upgrade all nodes of "
+                         "that format together."});
 }
 
 QByteArray toText(const ClusterView &view)

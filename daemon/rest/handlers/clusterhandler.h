@@ -4,11 +4,21 @@
 #pragma once
 
 #include "gossip/clusterview.h"
+#include "http/response.h"
 
 #include <QByteArray>
 
+#include <optional>
+
 namespace nesoi
 {
+
+struct ApiCall;
+
+/// POST /cluster/leave: stops the node as SIGTERM does.
+std::optional<Response> postLeave(const ApiCall &call);
+/// POST /cluster/catch-up, which only nodes of wire format 1 send: refuses it, and logs that such a node exists.
+std::optional<Response> postCatchUp(const ApiCall &call);
 
 /// Returns the body of GET /cluster. Numbers are finite and rounded to thousandths; phi is at most 300.
 [[nodiscard]] QByteArray toText(const ClusterView &view);
