@@ -23,32 +23,30 @@ using Type = JsonMember::Type;
 
 // ---- Faults
 
-/// Returns "line 3, column 7" for the last of this many bytes; both count from 1.
-QByteArray place(QByteArrayView json, qsizetype bytes)
+bool beginsCharacter(char byte)
 {
-    const QByteArrayView upTo = json.first(std::clamp<qsizetype>(bytes, 1, json.size()));
-    const QByteArrayView before = upTo.chopped(1);
-    const QByteArrayView line = upTo.sliced(before.lastIndexOf('\n') + 1);
-    const auto column
-        = std::count_if(line.begin(), line.end(), [](char c) { return (static_cast<uchar>(c) & 0xC0) != 0x80; });
-    return "line " + QByteArray::number(before.count('\n') + 1) + ", column " + QByteArray::number(column);
+    return (static_cast<uchar>(byte) & 0xC0) != 0x80;
 }
 
-Problem badJson(QByteArrayView json, qsizetype bytes, QByteArrayView reason, QByteArray pointer)
+/// bytes: the fault is in the last of this many.
+Problem badJson(QByteArrayView json, TextPosition place, qsizetype bytes, QByteArrayView reason, QByteArray pointer)
 {
-    return {400, "bad-json", "Correct the JSON at " + place(json, bytes) + ": " + reason.toByteArray() + ".",
+    const QByteArrayView upTo = json.first(std::clamp<qsizetype>(bytes, 1, json.size()));
+    place.advance(upTo.chopped(1));
+    place.column -= beginsCharacter(upTo.back()) ? 0 : 1;
+    return {400, "bad-json", "Correct the JSON at " + place.toText() + ": " + reason.toByteArray() + ".",
             std::move(pointer)};
 }
 
 /// Returns errors for which there is a better explanation than JsonScanner's.
-std::optional<Problem> refuseBeforeParsing(QByteArrayView json)
+std::optional<Problem> refuseBeforeParsing(QByteArrayView json, TextPosition origin)
 {
     if (json.trimmed().isEmpty())
         return Problem{400, "bad-json", "Send a JSON object: the body is empty.", ""};
     if (json.startsWith("\xEF\xBB\xBF"))
-        return badJson(json, 1, "leave out the byte order mark", "");
+        return badJson(json, origin, 1, "leave out the byte order mark", "");
     if (const qsizetype nul = json.indexOf('\0'); nul >= 0)
-        return badJson(json, nul + 1, "leave out the NUL byte; in a string it is written \\u0000", "");
+        return badJson(json, origin, nul + 1, "leave out the NUL byte; in a string it is written \\u0000", "");
     return std::nullopt;
 }
 
@@ -64,11 +62,12 @@ constexpr size_t maxIndentation = 8 * 1024 * 1024;
 class Reader
 {
 public:
-    Reader(QByteArrayView json, int maxDepth, KeyOrder order)
+    Reader(QByteArrayView json, int maxDepth, KeyOrder order, TextPosition origin)
         : m_json(json)
         , m_scanner(asStd(json))
         , m_maxDepth(maxDepth)
         , m_order(order)
+        , m_origin(origin)
     {
         // Enough for most documents.
         m_object.members.reserve(12);
@@ -119,6 +118,7 @@ private:
     JsonScanner m_scanner;
     int m_maxDepth;
     KeyOrder m_order;
+    TextPosition m_origin;
     CanonicalObject m_object;
     std::vector<Frame> m_frames; ///< From the outermost to the innermost.
     std::vector<Member> m_members; ///< Members of all open objects below the top level.
@@ -364,7 +364,8 @@ bool Reader::failHere(QByteArrayView fault)
         fault = "leave out this comment";
     else if (m_frames.empty() && m_object.members.empty() && !m_json.trimmed().startsWith('{'))
         fault = "this is another format, because it does not begin with {";
-    m_problem = badJson(m_json, static_cast<qsizetype>(m_scanner.position()) + 1, fault, pointer(m_isAtValue));
+    m_problem
+        = badJson(m_json, m_origin, static_cast<qsizetype>(m_scanner.position()) + 1, fault, pointer(m_isAtValue));
     return false;
 }
 
@@ -427,6 +428,21 @@ auto lowerBound(auto &members, QByteArrayView key)
 
 } // namespace
 
+void TextPosition::advance(QByteArrayView text)
+{
+    const qsizetype lineBreak = text.lastIndexOf('\n');
+    if (lineBreak >= 0) {
+        line += std::count(text.begin(), text.end(), '\n');
+        column = 1;
+    }
+    column += std::count_if(text.begin() + lineBreak + 1, text.end(), beginsCharacter);
+}
+
+QByteArray TextPosition::toText() const
+{
+    return "line " + QByteArray::number(line) + ", column " + QByteArray::number(column);
+}
+
 const JsonMember *CanonicalObject::find(QByteArrayView key) const
 {
     const auto place = lowerBound(members, key);
@@ -470,11 +486,12 @@ QByteArray CanonicalObject::print() const
     return out.append("\n}\n");
 }
 
-Result<CanonicalObject, Problem> parseCanonicalObject(QByteArrayView json, int maxDepth, KeyOrder order)
+Result<CanonicalObject, Problem> parseCanonicalObject(QByteArrayView json, int maxDepth, KeyOrder order,
+                                                      TextPosition origin)
 {
-    if (std::optional<Problem> problem = refuseBeforeParsing(json))
+    if (std::optional<Problem> problem = refuseBeforeParsing(json, origin))
         return *std::move(problem);
-    return Reader(json, maxDepth, order).read();
+    return Reader(json, maxDepth, order, origin).read();
 }
 
 QByteArray normalizeJsonFile(QByteArrayView file)
@@ -510,6 +527,16 @@ QByteArrayView topLevelMember(QByteArrayView canonicalText, QByteArrayView key)
         return value.endsWith(',') ? value.chopped(1) : value;
     }
     return {};
+}
+
+void appendIndented(QByteArray &out, QByteArrayView canonicalText, QByteArrayView indentation)
+{
+    QByteArrayView rest = canonicalText.isEmpty() ? canonicalText : canonicalText.chopped(1);
+    for (qsizetype lineEnd = rest.indexOf('\n'); lineEnd >= 0; lineEnd = rest.indexOf('\n')) {
+        out.append(rest.first(lineEnd + 1)).append(indentation);
+        rest = rest.sliced(lineEnd + 1);
+    }
+    out.append(rest);
 }
 
 QByteArray jsonString(QByteArrayView utf8)

@@ -62,14 +62,25 @@ struct CanonicalObject {
     [[nodiscard]] QByteArray print() const;
 };
 
+/// A place in a text. Columns count characters.
+struct TextPosition {
+    qint64 line = 1;
+    qint64 column = 1;
+
+    /// Moves behind some UTF-8 text.
+    void advance(QByteArrayView text);
+    [[nodiscard]] QByteArray toText() const; ///< "line 3, column 7"
+};
+
 /// Parses one JSON object (RFC 8259) with nothing but white space around it. Refuses the following with a 400 Problem
 /// whose pointer names the place: anything malformed, invalid UTF-8, a lone surrogate, a byte order mark, a duplicate
 /// key, nesting deeper than maxDepth (the object itself counts as 1), an integer outside of −2^63…2^64−1, a decimal
 /// that a double cannot represent with all its digits or that is out of its range, and a top level that is not an
 /// object. Never recurses. Memory is linear in the size of the input, which the caller bounds. Input that would grow by
-/// more than about 8 MiB through indentation (`[0,0,…]` at a deep level) is refused as nested too deeply.
-[[nodiscard]] Result<CanonicalObject, Problem> parseCanonicalObject(QByteArrayView json, int maxDepth,
-                                                                    KeyOrder order = KeyOrder::Sorted);
+/// more than about 8 MiB through indentation (`[0,0,…]` at a deep level) is refused as nested too deeply. origin: where
+/// the text begins in its file, for messages.
+[[nodiscard]] Result<CanonicalObject, Problem>
+parseCanonicalObject(QByteArrayView json, int maxDepth, KeyOrder order = KeyOrder::Sorted, TextPosition origin = {});
 
 /// Returns a JSON file as UTF-8 without a byte order mark. Lines that begin with # become blank lines.
 [[nodiscard]] QByteArray normalizeJsonFile(QByteArrayView file);
@@ -77,6 +88,9 @@ struct CanonicalObject {
 /// Returns the value of a scalar top-level member in a canonical text, without parsing all of it; null if there is
 /// none. Of an array or object it returns the first line. key: plain ASCII that needs no escaping.
 [[nodiscard]] QByteArrayView topLevelMember(QByteArrayView canonicalText, QByteArrayView key);
+
+/// Appends a canonical text as a value inside another one: indented, and without its last line break.
+void appendIndented(QByteArray &out, QByteArrayView canonicalText, QByteArrayView indentation = "  ");
 
 /// Returns a string as JSON, quotes included.
 [[nodiscard]] QByteArray jsonString(QByteArrayView utf8);

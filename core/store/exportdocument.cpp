@@ -41,14 +41,57 @@ void ExportDocument::add(const Record &record)
 
 QByteArray ExportDocument::print() const
 {
-    QByteArray out = "{\n  \"cluster\": " + jsonString(cluster) + ",\n  \"exported_at\": " + jsonString(exportedAt)
-        + ",\n  \"nesoi_export\": " + exportVersion.toByteArray() + ",\n  \"resources\": {";
-    QByteArrayView separator("\n");
-    for (const auto &[path, text] : resources) {
-        out.append(separator).append("    " + jsonString(path) + ": " + text.chopped(1).replace('\n', "\n    "));
-        separator = ",\n";
-    }
-    return out + (resources.empty() ? "}\n}\n" : "\n  }\n}\n");
+    QByteArray out;
+    ExportPrinter printer(cluster, exportedAt);
+    for (const auto &[path, text] : resources)
+        printer.add(out, path, text);
+    printer.finish(out);
+    return out;
+}
+
+ExportPrinter::ExportPrinter(const QByteArray &cluster, const QByteArray &exportedAt)
+    : m_head("{\n  \"cluster\": " + jsonString(cluster) + ",\n  \"exported_at\": " + jsonString(exportedAt)
+             + ",\n  \"nesoi_export\": " + exportVersion.toByteArray() + ",\n  \"resources\": {")
+{
+}
+
+void ExportPrinter::add(QByteArray &out, const Record &record)
+{
+    add(out, record.pathText(), withoutUpdatedAt(record.shownBody()));
+}
+
+void ExportPrinter::add(QByteArray &out, QByteArrayView path, QByteArrayView text)
+{
+    out.append(m_head.isEmpty() ? QByteArrayView(",") : m_head).append("\n    ").append(jsonString(path)).append(": ");
+    m_head.clear();
+    appendIndented(out, text, "    ");
+}
+
+void ExportPrinter::finish(QByteArray &out, QByteArrayView members)
+{
+    out.append(m_head).append(m_head.isEmpty() ? "\n  }" : "}").append(members).append("\n}\n");
+}
+
+ExportRecords::ExportRecords(const Store &store, std::vector<QByteArray> paths)
+    : m_queues(store.snapshot())
+    , m_paths(std::move(paths))
+{
+}
+
+bool ExportRecords::isEmpty() const
+{
+    return std::ranges::all_of(m_queues, &RecordQueue::isEmpty);
+}
+
+RecordPointer ExportRecords::takeFirst()
+{
+    const auto isBefore = [](const RecordQueue &left, const RecordQueue &right) {
+        return !left.isEmpty() && (right.isEmpty() || left.first()->pathText() < right.first()->pathText());
+    };
+    RecordPointer record = std::ranges::min_element(m_queues, isBefore)->takeFirst();
+    const auto isAbove
+        = [&record](const QByteArray &path) { return path.endsWith('/') && record->pathText().startsWith(path); };
+    return std::ranges::any_of(m_paths, isAbove) || anySelects(m_paths, record->path()) ? record : RecordPointer();
 }
 
 Result<ExportDocument, ExportError> ExportDocument::parse(QByteArrayView file, int maxDepth)
@@ -97,14 +140,10 @@ QByteArray writableText(const Store &store, const ResourcePath &path, const QByt
 std::vector<RecordPointer> recordsToExport(const Store &store, std::span<const QByteArray> paths)
 {
     std::vector<RecordPointer> records;
-    const auto add = [&](const ResourcePath &collection) {
-        std::ranges::copy_if(store.members(collection, {}).records, std::back_inserter(records),
-                             [paths](const RecordPointer &record) { return anySelects(paths, record->path()); });
-    };
-    add(ResourcePath::applications());
-    add(ResourcePath::allHooks());
-    for (const ServiceSummary &service : store.services({}).services)
-        add(*ResourcePath::services().member(service.name));
+    for (ExportRecords all(store, {paths.begin(), paths.end()}); !all.isEmpty();) {
+        if (RecordPointer record = all.takeFirst())
+            records.push_back(std::move(record));
+    }
     return records;
 }
 

@@ -6,9 +6,11 @@
 #include "resource/problem.h"
 #include "result.h"
 #include "store/record.h"
+#include "store/recordqueue.h"
 
 #include <QByteArray>
 
+#include <array>
 #include <map>
 #include <span>
 #include <vector>
@@ -44,6 +46,40 @@ struct ExportDocument {
     [[nodiscard]] static Result<ExportDocument, ExportError> parse(QByteArrayView file, int maxDepth);
 
     bool operator==(const ExportDocument &) const = default;
+};
+
+/// Prints the format of ExportDocument part by part. Each function appends to `out`.
+class ExportPrinter
+{
+public:
+    ExportPrinter(const QByteArray &cluster, const QByteArray &exportedAt);
+
+    /// Adds a resource. They must come in the order of their paths.
+    void add(QByteArray &out, const Record &record);
+    /// text: as in ExportDocument::resources.
+    void add(QByteArray &out, QByteArrayView path, QByteArrayView text);
+    /// Ends the file. members: further ones after `resources`, each as in ",\n  \"key\": value".
+    void finish(QByteArray &out, QByteArrayView members = {});
+
+private:
+    QByteArray m_head; ///< Empty once it is printed.
+};
+
+/// The applications, hosts and web-hooks that a Store has at one moment, in the order of their paths. It needs almost
+/// no memory, and can be read on any thread.
+class ExportRecords
+{
+public:
+    /// paths: filter paths (pathfilter.h), sorted.
+    ExportRecords(const Store &store, std::vector<QByteArray> paths);
+
+    [[nodiscard]] bool isEmpty() const;
+    /// Removes the first record. Returns null in its place if the paths do not select it, so that the caller can pause.
+    [[nodiscard]] RecordPointer takeFirst();
+
+private:
+    std::array<RecordQueue, 3> m_queues;
+    std::vector<QByteArray> m_paths;
 };
 
 /// Returns all applications, hosts and web-hooks that these filter paths select (pathfilter.h).

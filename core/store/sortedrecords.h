@@ -4,6 +4,7 @@
 #pragma once
 
 #include "store/record.h"
+#include "store/recordqueue.h"
 
 #include <algorithm>
 #include <iterator>
@@ -20,8 +21,8 @@ namespace nesoi
 template <auto KeyOf>
 class SortedRecords
 {
-    static constexpr size_t chunkSize = 256;
-    using Chunk = std::vector<RecordPointer>;
+    static constexpr qsizetype chunkSize = 256;
+    using Chunk = RecordQueue::Chunk;
 
 public:
     /// Points to a record in the set. insert() and erase() make it invalid.
@@ -37,7 +38,7 @@ public:
         // NOLINTEND(readability-identifier-naming)
 
         Iterator() = default;
-        Iterator(const std::vector<Chunk> &chunks, size_t chunk, size_t at)
+        Iterator(const std::vector<Chunk> &chunks, size_t chunk, qsizetype at)
             : m_chunks(&chunks)
             , m_chunk(chunk)
             , m_at(at)
@@ -74,13 +75,20 @@ public:
 
         const std::vector<Chunk> *m_chunks = nullptr;
         size_t m_chunk = 0;
-        size_t m_at = 0;
+        qsizetype m_at = 0;
     };
 
     [[nodiscard]] bool isEmpty() const { return m_size == 0; }
     [[nodiscard]] qsizetype size() const { return m_size; }
     [[nodiscard]] Iterator begin() const { return {m_chunks, 0, 0}; }
     [[nodiscard]] Iterator end() const { return {m_chunks, m_chunks.size(), 0}; }
+
+    /// Appends all records to a queue, which later changes of this set do not affect.
+    void appendTo(RecordQueue &queue) const
+    {
+        for (const Chunk &chunk : m_chunks)
+            queue.append(chunk);
+    }
 
     /// Returns the first record whose key is not less than this one.
     [[nodiscard]] Iterator lowerBound(QByteArrayView key) const
@@ -91,7 +99,7 @@ public:
             return end();
         const auto at = std::partition_point(chunk->begin(), chunk->end(),
                                              [key](const RecordPointer &candidate) { return KeyOf(*candidate) < key; });
-        return {m_chunks, static_cast<size_t>(chunk - m_chunks.begin()), static_cast<size_t>(at - chunk->begin())};
+        return {m_chunks, static_cast<size_t>(chunk - m_chunks.begin()), at - chunk->begin()};
     }
 
     /// Returns null if no record has this key.
@@ -120,7 +128,7 @@ public:
         if (place == end() || KeyOf(**place) != key)
             return;
         Chunk &chunk = m_chunks[place.m_chunk];
-        chunk.erase(std::next(chunk.begin(), static_cast<ptrdiff_t>(place.m_at)));
+        chunk.removeAt(place.m_at);
         if (chunk.empty())
             m_chunks.erase(std::next(m_chunks.begin(), static_cast<ptrdiff_t>(place.m_chunk)));
         --m_size;
@@ -149,7 +157,7 @@ private:
             }
             chunk = &m_chunks[place.m_chunk];
         }
-        chunk->insert(std::next(chunk->begin(), static_cast<ptrdiff_t>(place.m_at)), record);
+        chunk->insert(place.m_at, record);
         ++m_size;
     }
 

@@ -147,6 +147,39 @@ QByteArray Store::membersTag(const ResourcePath &path) const
     return (collection ? collection->hash : CollectionHash()).entityTag();
 }
 
+std::pair<RecordQueue, QByteArray> Store::allMembers(const ResourcePath &path) const
+{
+    const auto all = [](const auto &collection) {
+        RecordQueue queue;
+        collection.members.appendTo(queue);
+        return std::pair(queue, collection.hash.entityTag());
+    };
+    const std::shared_lock lock(m_mutex);
+    if (path.kind() == Kind::AllHooks)
+        return all(m_allHooks);
+    const NamedCollection *collection = collectionOf(path);
+    return collection ? all(*collection) : all(NamedCollection());
+}
+
+std::array<RecordQueue, 3> Store::snapshot() const
+{
+    std::array<RecordQueue, 3> queues;
+    auto &[applications, hosts, hooks] = queues;
+    const std::shared_lock lock(m_mutex);
+    if (const NamedCollection *collection = collectionOf(ResourcePath::applications()))
+        collection->members.appendTo(applications);
+    m_allHooks.members.appendTo(hooks);
+    std::vector<const NamedCollection *> services;
+    for (const auto &[text, service] : collectionsOf(Kind::Host))
+        services.push_back(&service);
+    // "/srv/a" comes before "/srv/a-b", but its hosts do not.
+    std::ranges::sort(services, {},
+                      [](const NamedCollection *service) { return (*service->members.begin())->pathText(); });
+    for (const NamedCollection *service : services)
+        service->members.appendTo(hosts);
+    return queues;
+}
+
 Services Store::services(const Selection &selection) const
 {
     Services services;

@@ -115,6 +115,12 @@ public:
     /// Selection.
     [[nodiscard]] QByteArray membersTag(const ResourcePath &path) const;
 
+    /// Returns all members of a collection and membersTag(), without a look at each member.
+    [[nodiscard]] std::pair<RecordQueue, QByteArray> allMembers(const ResourcePath &path) const;
+    /// Returns all applications, all hosts and all web-hooks at one moment. Each queue is ordered by the bytes of the
+    /// paths.
+    [[nodiscard]] std::array<RecordQueue, 3> snapshot() const;
+
     /// Returns the services that have hosts.
     [[nodiscard]] Services services(const Selection &selection) const;
     [[nodiscard]] QByteArray servicesTag() const;

@@ -26,6 +26,8 @@ namespace
 
 constexpr qsizetype inputFree = 4096; ///< Bytes of each request that do not count towards the shared budget.
 constexpr qsizetype outputFree = 4096; ///< Responses up to this size are sent even if the budget is exhausted.
+/// What a BodySource counts in the budget. Besides its part, it may keep replaced resources in memory.
+constexpr qint64 sourceCharge = 4 * 1024 * 1024;
 /// Maximum time for one client's pipelined requests before other clients come.
 constexpr auto maxTurn = std::chrono::milliseconds(5);
 constexpr int lingerMs = 2000;
@@ -447,8 +449,11 @@ void HttpConnection::send(Response &&response)
 {
     for (auto &field : std::exchange(m_handling.fields, {}))
         response.fields.push_back(std::move(field));
+    if (response.source && !m_headOnly)
+        beginSource(response);
     if (isBeyondBudget(response)) {
         m_worker.m_metrics.count(Refusal::OutputBudget);
+        m_source.reset();
         if (response.isStream) { // Closed, so that no other request uses this token when the handler is informed.
             m_worker.m_disconnected.push_back(m_id);
             m_closeAfter = true;
@@ -456,6 +461,7 @@ void HttpConnection::send(Response &&response)
         response = Response::refusal(overloaded("Too many responses wait for clients that do not read them: "
                                                 "try again in a second, or ask for less with ?limit=."));
     }
+    response.isStream = response.isStream || m_source;
     m_closeAfter = m_closeAfter || m_worker.m_draining || (m_http10 && response.isStream)
         || (m_headOnly && response.hasBody()); // See ResponseHead.
     if (response.status == 413) // The API applies --max-body to applications.
@@ -467,7 +473,10 @@ void HttpConnection::send(Response &&response)
     const bool hasBody = response.hasBody() && !m_headOnly;
     QByteArray body = hasBody ? std::move(response.body) : QByteArray();
     const auto responder = std::move(m_responder);
-    if (hasBody && response.isStream) {
+    if (m_source) {
+        m_state = State::Sending;
+        sendPart(head.print(), std::move(body));
+    } else if (hasBody && response.isStream) {
         m_worker.m_metrics.streamsBegun.add();
         m_state = State::Streaming;
         setTcpUserTimeout();
@@ -478,6 +487,45 @@ void HttpConnection::send(Response &&response)
     } else {
         startSending(head.print(), std::move(body));
     }
+}
+
+/// Makes the first part of the body. m_source remains if there are more.
+void HttpConnection::beginSource(Response &response)
+{
+    m_source = response.source();
+    const BodySource::State state = m_source->read(response.body);
+    m_sourceWaits = state == BodySource::State::Waiting;
+    if (state == BodySource::State::Failed)
+        response = Response::refusal({503, "incomplete", "The response could not be made: try again."});
+    if (state == BodySource::State::Failed || state == BodySource::State::Complete)
+        m_source.reset();
+}
+
+/// Makes and sends the next part, after the kernel has accepted the previous one.
+void HttpConnection::continueSource()
+{
+    QByteArray part;
+    const BodySource::State state = m_source->read(part);
+    m_sourceWaits = state == BodySource::State::Waiting;
+    if (state == BodySource::State::Failed) {
+        close();
+        return;
+    }
+    sendPart({}, std::move(part));
+    if (state != BodySource::State::Complete || isClosed())
+        return;
+    m_source.reset();
+    if (!m_http10)
+        m_outgoing.add({}, {}, "0\r\n\r\n");
+    transmit();
+}
+
+void HttpConnection::resumeSource()
+{
+    if (!m_source || !std::exchange(m_sourceWaits, false) || !m_outgoing.isEmpty())
+        return;
+    setDeadline(m_worker.m_budget.limits.requestTimeoutMs);
+    watch(EPOLLOUT);
 }
 
 /// Limits how long the kernel retries if the client's machine or network has failed. The default is a quarter of an
@@ -491,9 +539,9 @@ void HttpConnection::setTcpUserTimeout() const
 bool HttpConnection::isBeyondBudget(const Response &response) const
 {
     const HttpBudget &budget = m_worker.m_budget;
-    return response.body.size() > outputFree && !m_headOnly
-        && budget.outputBuffered.load(std::memory_order_relaxed) + response.body.size()
-        > budget.limits.maxOutputBuffered;
+    const qint64 size = m_source ? std::min(sourceCharge, budget.limits.maxOutputBuffered / 2) : response.body.size();
+    return size > outputFree && !m_headOnly
+        && budget.outputBuffered.load(std::memory_order_relaxed) + size > budget.limits.maxOutputBuffered;
 }
 
 void HttpConnection::startSending(QByteArray head, QByteArray body)
@@ -522,6 +570,8 @@ void HttpConnection::transmit()
     const quint32 orLeaves = m_state == State::Streaming ? EPOLLRDHUP : 0U;
     if (outcome == Outgoing::Outcome::Some)
         watch(EPOLLOUT | orLeaves);
+    else if (m_source) // EPOLLOUT: other connections come before the next part.
+        watch(m_sourceWaits ? 0U : EPOLLOUT);
     else if (m_state == State::Streaming)
         watch(orLeaves); // Input waits in the kernel in the meantime.
     else
@@ -530,7 +580,7 @@ void HttpConnection::transmit()
 
 void HttpConnection::chargeOutput()
 {
-    const qint64 more = m_outgoing.left() - m_outputCharged;
+    const qint64 more = m_outgoing.left() + (m_source ? sourceCharge : 0) - m_outputCharged;
     if (more == 0)
         return;
     m_outputCharged += more;
@@ -545,7 +595,9 @@ void HttpConnection::chargeOutput()
 /// The client can receive more data.
 void HttpConnection::onWritable()
 {
-    if (m_state == State::Sending || m_state == State::Streaming)
+    if (m_source && m_outgoing.isEmpty() && !m_sourceWaits)
+        continueSource();
+    else if (m_state == State::Sending || m_state == State::Streaming)
         transmit();
     else
         watch(m_watched & ~static_cast<quint32>(EPOLLOUT)); // Otherwise epoll would report it again and again.
@@ -638,7 +690,8 @@ void HttpConnection::linger()
 
 void HttpConnection::checkDeadline(Clock::time_point now)
 {
-    const bool waitsForApi = m_state == State::Handling || (m_state == State::Streaming && m_outgoing.isEmpty());
+    const bool waitsForApi = m_state == State::Handling
+        || ((m_state == State::Streaming || (m_source && m_sourceWaits)) && m_outgoing.isEmpty());
     if (waitsForApi || now < m_deadline)
         return;
     // A connection that has yielded continues when the client can receive data, which never happens if it does not
@@ -672,6 +725,7 @@ void HttpConnection::close()
     if (isClosed())
         return;
     m_channel.close();
+    m_source.reset();
     m_responder.reset();
     if (m_state == State::Streaming)
         m_worker.m_metrics.streamsEnded.add();

@@ -33,7 +33,7 @@ class HttpWorker;
 ///     sent (RFC 9112, 9.3.2: requests that change state must not be reordered). Pipelined requests wait in the kernel,
 ///     so TCP slows the client down.
 ///  2. A connection holds at most one unfinished request (bounded by maxBody and twice maxHead) and one response, or
-///     the unsent rest of one part of a stream.
+///     the unsent rest of one part of a stream or a BodySource.
 ///  3. When a client disconnects, its connection is removed at once, and a later response finds no connection with its
 ///     token. The RequestHandler is informed if it has not finished the response or the stream.
 ///  4. During a long poll or a stream, a connection has no buffers except for pipelined requests.
@@ -58,6 +58,7 @@ public:
     void answerLater(Response &&response);
     bool stream(const QByteArray &bytes); ///< HttpWorker::stream()
     void endStream(); ///< HttpWorker::endStream()
+    void resumeSource(); ///< Reply::resume()
 
     /// Refuses a request and reads no more requests. request: the received beginning of the refused request; the
     /// response to a HEAD has no body.
@@ -102,6 +103,8 @@ private:
     [[nodiscard]] std::optional<Problem> refusal(const RequestHead &head);
     [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body);
     void send(Response &&response);
+    void beginSource(Response &response);
+    void continueSource();
     void setTcpUserTimeout() const;
     [[nodiscard]] bool isBeyondBudget(const Response &response) const;
     void startSending(QByteArray head, QByteArray body);
@@ -153,6 +156,8 @@ private:
 
     // The response
     Outgoing m_outgoing;
+    std::unique_ptr<BodySource> m_source; ///< Makes the rest of the body.
+    bool m_sourceWaits = false;
     qint64 m_outputCharged = 0;
     qsizetype m_lingered = 0; ///< Bytes that were discarded.
 

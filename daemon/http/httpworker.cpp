@@ -131,6 +131,12 @@ void HttpWorker::endStream(quint64 token)
         connection->second->endStream();
 }
 
+void HttpWorker::resumeSource(quint64 token)
+{
+    if (const auto connection = m_connections.find(token); connection != m_connections.end())
+        connection->second->resumeSource();
+}
+
 void HttpWorker::run()
 {
     m_handler = m_makeHandler(*this);

@@ -89,6 +89,7 @@ public:
     bool stream(quint64 token, const QByteArray &bytes);
     /// Ends a stream after all its data, including buffered data. Its connection can then serve the next request.
     void endStream(quint64 token);
+    void resumeSource(quint64 token); ///< Reply::resume()
 
 private:
     friend class HttpConnection;

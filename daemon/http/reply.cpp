@@ -51,4 +51,9 @@ void Reply::post(std::function<std::optional<Response>()> &&respond) const
     });
 }
 
+void Reply::resume() const
+{
+    m_mailbox->post([reply = *this] { reply.m_mailbox->m_worker->resumeSource(reply.m_token); });
+}
+
 } // namespace nesoi

@@ -45,7 +45,7 @@ private:
 /// The way to a client whose response follows later. One of its copies sends it, once. Nothing is sent if the client
 /// has disconnected meanwhile.
 ///
-/// Threads: post() and the result of then() can be called from any thread, the rest on the worker's thread.
+/// Threads: post(), resume() and the result of then() can be called from any thread, the rest on the worker's thread.
 /// RequestHandler::handle() must return its own response instead of calling send().
 class Reply
 {
@@ -62,6 +62,8 @@ public:
     [[nodiscard]] bool isCancelled() const;
     /// Makes the worker call a function soon, and send the response that it returns, if any.
     void post(std::function<std::optional<Response>()> &&respond) const;
+    /// Makes the worker read the response's BodySource again after it has said Waiting.
+    void resume() const;
 
     /// Returns a callback for another thread, which passes its argument to this function like post().
     template <typename Respond>

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "http/bodysource.h"
 #include "resource/problem.h"
 
 #include <QByteArray>
@@ -29,6 +30,7 @@ struct Response {
     /// HTTP/1.0: until the connection closes.)
     bool isStream = false;
     bool isPrivate = false; ///< Caches that several clients share must not store it.
+    BodySourceFactory source{}; ///< If set, it makes the body.
 
     [[nodiscard]] static Response of(const Problem &problem);
     /// Like of(), but with the header fields that a 401, a 415 and a 503 need.

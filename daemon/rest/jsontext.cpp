@@ -30,14 +30,4 @@ QByteArray toArray(const QByteArrayList &texts)
     return out.append("\n]\n");
 }
 
-void appendIndented(QByteArray &out, QByteArrayView text)
-{
-    text = text.chopped(1);
-    for (qsizetype lineEnd = text.indexOf('\n'); lineEnd >= 0; lineEnd = text.indexOf('\n')) {
-        out.append(text.first(lineEnd + 1)).append("  ");
-        text = text.sliced(lineEnd + 1);
-    }
-    out.append(text);
-}
-
 } // namespace nesoi

@@ -5,7 +5,6 @@
 
 #include <QByteArray>
 #include <QByteArrayList>
-#include <QByteArrayView>
 
 class QJsonObject;
 
@@ -17,8 +16,5 @@ namespace nesoi
 
 /// Returns an array of these texts, in the layout of all responses.
 [[nodiscard]] QByteArray toArray(const QByteArrayList &texts);
-
-/// Appends JSON text one level deeper: without its final newline, and with two more spaces before each line.
-void appendIndented(QByteArray &out, QByteArrayView text);
 
 } // namespace nesoi

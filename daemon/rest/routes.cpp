@@ -43,7 +43,7 @@ constexpr auto routeTable = [] {
         {Get, "/{resource}/history", Access::Resource, getVersions},
         {Get, "/{resource}/history/{version}", Access::Resource, getVersion, 0, "/{resource}/history"},
         {Get, "/history", Access::History, getHistory},
-        {Get, "/export", Access::WholeSelection, getExport},
+        {Get, "/export", Access::WholeSelection, getExportFile},
         {Post, "/import", Access::SomeWrite, postImport, large},
         {Get, "/search", Access::Selection, getSearch},
         {Get, "/cluster", Access::AnyToken, getCluster},

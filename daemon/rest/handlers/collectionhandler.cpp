@@ -5,7 +5,6 @@
 
 #include "resource/canonicaljson.h"
 #include "rest/handlers/recordhandler.h"
-#include "rest/jsontext.h"
 
 #include <algorithm>
 

@@ -86,6 +86,7 @@ std::optional<Response> getOpenApi(const ApiCall &call);
 std::optional<Response> getLiveness(const ApiCall &call);
 std::optional<Response> getReadiness(const ApiCall &call);
 // Each in a file of its own
+std::optional<Response> getExportFile(const ApiCall &call);
 std::optional<Response> postImport(const ApiCall &call);
 std::optional<Response> getSearch(const ApiCall &call);
 std::optional<Response> getCluster(const ApiCall &call);
