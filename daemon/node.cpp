@@ -287,7 +287,7 @@ void Node::Private::join()
                                                          .seeds = options.seeds},
                                              std::move(transport), store, *writer, clock);
     compare = std::make_unique<CompareServer>(options.cluster, store);
-    history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security);
+    history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security, *writer);
     liveness = std::make_unique<Liveness>(
         store, livenessClocks(),
         Liveness::Reaper{.isLeader = [this] { return gossip->view()->isLeading(); },

@@ -7,6 +7,7 @@
 #include "discovery/dnsserver.h"
 #include "gossip/clusterlogger.h"
 #include "gossip/gossipservice.h"
+#include "history/historyservice.h"
 #include "hooks/hookservice.h"
 #include "rest/routes.h"
 
@@ -138,6 +139,8 @@ void addReplication(const NodeContext &node, MetricsText &text)
                 double(node.unreadable.count()));
     text.single("nesoi_store_collected_total", "counter", "Tombstones that were dropped for good.",
                 double(writer.collected));
+    text.single("nesoi_history_copied", "gauge", "1 once this node has copied the history of the other members.",
+                node.history.isCopied());
 }
 
 void addStore(const NodeContext &node, MetricsText &text)
