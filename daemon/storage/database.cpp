@@ -77,6 +77,17 @@ std::optional<qint64> Database::integer(const char *sql)
     return query.integer(0);
 }
 
+std::optional<QString> Database::findDamage()
+{
+    if (!run("PRAGMA cell_size_check = ON"))
+        return std::nullopt;
+    Statement quickCheck(handle(), "PRAGMA quick_check(1)");
+    if (quickCheck.step() != SQLITE_ROW)
+        return std::nullopt;
+    const QByteArrayView finding = quickCheck.bytes(0);
+    return finding == "ok" ? QString() : QString::fromUtf8(finding);
+}
+
 void Database::rollBack()
 {
     if (sqlite3_get_autocommit(handle()) == 0)

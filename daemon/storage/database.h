@@ -32,6 +32,12 @@ public:
         const char *start = text.isNull() ? "" : text.data(); // A null pointer would be NULL.
         sqlite3_bind_text(m_statement.get(), parameter, start, int(text.size()), SQLITE_STATIC);
     }
+    /// Binds NULL if there are no bytes.
+    void bindBlob(int parameter, QByteArrayView bytes)
+    {
+        const char *start = bytes.isEmpty() ? nullptr : bytes.data();
+        sqlite3_bind_blob(m_statement.get(), parameter, start, int(bytes.size()), SQLITE_STATIC);
+    }
     void bindZeros(int parameter, int bytes) { sqlite3_bind_zeroblob(m_statement.get(), parameter, bytes); }
 
     /// Returns SQLITE_ROW, SQLITE_DONE or an error.
@@ -67,6 +73,9 @@ public:
     [[nodiscard]] bool run(const char *sql);
     /// Returns the integer in the first row and column of a query's result, or nothing if there is an error or no row.
     [[nodiscard]] std::optional<qint64> integer(const char *sql);
+    /// Returns what is wrong with the structure of the file, such as wrongly linked pages; an empty text if it is
+    /// sound; or nothing if there is an error.
+    [[nodiscard]] std::optional<QString> findDamage();
     /// Rolls back the open transaction, if any. (After an I/O error SQLite may already have done that.)
     void rollBack();
 

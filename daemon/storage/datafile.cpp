@@ -3,6 +3,7 @@
 
 #include "storage/datafile.h"
 
+#include "storage/descriptor.h"
 #include "storage/schema.h"
 
 #include <QFile>
@@ -31,26 +32,6 @@ constexpr QByteArrayView sqliteMagic("SQLite format 3\0", 16);
 constexpr qsizetype headerSize = 100;
 constexpr qsizetype userVersionOffset = 60;
 constexpr qsizetype applicationIdOffset = 68;
-
-class Descriptor
-{
-public:
-    Descriptor(const QString &file, int flags)
-        : m_descriptor(::open(QFile::encodeName(file).constData(), flags | O_CLOEXEC))
-    {
-    }
-    ~Descriptor()
-    {
-        if (m_descriptor >= 0)
-            ::close(m_descriptor);
-    }
-    Q_DISABLE_COPY_MOVE(Descriptor)
-
-    [[nodiscard]] int get() const { return m_descriptor; }
-
-private:
-    int m_descriptor;
-};
 
 std::optional<StorageError> sync(const QString &fileOrFolder)
 {

@@ -3,33 +3,69 @@
 
 #include "storage/history.h"
 
-#include <QHash>
+#include <QHashFunctions>
 #include <QHashSeed>
 
 #include <algorithm>
+#include <limits>
+#include <queue>
+#include <tuple>
 
 namespace nesoi
 {
 
-namespace
+struct History::Candidate {
+    /// In the order of deletion.
+    enum Group : quint8 { BeyondLimits, Ordinary, LastText, ProtectedLastText };
+
+    quint64 resource; ///< The hashes of its subject and its path.
+    quint32 row; ///< Index in m_rows.
+    quint32 order = 0; ///< Within its group.
+    quint32 age = 0; ///< Number of newer rows of its resource.
+    Group group = Ordinary;
+};
+
+struct History::Subject {
+    std::span<Candidate> rest; ///< In the order of deletion; never empty.
+    qint64 bytes = 0; ///< Of the rest.
+
+    /// Returns whether the other one loses a row first.
+    bool operator<(const Subject &other) const { return urgency() < other.urgency(); }
+    [[nodiscard]] std::tuple<bool, qint64, qint64> urgency() const
+    {
+        return {rest.front().group != Candidate::ProtectedLastText, bytes, -qint64(rest.front().order)};
+    }
+};
+
+void History::add(const Record &record, qint64 bytes, const Record &current)
 {
-
-constexpr qint64 maxRowBytes = (qint64(1) << 31) - 1;
-
-/// How many groups of rows there are, in the order of deletion.
-constexpr size_t groups = 3;
-
-} // namespace
-
-void History::add(const Record &record, qint64 bytes)
-{
-    const auto size = std::min(bytes, maxRowBytes);
     // The seed is different in each process, so no client can choose a path with the same hash as another one.
+    const size_t seed = QHashSeed::globalSeed();
     m_rows.push_back({.sequence = qint64(record.sequence),
-                      .path = quint32(qHash(record.pathText(), QHashSeed::globalSeed())),
-                      .bytes = quint32(size) & quint32(maxRowBytes),
-                      .isHost = record.pathKind() == ResourcePath::Kind::Host});
-    m_bytes += size;
+                      .time = record.time,
+                      .subject = quint32(qHash(record.path().subject(), seed)),
+                      .path = quint32(qHash(record.pathText(), ~seed)),
+                      .bytes = quint32(std::min<qint64>(bytes, std::numeric_limits<quint32>::max())),
+                      .isTombstone = record.isTombstone(),
+                      .wasDeleted = current.kind == Record::Kind::Tombstone});
+    m_bytes += m_rows.back().bytes;
+}
+
+std::vector<qint64> History::candidatesFor(std::span<const RecordPointer> records) const
+{
+    std::vector<HybridTime> times;
+    for (const RecordPointer &record : records)
+        times.push_back(record->time);
+    std::ranges::sort(times);
+    std::vector<qint64> sequences;
+    for (const std::vector<Row> *rows : {&m_rows, &m_excess}) {
+        for (const Row &row : *rows) {
+            if (std::ranges::binary_search(times, row.time))
+                sequences.push_back(row.sequence);
+        }
+    }
+    std::ranges::sort(sequences);
+    return sequences;
 }
 
 std::vector<qint64> History::excess(qint64 budget, size_t maxRows)
@@ -51,41 +87,70 @@ void History::removeExcess(size_t rows)
     }
 }
 
+/// Puts the rows of one subject into the order of deletion. candidates: by resource, and the newest first.
+History::Subject History::rank(std::span<Candidate> candidates, qint64 budget) const
+{
+    Subject subject{.rest = candidates};
+    const Candidate *newer = nullptr;
+    qint64 resourceBytes = 0;
+    for (Candidate &candidate : candidates) {
+        const Row &row = m_rows[candidate.row];
+        if (newer && newer->resource != candidate.resource)
+            newer = nullptr;
+        subject.bytes += row.bytes;
+        resourceBytes = (newer ? resourceBytes : 0) + row.bytes;
+        candidate.age = newer ? newer->age + 1 : 0;
+        candidate.order = newer ? std::min(newer->order, candidate.row) : candidate.row;
+        // Two nodes may have deleted the resource at the same time. Then a tombstone follows the last text.
+        if (row.wasDeleted && (!newer || (newer->group == Candidate::LastText && m_rows[newer->row].isTombstone)))
+            candidate.group = Candidate::LastText;
+        else if (newer && (candidate.age >= maxVersions || resourceBytes > budget / 4))
+            candidate.group = Candidate::BeyondLimits;
+        newer = &candidate;
+    }
+    std::ranges::sort(candidates, {}, [](const Candidate &one) { return std::tuple(one.group, one.order, ~one.age); });
+
+    qint64 protectedBytes = 0;
+    for (auto last = candidates.rbegin(); last != candidates.rend() && last->group == Candidate::LastText; ++last) {
+        if (protectedBytes >= budget / 16)
+            break;
+        protectedBytes += m_rows[last->row].bytes;
+        last->group = Candidate::ProtectedLastText;
+    }
+    return subject;
+}
+
 /// Chooses more rows than necessary, because this visits all rows.
 void History::chooseExcess(qint64 budget)
 {
-    struct Usage {
-        quint32 rows = 0;
-        qint64 bytes = 0;
-    };
-    QHash<quint32, Usage> usages;
-    std::vector<quint8> groupOf(m_rows.size());
-    for (size_t i = m_rows.size(); i-- > 0;) {
-        const Row &row = m_rows[i];
-        Usage &usage = usages[row.path];
-        usage.bytes += row.bytes;
-        const bool isBeyondLimits = ++usage.rows > maxVersions || (usage.rows > 1 && usage.bytes > budget / 4);
-        groupOf[i] = isBeyondLimits ? 0 : row.isHost ? 1 : 2;
+    std::vector<Candidate> candidates;
+    candidates.reserve(m_rows.size());
+    for (const Row &row : m_rows)
+        candidates.push_back({.resource = quint64(row.subject) << 32 | row.path, .row = quint32(candidates.size())});
+    std::ranges::sort(candidates, [this](const Candidate &one, const Candidate &other) {
+        return one.resource != other.resource ? one.resource < other.resource
+                                              : m_rows[one.row].time > m_rows[other.row].time;
+    });
+    std::priority_queue<Subject> subjects;
+    for (auto begin = candidates.begin(); begin != candidates.end();) {
+        const auto isOther = [&](const Candidate &one) { return one.resource >> 32 != begin->resource >> 32; };
+        const auto end = std::find_if(begin, candidates.end(), isOther);
+        subjects.push(rank({begin, end}, budget));
+        begin = end;
     }
 
-    const qint64 target = budget - budget / 8;
-    qint64 rest = m_bytes;
-    for (quint8 group = 0; group < groups && rest > target; ++group) {
-        for (size_t i = 0; i < m_rows.size() && rest > target; ++i) {
-            if (groupOf[i] != group)
-                continue;
-            rest -= m_rows[i].bytes;
-            groupOf[i] = groups;
-            m_excess.push_back(m_rows[i]);
-        }
+    for (qint64 rest = m_bytes; rest > budget - budget / 8;) {
+        const Subject subject = subjects.top();
+        subjects.pop();
+        Row &row = m_rows[subject.rest.front().row];
+        rest -= row.bytes;
+        m_excess.push_back(row);
+        row.sequence = 0;
+        if (subject.rest.size() > 1)
+            subjects.push({subject.rest.subspan(1), subject.bytes - row.bytes});
     }
     std::ranges::reverse(m_excess);
-    size_t kept = 0;
-    for (size_t i = 0; i < m_rows.size(); ++i) {
-        if (groupOf[i] != groups)
-            m_rows[kept++] = m_rows[i];
-    }
-    m_rows.resize(kept);
+    std::erase_if(m_rows, [](const Row &row) { return row.sequence == 0; });
 }
 
 qsizetype History::remove(const std::vector<qint64> &sequences)

@@ -14,21 +14,27 @@ namespace nesoi
 {
 
 /// The rows of the log that a later write has superseded, and the order in which they are deleted if they need more
-/// space than allowed:
+/// space than allowed.
 ///
-///  1. what a resource has beyond its own limits: maxVersions rows, and a quarter of the space
-///  2. rows of hosts
-///  3. all others
+/// The next row always comes from the subject that uses the most space (ResourcePath::subject()). So a subject can push
+/// out only the history of those that use more. Within a subject, the order is:
 ///
-/// Within each group, the row that was superseded first comes first. So the text that was replaced last is kept
-/// longest, no matter how old it is.
+///  1. what a resource has beyond maxVersions rows or a quarter of the space
+///  2. other rows, except for:
+///  3. the last texts of deleted resources
+///
+/// Within each group, the row that was superseded first comes first. But a version never comes before an older one of
+/// its resource. Last texts stay until no subject has other rows, as far as those of a subject fit into a sixteenth of
+/// the space. Hosts with `ttl` and `reap` come and go all the time, so their last texts are ordinary rows.
 class History
 {
 public:
     static constexpr quint32 maxVersions = 100; ///< Of one resource, if there is no space for more.
 
-    /// record: its sequence is set. bytes: size of the row.
-    void add(const Record &record, qint64 bytes);
+    /// record: its sequence is set. bytes: size of the row. current: the current record of its path.
+    void add(const Record &record, qint64 bytes, const Record &current);
+    /// Returns the rows that may contain one of these versions, in ascending order. It visits all rows.
+    [[nodiscard]] std::vector<qint64> candidatesFor(std::span<const RecordPointer> records) const;
 
     /// Returns the next rows to delete, at most maxRows; none if all rows fit into the budget. They are counted until
     /// removeExcess().
@@ -48,10 +54,16 @@ private:
     /// There may be hundreds of thousands, so it is small.
     struct Row {
         qint64 sequence;
-        quint32 path; ///< A hash. Two resources with the same one share their limits.
-        quint32 bytes : 31;
-        quint32 isHost : 1;
+        HybridTime time;
+        quint32 subject; ///< A hash. Two subjects with the same one share their space.
+        quint32 path; ///< Another hash.
+        quint32 bytes;
+        bool isTombstone;
+        bool wasDeleted; ///< Its resource was deleted when the row was added.
     };
+    struct Candidate;
+    struct Subject;
+    [[nodiscard]] Subject rank(std::span<Candidate> candidates, qint64 budget) const;
     void chooseExcess(qint64 budget);
 
     std::vector<Row> m_rows; ///< In the order in which they were superseded.

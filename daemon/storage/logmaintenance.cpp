@@ -86,7 +86,7 @@ void LogMaintenance::noteBatch(Time now, bool swept)
 
 void LogMaintenance::boundHistory()
 {
-    if (!m_disk.isFailing() && m_log.mustPrune())
+    while (!m_disk.isFailing() && m_log.mustPrune())
         prune();
 }
 

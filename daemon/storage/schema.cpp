@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include <zlib.h>
 
@@ -18,7 +19,7 @@ namespace
 
 using namespace Qt::StringLiterals;
 
-constexpr char tables[] = R"(
+constexpr char tablesOf10[] = R"(
 CREATE TABLE log(
     seq INTEGER PRIMARY KEY,
     time INTEGER NOT NULL,
@@ -55,6 +56,7 @@ CREATE TABLE checkpoint(
     checksum INTEGER NOT NULL) WITHOUT ROWID;
 CREATE TABLE running(period INTEGER PRIMARY KEY, seq INTEGER NOT NULL);
 )";
+constexpr char addedIn11[] = "ALTER TABLE log ADD COLUMN fields BLOB;";
 
 uLong crc(uLong sum, QByteArrayView bytes)
 {
@@ -78,11 +80,31 @@ qint64 checksumOf(std::span<const qint64> numbers, QByteArrayView text = {})
     return qint64(sum);
 }
 
-/// The values of the table meta except for the checksum, in the order of their keys.
-std::array<qint64, 6> numbersOf(const Meta &meta)
+using MetaValues = std::map<QByteArray, qint64>;
+
+/// Returns the checksum of the table meta.
+qint64 checksumOf(const MetaValues &values)
 {
-    return {meta.deletedRows,  qint64(meta.generation), meta.hasClusterKey,
-            meta.lastSequence, qint64(meta.node.value), meta.notedTime};
+    uLong sum = crc32(0, nullptr, 0);
+    for (const auto &[key, value] : values)
+        sum = crc(sum, quint64(value));
+    return qint64(sum);
+}
+
+/// Returns the rows of the table meta, except for the checksum.
+MetaValues valuesOf(const Meta &meta, int version)
+{
+    MetaValues values{{"deleted_rows", meta.deletedRows},   {"generation", qint64(meta.generation)},
+                      {"has_key", meta.hasClusterKey},      {"last_seq", meta.lastSequence},
+                      {"node_id", qint64(meta.node.value)}, {"noted_time", meta.notedTime}};
+    if (version > 10) {
+        values["history_copied"] = meta.bounds.isCopied;
+        values["history_forgotten"] = qint64(meta.bounds.forgotten.ticks);
+        values["history_forgotten_hosts"] = qint64(meta.bounds.forgottenHosts.ticks);
+        values["history_oldest"] = qint64(meta.bounds.oldest.ticks);
+        values["history_since"] = qint64(meta.bounds.since.ticks);
+    }
+    return values;
 }
 
 /// The columns of the table checkpoint between hook and others.
@@ -104,14 +126,24 @@ CheckpointNumbers numbersOf(const Checkpoint &checkpoint)
 
 bool create(Database &database)
 {
-    const QByteArray stamps = "PRAGMA application_id = " + QByteArray::number(applicationId)
-        + "; PRAGMA user_version = " + QByteArray::number(currentVersion);
-    return database.run(stamps.constData()) && database.run(tables);
+    const QByteArray stamp = "PRAGMA application_id = " + QByteArray::number(applicationId);
+    return database.run(stamp.constData()) && database.run(tablesOf10) && upgradeFrom10(database);
+}
+
+bool upgradeFrom10(Database &database)
+{
+    const QByteArray stamp = "PRAGMA user_version = " + QByteArray::number(currentVersion);
+    return database.run(addedIn11) && database.run(stamp.constData());
+}
+
+QByteArray tablesOf(int version)
+{
+    return QByteArray(tablesOf10) + (version == 10 ? "" : addedIn11);
 }
 
 std::optional<StorageError> refuseVersion(const QString &file, qint64 found)
 {
-    if (found == currentVersion)
+    if (found == currentVersion || found == 10)
         return std::nullopt;
     if (found > currentVersion)
         return StorageError{
@@ -126,30 +158,43 @@ std::optional<StorageError> refuseVersion(const QString &file, qint64 found)
     return StorageError{u"%1 has schema version %2, which there never was: restore a backup."_s.arg(file).arg(found)};
 }
 
-std::optional<Meta> readMeta(Database &database)
+std::optional<Meta> readMeta(Database &database, int version)
 {
-    std::array<qint64, 7> values{};
-    Statement row(database.handle(), "SELECT value FROM meta WHERE key <> 'probe' ORDER BY key");
-    for (qint64 &value : values) {
-        if (row.step() != SQLITE_ROW)
-            return std::nullopt;
-        value = row.integer(0);
-    }
-    const auto &[checksum, deletedRows, generation, hasKey, lastSequence, node, notedTime] = values;
-    const Meta meta{NodeId{quint64(node)}, quint64(generation), lastSequence, deletedRows, notedTime, hasKey != 0};
-    return node != 0 && checksum == checksumOf(numbersOf(meta)) ? std::optional(meta) : std::nullopt;
+    MetaValues values;
+    Statement row(database.handle(), "SELECT substr(key, 1, 100), value FROM meta WHERE key <> 'probe' LIMIT 100");
+    while (row.step() == SQLITE_ROW)
+        values[row.bytes(0).toByteArray()] = row.integer(1);
+    const qint64 checksum = values["checksum"];
+    values.erase("checksum");
+    const MetaValues stored = values;
+    const auto time = [&values](const char *key) { return HybridTime{quint64(values[key])}; };
+    Meta meta{.node = {quint64(values["node_id"])},
+              .generation = quint64(values["generation"]),
+              .lastSequence = values["last_seq"],
+              .deletedRows = values["deleted_rows"],
+              .notedTime = values["noted_time"],
+              .hasClusterKey = values["has_key"] != 0};
+    if (version > 10)
+        meta.bounds = {.since = time("history_since"),
+                       .oldest = time("history_oldest"),
+                       .forgotten = time("history_forgotten"),
+                       .forgottenHosts = time("history_forgotten_hosts"),
+                       .isCopied = values["history_copied"] != 0};
+    const bool isIntact = stored == valuesOf(meta, version) && checksum == checksumOf(stored);
+    return isIntact && meta.node.value != 0 ? std::optional(meta) : std::nullopt;
 }
 
 bool writeMeta(Database &database, const Meta &meta)
 {
-    Statement update(database.handle(),
-                     "INSERT OR REPLACE INTO meta VALUES('deleted_rows', ?1), ('generation', ?2), ('has_key', ?3), "
-                     "('last_seq', ?4), ('node_id', ?5), ('noted_time', ?6), ('checksum', ?7)");
-    const auto numbers = numbersOf(meta);
-    for (int i = 0; i < int(numbers.size()); ++i)
-        update.bind(i + 1, numbers[size_t(i)]);
-    update.bind(int(numbers.size()) + 1, checksumOf(numbers));
-    return update.run();
+    MetaValues values = valuesOf(meta, currentVersion);
+    const qint64 checksum = checksumOf(values);
+    values["checksum"] = checksum;
+    Statement update(database.handle(), "INSERT OR REPLACE INTO meta VALUES(?1, ?2)");
+    return std::ranges::all_of(values, [&update](const MetaValues::value_type &entry) {
+        update.bind(1, QByteArrayView(entry.first));
+        update.bind(2, entry.second);
+        return update.run();
+    });
 }
 
 std::vector<NetworkAddress> readMembers(Database &database)
@@ -238,6 +283,11 @@ bool addLastRow(Database &database, qint64 sequence, qint64 max)
     return insert.run() && remove.run();
 }
 
+QByteArray selectRowsOf(int version)
+{
+    return version == 10 ? QByteArray(selectRows).replace("fields", "NULL") : QByteArray(selectRows);
+}
+
 Row readRow(const Statement &statement)
 {
     return {.sequence = statement.integer(0),
@@ -249,17 +299,18 @@ Row readRow(const Statement &statement)
             .path = statement.bytes(6),
             .client = statement.bytes(7),
             .body = statement.bytes(8),
-            .checksum = statement.integer(9)};
+            .checksum = statement.integer(9),
+            .fields = statement.bytes(10)};
 }
 
 Record *toRecord(const Row &row)
 {
     const std::optional<ResourcePath> path = ResourcePath::fromRecordText(row.path);
-    if (!path || row.client.size() > Record::maxClientSize || row.kind < qint64(Record::Kind::Value)
-        || row.kind > qint64(Record::Kind::ShortLivedTombstone))
+    if (!path || row.client.size() > Record::maxClientSize || row.fields.size() > Record::maxFieldsSize
+        || row.kind < qint64(Record::Kind::Value) || row.kind > qint64(Record::Kind::ShortLivedTombstone))
         return nullptr;
     Record *record = Record::create(*path, row.time, row.author, Record::Kind(row.kind), row.body, row.changedAt,
-                                    row.client, row.replaces);
+                                    row.client, row.replaces, row.fields);
     record->sequence = quint64(row.sequence);
     return record;
 }
@@ -274,7 +325,8 @@ Row toRow(const Record &record, qint64 sequence)
             .kind = qint64(record.kind),
             .path = record.pathText(),
             .client = record.client(),
-            .body = record.body()};
+            .body = record.body(),
+            .fields = record.fields()};
 }
 
 void bindRow(Statement &statement, const Row &row)
@@ -286,6 +338,7 @@ void bindRow(Statement &statement, const Row &row)
     for (const QByteArrayView text : {row.path, row.client, row.body})
         statement.bind(++column, text);
     statement.bind(++column, qint64(checksumOf(row)));
+    statement.bindBlob(++column, row.fields);
 }
 
 quint32 checksumOf(const Row &row)
@@ -300,7 +353,34 @@ quint32 checksumOf(const Row &row)
     uLong sum = crc(crc32(0, nullptr, 0), QByteArrayView(numbers, sizeof(numbers)));
     for (const QByteArrayView text : {row.path, row.client})
         sum = crc(crc(sum, text), QByteArrayView("", 1));
-    return quint32(crc(sum, row.body));
+    sum = crc(sum, row.body);
+    return quint32(row.fields.isEmpty() ? sum : crc(crc(sum, row.fields), quint64(row.fields.size())));
+}
+
+Result<Record *, QString> LogCheck::read(const Statement &statement)
+{
+    const Row row = readRow(statement);
+    const auto where = [&row] {
+        constexpr qsizetype maxShown = 300;
+        const QByteArray path = row.path.first(std::min(row.path.size(), maxShown)).toByteArray();
+        return u"row %1, %2"_s.arg(row.sequence).arg(QString::fromLatin1(path.toPercentEncoding("/")));
+    };
+    if (checksumOf(row) != row.checksum || row.sequence <= m_lastSequence)
+        return QString(where() + u", is not what was written"_s);
+    Record *record = toRecord(row);
+    if (!record)
+        return QString(where() + u", is nothing that this nesoid knows"_s);
+    m_lastSequence = row.sequence;
+    ++m_rows;
+    return record;
+}
+
+std::optional<QString> LogCheck::finish(const Meta &meta)
+{
+    m_lastSequence = std::max(m_lastSequence, meta.lastSequence);
+    if (m_lastSequence - m_rows != meta.deletedRows)
+        return u"rows of the log are missing"_s;
+    return std::nullopt;
 }
 
 } // namespace nesoi::schema

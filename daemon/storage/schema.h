@@ -4,7 +4,9 @@
 #pragma once
 
 #include "hooks/checkpoint.h"
+#include "result.h"
 #include "storage/database.h"
+#include "storage/historybounds.h"
 #include "store/record.h"
 
 #include <optional>
@@ -16,10 +18,14 @@ namespace nesoi::schema
 {
 
 constexpr qint32 applicationId = 0x4e65736f; ///< "Neso" in the header of the file.
-constexpr int currentVersion = 10; ///< The user_version that this program writes.
+constexpr int currentVersion = 11; ///< The user_version that this program writes.
 
 /// Creates the tables of a new database, in the open transaction.
 [[nodiscard]] bool create(Database &database);
+/// Turns the tables of version 10 into those of the current version, in the open transaction. It rewrites no row.
+[[nodiscard]] bool upgradeFrom10(Database &database);
+/// Returns the statements that create the tables of a version that this program accepts.
+[[nodiscard]] QByteArray tablesOf(int version);
 
 /// Returns why this program refuses a file of this version, or nothing if it accepts it.
 [[nodiscard]] std::optional<StorageError> refuseVersion(const QString &file, qint64 found);
@@ -33,10 +39,11 @@ struct Meta {
     qint64 deletedRows = 0;
     qint64 notedTime = 0; ///< Microseconds since 1970; 0: never noted.
     bool hasClusterKey = false; ///< The last node with this file had one.
+    HistoryBounds bounds{};
 };
 
 /// Returns nothing if the table is incomplete or its checksum does not match.
-[[nodiscard]] std::optional<Meta> readMeta(Database &database);
+[[nodiscard]] std::optional<Meta> readMeta(Database &database, int version);
 [[nodiscard]] bool writeMeta(Database &database, const Meta &meta);
 
 /// The addresses of other members: hints, without a checksum.
@@ -64,18 +71,38 @@ struct Row {
     QByteArrayView client;
     QByteArrayView body;
     qint64 checksum = 0; ///< As stored. toRow() does not set it.
+    QByteArrayView fields{};
 };
 /// Selects whole rows for readRow(). A condition or an order can follow.
 inline constexpr char selectRows[]
-    = "SELECT seq, time, author, changed_at, replaces, kind, path, client, body, checksum FROM log ";
+    = "SELECT seq, time, author, changed_at, replaces, kind, path, client, body, checksum, fields FROM log ";
+/// The same for any version that this program accepts.
+[[nodiscard]] QByteArray selectRowsOf(int version);
+/// Inserts the row of bindRow().
+inline constexpr char insertRow[] = "INSERT INTO log VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)";
 [[nodiscard]] Row readRow(const Statement &statement);
 /// Returns the record in a row, or null if this program does not know its path or kind. It is not shared yet.
 [[nodiscard]] Record *toRecord(const Row &row);
 [[nodiscard]] Row toRow(const Record &record, qint64 sequence);
-/// Binds the row to ?1, ?2, … in the order of the columns, and its checksum after them.
+/// Binds the row and its checksum to ?1, ?2, … in the order of the columns.
 void bindRow(Statement &statement, const Row &row);
 /// Returns the CRC-32 (zlib's) over seq, time, author, changed_at, replaces (8 bytes each, big-endian), kind (1 byte),
-/// path, a zero byte, client, a zero byte, body.
+/// path, a zero byte, client, a zero byte, body, and, if there are any, the fields and their size (8 bytes).
 [[nodiscard]] quint32 checksumOf(const Row &row);
+
+/// Checks all rows of the log, in the order of their seq.
+class LogCheck
+{
+public:
+    /// Returns the record in the next row, which is not shared yet, or what is wrong with the row.
+    [[nodiscard]] Result<Record *, QString> read(const Statement &statement);
+    /// Returns what is wrong with the log as a whole, after its last row.
+    [[nodiscard]] std::optional<QString> finish(const Meta &meta);
+    [[nodiscard]] qint64 lastSequence() const { return m_lastSequence; } ///< After finish(): also of deleted rows.
+
+private:
+    qint64 m_lastSequence = 0;
+    qint64 m_rows = 0;
+};
 
 } // namespace nesoi::schema

@@ -7,6 +7,7 @@
 #include "storage/datafile.h"
 #include "storage/filelock.h"
 #include "storage/history.h"
+#include "storage/migration.h"
 #include "storage/schema.h"
 
 #include <QFile>
@@ -18,6 +19,7 @@
 #include <condition_variable>
 #include <deque>
 #include <future>
+#include <map>
 #include <mutex>
 #include <vector>
 
@@ -49,7 +51,7 @@ constexpr char tuning[] = "PRAGMA synchronous = FULL;"
 
 qint64 rowBytes(const Record &record)
 {
-    return record.pathText().size() + record.body().size() + rowOverhead;
+    return record.pathText().size() + record.body().size() + record.fields().size() + rowOverhead;
 }
 
 qint64 fileSize(const QByteArray &file)
@@ -78,14 +80,10 @@ std::optional<StorageError> checkStructure(const QString &file, const QByteArray
     auto opened = Database::open(file, SQLITE_OPEN_READONLY, vfs);
     if (!opened)
         return opened.error();
-    Database database = *std::move(opened);
-    if (!database.run("PRAGMA cell_size_check = ON"))
-        return database.readError();
-    Statement quickCheck(database.handle(), "PRAGMA quick_check(1)");
-    if (quickCheck.step() != SQLITE_ROW)
-        return database.readError();
-    const QByteArrayView finding = quickCheck.bytes(0);
-    return finding == "ok" ? std::nullopt : std::optional(damaged(file, QString::fromUtf8(finding)));
+    const std::optional<QString> damage = opened->findDamage();
+    if (!damage)
+        return opened->readError();
+    return damage->isEmpty() ? std::nullopt : std::optional(damaged(file, *damage));
 }
 
 /// The loader of a check, which has no store.
@@ -137,21 +135,23 @@ NodeId randomNodeId()
 
 struct SqliteLog::Private {
     [[nodiscard]] std::optional<StorageError> openExisting(const QByteArray &vfs);
+    [[nodiscard]] std::optional<StorageError> readVersion();
     [[nodiscard]] std::optional<StorageError> read(const Settings &settings, const Loader &loader);
     [[nodiscard]] std::optional<StorageError> readMeta(const Settings &settings);
     [[nodiscard]] std::optional<StorageError> readRows(LoadedRecords &records);
-    [[nodiscard]] Result<Record *, StorageError> readRow(const Statement &statement);
     void noteChange(const RecordPointer &record, const Change &change);
-    [[nodiscard]] std::optional<StorageError> commitStart();
+    [[nodiscard]] std::optional<StorageError> commitStart(HybridTime now);
     void leaveNoTrace();
 
     void prepare();
     [[nodiscard]] bool begin() { return beginStatement.run(); }
     [[nodiscard]] std::optional<StorageError> commit(bool written);
+    [[nodiscard]] std::optional<StorageError> append(std::span<Record *const> records,
+                                                     const std::vector<qint64> &removed);
     [[nodiscard]] bool insert(const Record &record, qint64 sequence);
     [[nodiscard]] Result<std::vector<qint64>, StorageError> rowsUpTo(std::span<const RecordPointer> records);
     [[nodiscard]] bool remove(const std::vector<qint64> &sequences, schema::Meta &after);
-    [[nodiscard]] std::optional<StorageError> removeNow(const std::vector<qint64> &sequences);
+    [[nodiscard]] std::optional<StorageError> removeNow(const std::vector<qint64> &sequences, schema::Meta after);
     void noteRemoved(const schema::Meta &after);
     void overwriteTail();
 
@@ -165,6 +165,7 @@ struct SqliteLog::Private {
     Statement insertStatement;
     Statement deleteStatement;
 
+    int version = 0; // Of the schema, when the file was opened.
     schema::Meta meta;
     std::vector<quint64> lastRows;
     qint64 lastSequence = 0;
@@ -204,8 +205,10 @@ Result<std::unique_ptr<SqliteLog>, StorageError> SqliteLog::open(const Settings 
         error = d.openExisting(settings.vfs);
     if (!error)
         error = d.read(settings, loader);
+    if (!error && d.version != schema::currentVersion)
+        error = migrate(*d.database, d.file, d.version);
     if (!error)
-        error = d.commitStart();
+        error = d.commitStart(settings.now);
     if (error) {
         d.leaveNoTrace();
         return *error;
@@ -249,8 +252,7 @@ Result<SqliteLog::CheckReport, StorageError> SqliteLog::checkWhileInUse(const Se
     Database &database = d.database.emplace(*std::move(opened));
     if (!database.run("PRAGMA cell_size_check = ON; BEGIN"))
         return database.readError();
-    const std::optional<qint64> version = database.integer("PRAGMA user_version");
-    if (const auto error = version ? schema::refuseVersion(d.file, *version) : database.readError())
+    if (const auto error = d.readVersion())
         return *error;
     if (const auto error = d.read(settings, countAsCreated))
         return *error;
@@ -277,8 +279,16 @@ std::optional<StorageError> SqliteLog::Private::openExisting(const QByteArray &v
         return systemError(EACCES, file);
     if (!database->run(tuning) || !database->run("BEGIN IMMEDIATE"))
         return database->readError();
-    const std::optional<qint64> version = database->integer("PRAGMA user_version");
-    return version ? schema::refuseVersion(file, *version) : database->readError();
+    return readVersion();
+}
+
+std::optional<StorageError> SqliteLog::Private::readVersion()
+{
+    const std::optional<qint64> found = database->integer("PRAGMA user_version");
+    if (!found)
+        return database->readError();
+    version = int(*found);
+    return schema::refuseVersion(file, version);
 }
 
 /// Reads everything. Other threads load the records and check the file's structure meanwhile.
@@ -297,17 +307,12 @@ std::optional<StorageError> SqliteLog::Private::read(const Settings &settings, c
     auto error = readRows(records);
     records.put({});
     loading.get();
-    if (error)
-        return error;
-    lastSequence = std::max(lastSequence, meta.lastSequence);
-    if (counters.liveRows + history.rows() + qint64(outdated.size()) + meta.deletedRows != lastSequence)
-        return damaged(file, u"rows of the log are missing"_s);
-    return damage.get();
+    return error ? error : damage.get();
 }
 
 std::optional<StorageError> SqliteLog::Private::readMeta(const Settings &settings)
 {
-    const std::optional<schema::Meta> found = schema::readMeta(*database);
+    const std::optional<schema::Meta> found = schema::readMeta(*database, version);
     if (!found)
         return damaged(file, u"the table meta is not what was written"_s);
     meta = *found;
@@ -323,12 +328,13 @@ std::optional<StorageError> SqliteLog::Private::readMeta(const Settings &setting
 std::optional<StorageError> SqliteLog::Private::readRows(LoadedRecords &records)
 {
     LoadedRecords::Block block;
-    Statement row(database->handle(), (schema::selectRows + "ORDER BY seq"_ba).constData());
+    schema::LogCheck check;
+    Statement row(database->handle(), (schema::selectRowsOf(version) + "ORDER BY seq").constData());
     int result = row.step();
     for (; result == SQLITE_ROW; result = row.step()) {
-        auto record = readRow(row);
+        auto record = check.read(row);
         if (!record)
-            return record.error();
+            return damaged(file, record.error());
         block.emplace_back(*record);
         if (block.size() == LoadedRecords::blockSize)
             records.put(std::exchange(block, {}));
@@ -337,25 +343,16 @@ std::optional<StorageError> SqliteLog::Private::readRows(LoadedRecords &records)
         return database->readError();
     if (!block.empty())
         records.put(std::move(block));
+    if (const auto finding = check.finish(meta))
+        return damaged(file, *finding);
+    lastSequence = check.lastSequence();
     return std::nullopt;
 }
 
-/// Returns a new record, which is not shared yet.
-Result<Record *, StorageError> SqliteLog::Private::readRow(const Statement &statement)
+std::optional<StorageError> SqliteLog::Private::commitStart(HybridTime now)
 {
-    const schema::Row row = schema::readRow(statement);
-    const auto where = [&] { return u"row %1, %2"_s.arg(row.sequence).arg(QString::fromUtf8(row.path)); };
-    if (schema::checksumOf(row) != row.checksum || row.sequence <= lastSequence)
-        return damaged(file, where() + u", is not what was written"_s);
-    Record *record = schema::toRecord(row);
-    if (!record)
-        return damaged(file, where() + u", is nothing that this nesoid knows"_s);
-    lastSequence = row.sequence;
-    return record;
-}
-
-std::optional<StorageError> SqliteLog::Private::commitStart()
-{
+    if (meta.bounds.since == HybridTime::max)
+        meta.bounds.since = now;
     ++meta.generation;
     meta.lastSequence = lastSequence;
     if (!schema::writeMeta(*database, meta) || !database->run("DELETE FROM meta WHERE key = 'probe'")
@@ -388,35 +385,93 @@ void SqliteLog::Private::prepare()
     sqlite3 *handle = database->handle();
     beginStatement = Statement(handle, "BEGIN IMMEDIATE");
     commitStatement = Statement(handle, "COMMIT");
-    insertStatement = Statement(handle, "INSERT INTO log VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)");
+    insertStatement = Statement(handle, schema::insertRow);
     deleteStatement = Statement(handle, "DELETE FROM log WHERE seq = ?1");
 }
 
 std::optional<StorageError> SqliteLog::append(std::span<Record *const> records, bool sweep)
 {
+    if (!sweep)
+        return d->append(records, {});
+    auto error = d->append(records, d->outdated);
+    if (!error)
+        d->outdated.clear();
+    return error;
+}
+
+/// removed: rows to delete in the same transaction.
+std::optional<StorageError> SqliteLog::Private::append(std::span<Record *const> records,
+                                                       const std::vector<qint64> &removed)
+{
     int moved = 0;
-    sqlite3_file_control(d->database->handle(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
+    sqlite3_file_control(database->handle(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
     if (moved)
         return StorageError{u"%1 was moved or deleted while nesoid runs: put it back, and writes are taken again; or "
-                            "start nesoid again."_s.arg(d->file)};
-    schema::Meta after = d->meta;
-    bool written = d->begin() && (!sweep || d->remove(d->outdated, after));
-    qint64 sequence = d->lastSequence;
+                            "start nesoid again."_s.arg(file)};
+    schema::Meta after = meta;
+    bool written = begin() && (removed.empty() || remove(removed, after));
+    qint64 sequence = lastSequence;
     for (auto record = records.begin(); written && record != records.end(); ++record)
-        written = d->insert(**record, ++sequence);
-    if (auto error = d->commit(written)) {
-        d->failedBytes = 0;
+        written = insert(**record, ++sequence);
+    if (auto error = commit(written)) {
+        failedBytes = 0;
         for (const Record *record : records)
-            d->failedBytes += rowBytes(*record);
+            failedBytes += rowBytes(*record);
         return error;
     }
 
     for (Record *record : records)
-        record->sequence = quint64(++d->lastSequence);
-    d->counters.rows += records.size();
-    d->noteRemoved(after);
-    if (sweep)
-        d->outdated.clear();
+        record->sequence = quint64(++lastSequence);
+    counters.rows += records.size();
+    noteRemoved(after);
+    return std::nullopt;
+}
+
+std::optional<StorageError> SqliteLog::addHistory(std::span<const RecordPointer> records, const Store &store)
+{
+    std::map<std::pair<RecordVersion, QByteArray>, RecordPointer> missing; // The oldest first.
+    const auto keyOf
+        = [](const Record &record) { return std::pair(record.version(), record.pathText().toByteArray()); };
+    for (const RecordPointer &record : records) {
+        const RecordPointer current = store.findIncludingTombstone(record->path());
+        if (!current || record->version() >= current->version() || record->isRefresh() || d->historyBudget == 0)
+            continue;
+        RecordPointer &known = missing[keyOf(*record)];
+        if (!known || supersedes(*record, *known))
+            known = record;
+    }
+    if (missing.empty())
+        return std::nullopt;
+
+    std::vector<qint64> withoutFields; // Rows that are replaced by a complete copy.
+    Statement row(d->database->handle(), "SELECT time, author, path, fields IS NULL FROM log WHERE seq = ?1");
+    for (const qint64 sequence : d->history.candidatesFor(records)) {
+        row.bind(1, sequence);
+        if (row.step() != SQLITE_ROW)
+            return d->database->readError();
+        const RecordVersion version{{quint64(row.integer(0))}, {quint64(row.integer(1))}};
+        if (const auto found = missing.find({version, row.bytes(2).toByteArray()}); found != missing.end()) {
+            if (row.integer(3) != 0 && !found->second->fields().isEmpty())
+                withoutFields.push_back(sequence);
+            else
+                missing.erase(found);
+        }
+        row.reset();
+    }
+
+    std::vector<Record *> copies; // The row numbers belong to this data file.
+    for (auto &[key, record] : missing) {
+        copies.push_back(record->copy());
+        record = RecordPointer(copies.back());
+    }
+    if (auto error = copies.empty() ? std::nullopt : d->append(copies, withoutFields))
+        return error;
+    if (!withoutFields.empty())
+        d->history.remove(withoutFields);
+    for (const Record *copy : copies) {
+        d->meta.bounds.noteStored(*copy);
+        d->history.add(*copy, rowBytes(*copy), *store.findIncludingTombstone(copy->path()));
+    }
     return std::nullopt;
 }
 
@@ -425,7 +480,10 @@ std::optional<StorageError> SqliteLog::drop(std::span<const RecordPointer> recor
     const auto rows = d->rowsUpTo(records);
     if (!rows)
         return rows.error();
-    if (auto error = d->removeNow(*rows))
+    schema::Meta after = d->meta;
+    for (const RecordPointer &record : records)
+        after.bounds.noteDropped(*record);
+    if (auto error = d->removeNow(*rows, after))
         return error;
     const auto isGone = [&](qint64 sequence) { return std::ranges::binary_search(*rows, sequence); };
     d->counters.liveRows -= std::ssize(*rows) - d->history.remove(*rows) - qint64(std::erase_if(d->outdated, isGone));
@@ -455,6 +513,16 @@ std::optional<StorageError> SqliteLog::noteTime(qint64 microseconds)
 {
     d->meta.notedTime = microseconds;
     return d->commit(d->begin() && schema::writeMeta(*d->database, d->meta));
+}
+
+std::optional<StorageError> SqliteLog::mergeHistoryBounds(const HistoryBounds &bounds)
+{
+    schema::Meta after = d->meta;
+    after.bounds.merge(bounds);
+    if (auto error = d->commit(d->begin() && schema::writeMeta(*d->database, after)))
+        return error;
+    d->meta = after;
+    return std::nullopt;
 }
 
 std::optional<StorageError> SqliteLog::endPeriod(qint64 max)
@@ -526,15 +594,17 @@ void SqliteLog::noteChange(const RecordPointer &record, const Change &change)
 
 void SqliteLog::Private::noteChange(const RecordPointer &record, const Change &change)
 {
+    meta.bounds.noteStored(*record);
     ++counters.liveRows;
     const RecordPointer superseded = change.kind == Change::Kind::Stale ? record : change.before;
     if (!superseded)
         return;
     --counters.liveRows;
-    if (superseded->isRefresh())
+    const bool isCopy = change.before->version() == record->version();
+    if (superseded->isRefresh() || isCopy)
         outdated.push_back(qint64(superseded->sequence));
     else
-        history.add(*superseded, rowBytes(*superseded));
+        history.add(*superseded, rowBytes(*superseded), *change.after);
 }
 
 size_t SqliteLog::outdatedRows() const
@@ -559,16 +629,15 @@ std::optional<StorageError> SqliteLog::prune(int maxRows)
     sequences.insert(sequences.begin(), d->outdated.begin(), d->outdated.end());
     if (sequences.empty())
         return std::nullopt;
-    if (auto error = d->removeNow(sequences))
+    if (auto error = d->removeNow(sequences, d->meta))
         return error;
     d->history.removeExcess(excess);
     d->outdated.clear();
     return std::nullopt;
 }
 
-std::optional<StorageError> SqliteLog::Private::removeNow(const std::vector<qint64> &sequences)
+std::optional<StorageError> SqliteLog::Private::removeNow(const std::vector<qint64> &sequences, schema::Meta after)
 {
-    schema::Meta after = meta;
     if (auto error = commit(begin() && remove(sequences, after)))
         return error;
     noteRemoved(after);
@@ -636,6 +705,11 @@ quint64 SqliteLog::generation() const
 qint64 SqliteLog::notedTime() const
 {
     return d->meta.notedTime;
+}
+
+const HistoryBounds &SqliteLog::historyBounds() const
+{
+    return d->meta.bounds;
 }
 
 std::vector<NetworkAddress> SqliteLog::members() const

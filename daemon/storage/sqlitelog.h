@@ -6,6 +6,7 @@
 #include "hooks/checkpoint.h"
 #include "result.h"
 #include "storage/datafile.h"
+#include "storage/historybounds.h"
 #include "store/store.h"
 
 #include <QByteArray>
@@ -43,6 +44,7 @@ public:
         bool hasClusterKey = false; ///< The node has a cluster key. The file remembers this.
         bool mayLoseKey = false; ///< Without a key, also open the file of a node that had one.
         QByteArray vfs{}; ///< The name of a SQLite VFS (for tests of I/O errors); empty: the default.
+        HybridTime now{}; ///< Becomes HistoryBounds::since of a new or migrated file.
     };
 
     /// Applies a record to the state and returns what that changed. Called with all records, in the order in which they
@@ -50,8 +52,8 @@ public:
     using Loader = std::function<Change(const RecordPointer &)>;
 
     /// Opens the file, or creates it atomically. Reads every row, verifies its checksum and passes it to the loader;
-    /// increments the generation. Errors say what to do: truncated, corrupt, foreign, of another version, empty,
-    /// locked, unreadable.
+    /// migrates a file of an earlier release; increments the generation. Errors say what to do: truncated, corrupt,
+    /// foreign, of another version, empty, locked, unreadable.
     [[nodiscard]] static Result<std::unique_ptr<SqliteLog>, StorageError> open(const Settings &settings,
                                                                                const Loader &loader);
 
@@ -69,16 +71,21 @@ public:
     [[nodiscard]] NodeId nodeId() const; ///< The member id.
     [[nodiscard]] quint64 generation() const; ///< Counts the starts, from 1.
     [[nodiscard]] qint64 notedTime() const; ///< In microseconds since 1970; 0: never noted.
+    [[nodiscard]] const HistoryBounds &historyBounds() const;
     [[nodiscard]] std::vector<NetworkAddress> members() const; ///< Read from the file.
     [[nodiscard]] std::vector<Checkpoint> checkpoints() const; ///< The same.
 
     /// Appends records in one transaction with one fsync, and sets their sequence. If there is an error, none of them
     /// was written. sweep: also deletes the outdated rows.
     [[nodiscard]] std::optional<StorageError> append(std::span<Record *const> records, bool sweep = false);
+    /// Appends old versions as history, in one transaction. Skips heartbeats, versions that are already there, and
+    /// those that are not older than the current record of their path in the store.
+    [[nodiscard]] std::optional<StorageError> addHistory(std::span<const RecordPointer> records, const Store &store);
     /// Deletes the rows of these records and of what they superseded.
     [[nodiscard]] std::optional<StorageError> drop(std::span<const RecordPointer> records);
     [[nodiscard]] std::optional<StorageError> changeNodeId(NodeId id);
     [[nodiscard]] std::optional<StorageError> noteTime(qint64 microseconds); ///< Since 1970.
+    [[nodiscard]] std::optional<StorageError> mergeHistoryBounds(const HistoryBounds &bounds);
     /// Replaces members().
     [[nodiscard]] std::optional<StorageError> saveMemberAddresses(const std::vector<NetworkAddress> &members);
     enum class OtherCheckpoints : quint8 { Stay, AreDropped };
@@ -91,7 +98,7 @@ public:
     [[nodiscard]] std::optional<StorageError> endPeriod(qint64 max);
 
     /// Records the effect of applying an appended record. The row of the superseded record becomes history, or outdated
-    /// if it is a refresh.
+    /// if it is a refresh or a copy of the same version.
     void noteChange(const RecordPointer &record, const Change &change);
     [[nodiscard]] size_t outdatedRows() const;
     /// Returns whether the history exceeds its budget.

@@ -171,6 +171,7 @@ struct Writer::Private {
     bool refusing = false; // Clients' writes are refused.
     bool stopping = false;
     Statistics published;
+    HistoryBounds historyBounds;
     NodeId self = log->nodeId();
 };
 
@@ -190,7 +191,9 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
     const auto begin = SteadyClock::now();
     HybridClock hybridClock;
     HybridTime latest;
-    auto log = SqliteLog::open(logSettings, [&](const RecordPointer &record) {
+    SqliteLog::Settings fileSettings = logSettings;
+    fileSettings.now = HybridTime::fromMicroseconds(clock.now());
+    auto log = SqliteLog::open(fileSettings, [&](const RecordPointer &record) {
         hybridClock.observe(record->time, clock.now());
         if (record->time <= HybridTime::max)
             latest = std::max(latest, record->time);
@@ -302,6 +305,22 @@ void Writer::merge(std::vector<RecordPointer> &&records, std::function<void(bool
     }
     if (done)
         done(false);
+}
+
+void Writer::addHistory(std::vector<RecordPointer> &&records, std::function<void(bool isOnDisk)> done)
+{
+    d->add([this, records = std::move(records)] { return d->log->addHistory(records, d->store); }, std::move(done));
+}
+
+void Writer::mergeHistoryBounds(const HistoryBounds &bounds, std::function<void(bool isOnDisk)> done)
+{
+    d->add([this, bounds] { return d->log->mergeHistoryBounds(bounds); }, std::move(done));
+}
+
+HistoryBounds Writer::historyBounds() const
+{
+    const std::lock_guard lock(d->mutex);
+    return d->historyBounds;
 }
 
 void Writer::changeNodeId(NodeId id)
@@ -448,6 +467,8 @@ void Writer::Private::writeAll(Work &&work)
         disk.probeWhenDue();
         // These writes are small: if one succeeds, there may still be no space for others.
         const bool isOnDisk = !disk.isFailing() && !disk.run(call.operation);
+        maintenance.boundHistory();
+        publish(0);
         if (call.done)
             call.done(isOnDisk);
     }
@@ -543,6 +564,7 @@ void Writer::Private::publish(size_t answered, qint64 bytes)
     counters.collected = maintenance.droppedTombstones();
     const std::lock_guard lock(mutex);
     published = counters;
+    historyBounds = log->historyBounds();
     if (answered > 0)
         refreshes.written(SteadyClock::now());
     queued -= qsizetype(answered);

@@ -8,6 +8,7 @@
 #include "hooks/checkpoint.h"
 #include "resource/document.h"
 #include "result.h"
+#include "storage/historybounds.h"
 #include "storage/refreshbatcher.h"
 #include "storage/sqlitelog.h"
 #include "store/entitytag.h"
@@ -137,6 +138,15 @@ public:
     /// on disk; on the Writer's thread, or after stop() on the caller's. If too many are waiting, records without done
     /// are dropped: a later comparison brings them again.
     void merge(std::vector<RecordPointer> &&records, std::function<void(bool isOnDisk)> done = {});
+
+    /// Stores old versions as history (SqliteLog::addHistory()). This changes no current record, and no listener is
+    /// called. They count towards the size of the history, so they may be pruned at once. Each call is one transaction
+    /// and visits the list of all history rows: pass about a thousand records, and wait for done before the next ones.
+    /// done: called once, like that of merge().
+    void addHistory(std::vector<RecordPointer> &&records, std::function<void(bool isOnDisk)> done);
+    /// Merges another member's bounds into historyBounds() and saves them. done: called once, like that of merge().
+    void mergeHistoryBounds(const HistoryBounds &bounds, std::function<void(bool isOnDisk)> done);
+    [[nodiscard]] HistoryBounds historyBounds() const;
 
     /// Changes the member id, because another process has the same one.
     void changeNodeId(NodeId id);

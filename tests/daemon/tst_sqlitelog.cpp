@@ -659,7 +659,7 @@ private Q_SLOTS:
                                     << "PRAGMA application_id = 7; CREATE TABLE log(seq)"_ba
                                     << u"database of another program"_s;
         QTest::newRow("newer") << ""_ba << versionStatement(schema::currentVersion + 1) << u"made by a newer nesoid"_s;
-        for (const int version : {1, schema::currentVersion - 1})
+        for (const int version : {1, 9})
             QTest::addRow("version %d", version)
                 << ""_ba << versionStatement(version)
                 << u" was made by an earlier nesoid: start the nesoid that made this file, export everything with its "

@@ -13,6 +13,7 @@
 #include <QTest>
 
 #include <chrono>
+#include <future>
 #include <map>
 #include <thread>
 
@@ -44,6 +45,33 @@ constexpr RefreshBatcher::Settings patient{.maxDelay = 1h, .gap = 1h};
 int status(const WriteOutcome &outcome)
 {
     return outcome.problem ? outcome.problem->status : outcome.created ? 201 : 200;
+}
+
+RecordPointer versionOf(QByteArrayView at, quint64 time, QByteArrayView fields = {})
+{
+    return RecordPointer(Record::create(*ResourcePath::fromRecordText(at), {time}, NodeId{7}, Record::Kind::Value,
+                                        "{}\n"_ba, {}, {}, {}, fields));
+}
+
+/// Calls Writer::merge() or Writer::addHistory(), and waits for the result.
+bool isStoredBy(decltype(&Writer::addHistory) function, Fixture &node, std::vector<RecordPointer> records)
+{
+    std::promise<bool> result;
+    (*node.writer.*function)(std::move(records), [&result](bool isOnDisk) { result.set_value(isOnDisk); });
+    return result.get_future().get();
+}
+
+/// Returns "PATH TIME FIELDS" of each row in the file of a stopped node.
+QByteArrayList rowsIn(const SqliteLog::Settings &settings)
+{
+    Store store;
+    QByteArrayList rows;
+    const auto log = SqliteLog::open(settings, [&](const RecordPointer &record) {
+        rows += record->pathText().toByteArray() + ' ' + QByteArray::number(record->time.ticks) + ' '
+            + record->fields().toByteArray();
+        return store.apply(record);
+    });
+    return rows;
 }
 
 } // namespace
@@ -605,6 +633,100 @@ private Q_SLOTS:
         }
         QVERIFY(failures > 3);
         QCOMPARE(Fixture(m_log).store.membersTag(ResourcePath::applications()), tag);
+    }
+
+    // ---- Fields and copied history
+
+    void aCopyWithFieldsReplacesOneWithout()
+    {
+        const QByteArray fields("\1\0\xff"_ba.leftJustified(Record::maxFieldsSize, 'f'));
+        {
+            Fixture node(m_log);
+            node.writer->start();
+            for (const QByteArray &copy : {""_ba, fields, ""_ba, "other"_ba})
+                QVERIFY(isStoredBy(&Writer::merge, node, {versionOf("/app/a", 5, copy)}));
+            QCOMPARE(node.store.find(path("/app/a"))->fields(), fields);
+            QCOMPARE(node.writer->statistics().log.historyRows, 0);
+
+            const QTemporaryDir crash;
+            for (const QString &suffix : {u""_s, u"-wal"_s})
+                QVERIFY(QFile::copy(m_log.file + suffix, crash.filePath(u"nesoi.db"_s + suffix)));
+            const Fixture after({.file = crash.filePath(u"nesoi.db"_s)});
+            QCOMPARE(after.store.find(path("/app/a"))->fields(), fields);
+            QCOMPARE(after.writer->statistics().log.historyRows, 0);
+        }
+        QCOMPARE(rowsIn(m_log), QByteArrayList{"/app/a 5 " + fields});
+    }
+
+    void addedHistoryIsStoredOnceAndNeverCurrent()
+    {
+        const std::vector versions{versionOf("/app/a", 3), versionOf("/app/a", 2),   versionOf("/app/a", 2),
+                                   versionOf("/app/a", 4), versionOf("/app/a", 5),   versionOf("/app/a", 6),
+                                   versionOf("/app/b", 2), versionOf("/app/none", 1)};
+        for (int start = 0; start < 2; ++start) {
+            Fixture node(m_log);
+            node.writer->start();
+            QVERIFY(isStoredBy(&Writer::merge, node,
+                               {versionOf("/app/a", 4), versionOf("/app/a", 5), versionOf("/app/b", 9)}));
+            const quint64 batches = node.writer->statistics().batches;
+            QVERIFY(isStoredBy(&Writer::addHistory, node, versions));
+            QVERIFY(isStoredBy(&Writer::addHistory, node, versions));
+            QCOMPARE(node.writer->statistics().batches, batches);
+            QCOMPARE(node.writer->statistics().log.historyRows, 4);
+            QCOMPARE(node.store.find(path("/app/a"))->time.ticks, quint64(5));
+            QVERIFY(!node.store.find(path("/app/none")));
+        }
+        QCOMPARE(rowsIn(m_log),
+                 (QByteArrayList{"/app/a 4 ", "/app/a 5 ", "/app/b 9 ", "/app/a 2 ", "/app/b 2 ", "/app/a 3 "}));
+    }
+
+    void addedHistoryReplacesACopyWithoutFields()
+    {
+        {
+            Fixture node(m_log);
+            node.writer->start();
+            QVERIFY(isStoredBy(&Writer::merge, node, {versionOf("/app/a", 4), versionOf("/app/a", 5)}));
+            for (const char *fields : {"why", "", "why"})
+                QVERIFY(isStoredBy(&Writer::addHistory, node, {versionOf("/app/a", 4, fields)}));
+            QCOMPARE(node.writer->statistics().log.historyRows, 1);
+        }
+        QCOMPARE(rowsIn(m_log), (QByteArrayList{"/app/a 5 ", "/app/a 4 why"}));
+    }
+
+    void addedHistoryIsPrunedOldestFirst()
+    {
+        m_log.historyBytes = 1000;
+        {
+            Fixture node(m_log);
+            node.writer->start();
+            QVERIFY(isStoredBy(&Writer::merge, node, {versionOf("/app/a", 5000), versionOf("/app/a", 5001)}));
+            std::vector<RecordPointer> versions;
+            for (quint64 time = 1; time < 5000; ++time)
+                versions.push_back(versionOf("/app/a", time));
+            QVERIFY(isStoredBy(&Writer::addHistory, node, versions));
+            QVERIFY(node.writer->statistics().log.historyBytes <= 2000);
+            QTRY_VERIFY(node.writer->statistics().log.historyBytes <= 1000);
+        }
+        QByteArrayList rows = rowsIn(m_log);
+        std::ranges::sort(rows);
+        QVERIFY(rows.size() > 10);
+        QCOMPARE(rows.first(), "/app/a " + QByteArray::number(5002 - rows.size()) + ' ');
+    }
+
+    void theBoundsOfTheHistoryOutliveARestart()
+    {
+        HistoryBounds bounds;
+        {
+            Fixture node(m_log);
+            node.writer->start();
+            QVERIFY(qAbs(node.writer->historyBounds().since.toMicroseconds() - june2026) < 60'000'000);
+            QVERIFY(isStoredBy(&Writer::merge, node, {versionOf("/app/a", 5)}));
+            node.writer->mergeHistoryBounds({.forgotten = {3}, .forgottenHosts = {4}, .isCopied = true}, {});
+            node.writer->stop();
+            bounds = node.writer->historyBounds();
+        }
+        QVERIFY(bounds == (HistoryBounds{bounds.since, {5}, {3}, {4}, true}));
+        QVERIFY(Fixture(m_log).writer->historyBounds() == bounds);
     }
 
     // ---- Upkeep

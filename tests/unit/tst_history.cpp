@@ -22,13 +22,25 @@ struct Rows {
     /// Adds rows of this resource and returns the last one.
     qint64 add(const QByteArray &path, int count = 1, qint64 bytes = rowBytes)
     {
-        for (int i = 0; i < count; ++i) {
-            const QExplicitlySharedDataPointer record(
-                Record::create(*ResourcePath::parse(path), {1}, {1}, Record::Kind::Value, "{}\n"));
-            record->sequence = quint64(++sequence);
-            history.add(*record, bytes);
-            prune();
-        }
+        for (int i = 0; i < count; ++i)
+            addVersion(path, quint64(sequence) + 1, bytes, Record::Kind::Value);
+        return sequence;
+    }
+
+    /// Adds the last text of a resource that is deleted, and returns its row.
+    qint64 addDeleted(const QByteArray &path, qint64 bytes = rowBytes, Record::Kind tombstone = Record::Kind::Tombstone)
+    {
+        return addVersion(path, quint64(sequence) + 1, bytes, tombstone);
+    }
+
+    qint64 addVersion(const QByteArray &path, quint64 time, qint64 bytes, Record::Kind currentKind)
+    {
+        const ResourcePath parsed = *ResourcePath::parse(path);
+        const QExplicitlySharedDataPointer record(Record::create(parsed, {time}, {1}, Record::Kind::Value, "{}\n"));
+        const RecordPointer current(Record::create(parsed, HybridTime::max, {1}, currentKind, {}));
+        record->sequence = quint64(++sequence);
+        history.add(*record, bytes, *current);
+        prune();
         return sequence;
     }
 
@@ -115,6 +127,50 @@ private Q_SLOTS:
             rows.add("/srv/jobs/" + QByteArray::number(i), 2);
         QVERIFY(rows.deleted.size() > 500'000);
         QVERIFY(std::ranges::none_of(rows.deleted, [last](qint64 row) { return row <= last; }));
+    }
+
+    void anApplicationAndItsHooksSpareTheHistoryOfOthers_data()
+    {
+        QTest::addColumn<bool>("deletes");
+        QTest::newRow("replaced hooks") << false;
+        QTest::newRow("deleted hooks") << true;
+    }
+    void anApplicationAndItsHooksSpareTheHistoryOfOthers()
+    {
+        QFETCH(const bool, deletes);
+        Rows rows;
+        rows.budget = 64 * 1024 * 1024;
+        for (int i = 0; i < 1000; ++i)
+            rows.add("/app/" + QByteArray::number(i), 4, 10'000);
+        const qint64 others = rows.add("/srv/s/host");
+        for (int i = 0; i < 900; ++i) {
+            if (deletes)
+                rows.addDeleted("/app/x/web-hooks/" + QByteArray::number(i), 1'000'000);
+            else
+                rows.add("/app/x/web-hooks/" + QByteArray::number(i % 8), 1, 1'000'000);
+        }
+        QVERIFY(rows.deleted.size() > 800);
+        QVERIFY(std::ranges::min(rows.deleted) > others);
+    }
+
+    void theLastTextOfADeletedResourceIsKeptLongest()
+    {
+        Rows rows;
+        const qint64 older = rows.add("/app/deleted");
+        const qint64 last = rows.addDeleted("/app/deleted", 10 * rowBytes);
+        const qint64 reaped = rows.addDeleted("/srv/s/reaped", rowBytes, Record::Kind::ShortLivedTombstone);
+        for (int i = 0; i < 1000; ++i)
+            rows.add("/app/" + QByteArray::number(i));
+        QVERIFY(rows.isDeleted(older) && rows.isDeleted(reaped));
+        QVERIFY(!rows.isDeleted(last));
+    }
+
+    void theOldestVersionIsDeletedFirstEvenIfItArrivedLast()
+    {
+        Rows rows;
+        for (const quint64 time : {30U, 40U, 10U, 20U})
+            rows.addVersion("/app/a", time, rowBytes, Record::Kind::Tombstone);
+        QCOMPARE(rows.history.excess(0, 4), (std::vector<qint64>{3, 4, 1, 2}));
     }
 
     void rowsThatAreRemovedOtherwiseDoNotCount()

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "storage/datafile.h"
+#include "store/record.h"
+
+#include <QString>
+
+#include <functional>
+#include <optional>
+
+namespace nesoi
+{
+
+/// Reads a backup: a copy of a data file of any released version. It may come from anywhere.
+///
+/// First checks the whole file like a start does, so visit is not called for a damaged one. Then visits all records,
+/// also history and tombstones, but no heartbeats that were replaced. They come in the order of ResourcePath, and
+/// within a path the newest first. visit: returns false to stop, which is no error. The texts of records are not
+/// parsed.
+///
+/// Needs a few megabytes of memory, and a temporary file for sorting the paths. Writes nothing to the file or beside
+/// it. file: may be /proc/self/fd/N. It must not be a file that SQLite has open in this process. Errors do not name it.
+[[nodiscard]] std::optional<StorageError> readBackup(const QString &file,
+                                                     const std::function<bool(const RecordPointer &)> &visit);
+
+/// Copies one state of a data file while its node writes. Can be called from any thread.
+///
+/// The copy is as large as the data file, needs no other file, and only its owner can read it. It is written as
+/// TARGET.new, synced, and then replaces the target. Only a crash leaves TARGET.new behind. goOn: called before each
+/// megabyte; returns false to give up, which is an error.
+[[nodiscard]] std::optional<StorageError> writeBackup(const QString &dataFile, const QString &target,
+                                                      const std::function<bool()> &goOn);
+
+} // namespace nesoi

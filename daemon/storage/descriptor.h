@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <QFile>
+#include <QString>
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace nesoi
+{
+
+/// An open file or folder. Closing it drops the locks that SQLite has on the same file in this process.
+class Descriptor
+{
+public:
+    /// flags: those of open(). Only its owner can read a new file.
+    Descriptor(const QString &file, int flags)
+        : m_descriptor(::open(QFile::encodeName(file).constData(), flags | O_CLOEXEC, S_IRUSR | S_IWUSR))
+    {
+    }
+    ~Descriptor()
+    {
+        if (m_descriptor >= 0)
+            ::close(m_descriptor);
+    }
+    Q_DISABLE_COPY_MOVE(Descriptor)
+
+    [[nodiscard]] int get() const { return m_descriptor; } ///< Negative if open() has failed.
+
+private:
+    int m_descriptor;
+};
+
+} // namespace nesoi
