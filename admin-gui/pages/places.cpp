@@ -22,9 +22,7 @@ QString pageOf(ResourcePath::Kind kind)
     case ResourcePath::Kind::Tokens:
     case ResourcePath::Kind::Token:
         return pageId::tokens;
-    case ResourcePath::Kind::AllHooks:
-    case ResourcePath::Kind::Hooks:
-    case ResourcePath::Kind::Hook:
+    default:
         break;
     }
     return pageId::webHooks;
