@@ -57,6 +57,13 @@ std::optional<Problem> checkMembers(const CanonicalObject &object)
     return std::nullopt;
 }
 
+/// Returns whether a member of a stored or shown token is known. Any other one may be a restriction.
+bool isKnownMember(const JsonMember &member)
+{
+    const auto isIn = [&member](const auto &keys) { return std::ranges::find(keys, member.key) != keys.end(); };
+    return member.key == hashMember || isIn(clientMembers) || isIn(traitsOf(ResourceKind::Token).addedMembers);
+}
+
 } // namespace
 
 QByteArray hashOf(QByteArrayView secret)
@@ -108,7 +115,7 @@ std::optional<Token> parseToken(QByteArrayView text)
     const auto object = parseCanonicalObject(text, maxDepth);
     const JsonMember *name = object ? object->find("name") : nullptr;
     const JsonMember *allow = object ? object->find("allow") : nullptr;
-    if (!name || !allow)
+    if (!name || !allow || !std::ranges::all_of(object->members, isKnownMember))
         return std::nullopt;
     auto rules = AccessRules::parse(*allow);
     if (!rules)
