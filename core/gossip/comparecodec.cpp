@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 namespace nesoi
 {
@@ -21,18 +22,27 @@ constexpr qsizetype maxComparedBodySize = qsizetype(1)
     << 31; // A body as large as --max-body allows grows when it is printed.
 constexpr qsizetype fingerprintSize = 16;
 
-void putHead(Encoder &out, MessageType kind, quint64 cluster)
+void putHead(Encoder &out, WireFormat format, MessageType kind, quint64 cluster)
 {
     out.raw(compareMagic);
-    out.byte(wireVersion);
+    out.byte(static_cast<quint8>(format));
     out.byte(static_cast<quint8>(kind));
     out.fixed64(cluster);
 }
 
-bool getHead(Decoder &in, MessageType kind, quint64 cluster)
+/// Returns the format, or nothing if the message is not the expected one.
+std::optional<WireFormat> getHead(Decoder &in, MessageType kind, quint64 cluster)
 {
-    return in.raw(compareMagic.size()) == compareMagic && in.byte() == wireVersion
-        && in.byte() == static_cast<quint8>(kind) && in.fixed64() == cluster;
+    if (in.raw(compareMagic.size()) != compareMagic)
+        return std::nullopt;
+    const std::optional<WireFormat> format = toWireFormat(in.byte());
+    return in.byte() == static_cast<quint8>(kind) && in.fixed64() == cluster ? format : std::nullopt;
+}
+
+/// Returns whether all of a message was read. In format 3, later versions may add more.
+bool hasReadAll(const Decoder &in, WireFormat format)
+{
+    return !in.failed() && (in.atEnd() || format != WireFormat::V2);
 }
 
 void put(Encoder &out, const Fingerprint &fingerprint)
@@ -67,7 +77,7 @@ CompareResponse::Part getSummedPart(Decoder &in)
 QByteArray encode(const CompareRequest &request, quint64 cluster)
 {
     Encoder out;
-    putHead(out, MessageType::Request, cluster);
+    putHead(out, request.format, MessageType::Request, cluster);
     out.varint(static_cast<quint64>(request.period));
     out.varint(request.groups.size());
     for (const Fingerprint &group : request.groups)
@@ -85,12 +95,13 @@ QByteArray encode(const CompareRequest &request, quint64 cluster)
 std::optional<CompareRequest> decodeCompareRequest(QByteArrayView bytes, quint64 cluster)
 {
     Decoder in(bytes);
-    if (!getHead(in, MessageType::Request, cluster))
+    const std::optional<WireFormat> format = getHead(in, MessageType::Request, cluster);
+    if (!format)
         return std::nullopt;
-    CompareRequest request{.period = static_cast<qint64>(in.number())};
+    CompareRequest request{.period = static_cast<qint64>(in.number()), .format = *format};
     request.groups = in.list(fingerprintSize, getFingerprint);
     request.parts = in.list(2 + 1, getListedPart);
-    if (in.failed() || !in.atEnd() || request.groups.size() > PartIndex::groupCount
+    if (!hasReadAll(in, *format) || request.groups.size() > PartIndex::groupCount
         || request.parts.size() > PartIndex::partCount)
         return std::nullopt;
     return request;
@@ -99,7 +110,7 @@ std::optional<CompareRequest> decodeCompareRequest(QByteArrayView bytes, quint64
 QByteArray encode(const CompareResponse &response, quint64 cluster)
 {
     Encoder out;
-    putHead(out, MessageType::Response, cluster);
+    putHead(out, response.format, MessageType::Response, cluster);
     out.varint(static_cast<quint64>(response.at));
     out.varint(response.parts.size());
     for (const CompareResponse::Part &part : response.parts) {
@@ -107,22 +118,23 @@ QByteArray encode(const CompareResponse &response, quint64 cluster)
         put(out, part.sum);
     }
     out.varint(response.completed);
-    out.varint(response.records.size());
-    for (const RecordPointer &record : response.records)
-        encode(out, *record);
+    encodeRecordList(out, response.records, response.format);
     return out.take();
 }
 
 std::optional<CompareResponse> decodeCompareResponse(QByteArrayView bytes, quint64 cluster)
 {
     Decoder in(bytes);
-    if (!getHead(in, MessageType::Response, cluster))
+    const std::optional<WireFormat> format = getHead(in, MessageType::Response, cluster);
+    if (!format)
         return std::nullopt;
-    CompareResponse response{.at = static_cast<MonotonicMs>(in.number())};
+    CompareResponse response{.at = static_cast<MonotonicMs>(in.number()), .format = *format};
     response.parts = in.list(2 + fingerprintSize, getSummedPart);
     response.completed = static_cast<quint32>(std::min<quint64>(in.number(), PartIndex::partCount));
-    response.records = in.list(minRecordSize, [](Decoder &from) { return decodeRecord(from, maxComparedBodySize); });
-    if (in.failed() || !in.atEnd() || response.parts.size() > PartIndex::partCount)
+    RecordList list = decodeRecordList(in, maxComparedBodySize, *format);
+    response.records = std::move(list.records);
+    response.skippedRecords = list.skipped;
+    if (!hasReadAll(in, *format) || response.parts.size() > PartIndex::partCount)
         return std::nullopt;
     return response;
 }

@@ -16,14 +16,15 @@ namespace
 constexpr size_t maxListedRecords = 8192; // In a request: 64 KiB.
 
 /// Returns the parts of all groups whose fingerprint differs.
-std::vector<CompareResponse::Part> differingParts(const PartIndex &index, const std::vector<Fingerprint> &groups)
+std::vector<CompareResponse::Part> differingParts(const PartIndex &index, const std::vector<Fingerprint> &groups,
+                                                  WireFormat format)
 {
     std::vector<CompareResponse::Part> parts;
     for (size_t group = 0; group < std::min(groups.size(), PartIndex::groupCount); ++group) {
-        if (index.groupSum(group) == groups[group])
+        if (index.groupSum(group, format) == groups[group])
             continue;
         for (size_t part = group * PartIndex::groupSize; part < (group + 1) * PartIndex::groupSize; ++part)
-            parts.push_back({.number = static_cast<quint16>(part), .sum = index.sum(part)});
+            parts.push_back({.number = static_cast<quint16>(part), .sum = index.sum(part, format)});
     }
     return parts;
 }
@@ -33,9 +34,9 @@ bool addMissing(CompareResponse &response, const std::vector<RecordPointer> &rec
                 const std::vector<quint64> &listed, qint64 &room)
 {
     for (const RecordPointer &record : records) {
-        if (std::ranges::binary_search(listed, fingerprintOf(*record).low))
+        if (std::ranges::binary_search(listed, fingerprintOf(*record, response.format).low))
             continue;
-        const qint64 size = storedSize(record->pathText(), record->body());
+        const qint64 size = storedSize(record->pathText(), record->body()) + record->fields().size();
         if (size > room && !response.records.empty())
             return false;
         room -= size;
@@ -44,11 +45,11 @@ bool addMissing(CompareResponse &response, const std::vector<RecordPointer> &rec
     return true;
 }
 
-std::vector<quint64> listOf(const std::vector<RecordPointer> &records)
+std::vector<quint64> listOf(const std::vector<RecordPointer> &records, WireFormat format)
 {
     std::vector<quint64> list(records.size());
     std::ranges::transform(records, list.begin(),
-                           [](const RecordPointer &record) { return fingerprintOf(*record).low; });
+                           [format](const RecordPointer &record) { return fingerprintOf(*record, format).low; });
     return list;
 }
 
@@ -56,13 +57,15 @@ std::vector<quint64> listOf(const std::vector<RecordPointer> &records)
 
 CompareResponse respondToComparison(const CompareRequest &request, const Store &store, qint64 maxBytes, MonotonicMs now)
 {
-    CompareResponse response{.at = now};
+    CompareResponse response{.at = now, .format = request.format};
     if (!request.groups.empty())
-        response.parts = store.readParts(request.period,
-                                         [&](const PartIndex &index) { return differingParts(index, request.groups); });
+        response.parts = store.readParts(request.period, [&](const PartIndex &index) {
+            return differingParts(index, request.groups, request.format);
+        });
     for (const CompareRequest::Part &part : request.parts) {
-        const std::vector<RecordPointer> records = store.readParts(
-            request.period, [&](const PartIndex &index) { return index.records(part.number % PartIndex::partCount); });
+        const std::vector<RecordPointer> records = store.readParts(request.period, [&](const PartIndex &index) {
+            return index.records(part.number % PartIndex::partCount, request.format);
+        });
         if (!addMissing(response, records, part.records, maxBytes))
             break;
         ++response.completed;
@@ -70,9 +73,10 @@ CompareResponse respondToComparison(const CompareRequest &request, const Store &
     return response;
 }
 
-Comparison::Comparison(const Store &store, qint64 period, const std::set<quint16> &parts)
+Comparison::Comparison(const Store &store, qint64 period, const std::set<quint16> &parts, WireFormat format)
     : m_store(store)
     , m_period(period)
+    , m_format(format)
     , m_isComplete(parts.empty())
     , m_knowsParts(!parts.empty())
     , m_parts(parts.begin(), parts.end())
@@ -81,12 +85,12 @@ Comparison::Comparison(const Store &store, qint64 period, const std::set<quint16
 
 std::optional<CompareRequest> Comparison::next() const
 {
-    CompareRequest request{.period = m_period};
+    CompareRequest request{.period = m_period, .format = m_format};
     if (!m_knowsParts) {
-        request.groups = m_store.readParts(m_period, [](const PartIndex &index) {
+        request.groups = m_store.readParts(m_period, [this](const PartIndex &index) {
             std::vector<Fingerprint> groups;
             for (size_t group = 0; group < PartIndex::groupCount; ++group)
-                groups.push_back(index.groupSum(group));
+                groups.push_back(index.groupSum(group, m_format));
             return groups;
         });
         return request;
@@ -96,7 +100,8 @@ std::optional<CompareRequest> Comparison::next() const
     size_t listed = 0;
     for (const quint16 part : m_parts) {
         std::vector<quint64> records
-            = listOf(m_store.readParts(m_period, [part](const PartIndex &index) { return index.records(part); }));
+            = listOf(m_store.readParts(m_period, [&](const PartIndex &index) { return index.records(part, m_format); }),
+                     m_format);
         if (request.parts.empty())
             records.insert(records.end(), m_received.begin(), m_received.end());
         std::ranges::sort(records);
@@ -115,20 +120,21 @@ std::vector<RecordPointer> Comparison::take(CompareResponse &&response)
         m_respondedAt = response.at;
         m_store.readParts(m_period, [&](const PartIndex &index) {
             for (const CompareResponse::Part &part : response.parts) {
-                if (part.sum != Fingerprint() && part.sum != index.sum(part.number))
+                if (part.sum != Fingerprint() && part.sum != index.sum(part.number, m_format))
                     m_parts.push_back(part.number);
             }
         });
         return {};
     }
     const size_t completed = std::min<size_t>(response.completed, m_parts.size());
+    m_hasSkipped = m_hasSkipped || response.skippedRecords > 0;
     m_hasFailed = completed == 0 && response.records.empty();
     m_parts.erase(m_parts.begin(), m_parts.begin() + static_cast<ptrdiff_t>(completed));
     if (completed > 0)
         m_received.clear();
     for (const RecordPointer &record : response.records) {
         if (!m_parts.empty() && PartIndex::partOf(record->pathText()) == m_parts.front())
-            m_received.push_back(fingerprintOf(*record).low);
+            m_received.push_back(fingerprintOf(*record, m_format).low);
     }
     return std::move(response.records);
 }

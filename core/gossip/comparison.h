@@ -23,6 +23,7 @@ struct CompareRequest {
     qint64 period = 0; ///< TombstoneGrace.
     std::vector<Fingerprint> groups{}; ///< First request: the fingerprint of each group.
     std::vector<Part> parts{}; ///< Later requests: the sender's records in the parts that differ.
+    WireFormat format = WireFormat::V2; ///< The comparison covers what this format carries.
 };
 
 struct CompareResponse {
@@ -37,6 +38,8 @@ struct CompareResponse {
     /// In response to later requests: how many of the requested parts are answered completely.
     quint32 completed = 0;
     std::vector<RecordPointer> records{}; ///< Records that the requesting node lacks.
+    WireFormat format = WireFormat::V2; ///< That of the request.
+    size_t skippedRecords = 0; ///< Records of a received response that this version cannot store.
 };
 
 /// Returns the response to a request. Its records take at most maxBytes, unless it is a single larger record. Can be
@@ -50,7 +53,8 @@ class Comparison
 {
 public:
     /// parts: compares only these parts, without asking which ones differ; empty: all.
-    Comparison(const Store &store, qint64 period, const std::set<quint16> &parts = {});
+    Comparison(const Store &store, qint64 period, const std::set<quint16> &parts = {},
+               WireFormat format = WireFormat::V3);
 
     /// Returns the next request, or nothing if the comparison is finished. All records of the previous response must be
     /// in the Store.
@@ -61,13 +65,18 @@ public:
     [[nodiscard]] bool hasFailed() const { return m_hasFailed; } ///< The responses made no progress.
     [[nodiscard]] bool isComplete() const { return m_isComplete; } ///< It covers all parts.
     [[nodiscard]] MonotonicMs respondedAt() const { return m_respondedAt; } ///< CompareResponse::at of the first one.
+    [[nodiscard]] WireFormat format() const { return m_format; }
+    [[nodiscard]] bool hasSkipped() const { return m_hasSkipped; } ///< Some records could not be stored.
+    [[nodiscard]] qsizetype partsLeft() const { return qsizetype(m_parts.size()); }
 
 private:
     const Store &m_store;
     const qint64 m_period;
+    const WireFormat m_format;
     const bool m_isComplete;
     bool m_knowsParts;
     bool m_hasFailed = false;
+    bool m_hasSkipped = false;
     MonotonicMs m_respondedAt = 0;
     std::vector<quint16> m_parts; ///< Parts that are not yet compared.
     /// Records of the first part in m_parts that were received. Some may not be in the Store, because a later version

@@ -34,7 +34,7 @@ bool DatagramPacker::add(const DigestEntry &entry)
 
 bool DatagramPacker::add(const MemberDetails &details)
 {
-    const qsizetype size = encodedSize(details);
+    const qsizetype size = encodedSize(details, m_message.header.format);
     if (!makeRoom(size))
         return false;
     m_message.details.push_back(details);
@@ -44,7 +44,9 @@ bool DatagramPacker::add(const MemberDetails &details)
 
 bool DatagramPacker::add(const RecordPointer &record)
 {
-    const qsizetype recordSize = encodedSize(*record);
+    if (!carries(m_message.header.format, *record))
+        return true;
+    const qsizetype recordSize = encodedSize(*record, m_message.header.format);
     const bool isTooLarge = m_baseSize + recordSize > m_mtu;
     const auto part = static_cast<quint16>(PartIndex::partOf(record->pathText()));
     if (isTooLarge && std::ranges::find(m_message.parts, part) != m_message.parts.end())

@@ -22,7 +22,7 @@ public:
 
     bool add(const DigestEntry &entry); ///< In ascending order of ids.
     bool add(const MemberDetails &details);
-    /// If the record fits into no datagram, adds its part instead.
+    /// If the record fits into no datagram, adds its part instead. Ignores it if the format does not carry it.
     bool add(const RecordPointer &record);
 
     [[nodiscard]] bool isEmpty() const { return m_full.empty() && m_size == m_baseSize; }

@@ -112,7 +112,7 @@ void GossipNode::Private::updateEntries(const Message &message)
 void GossipNode::Private::respond(const NetworkAddress &to, const Message &message, std::optional<bool> isEqual)
 {
     const bool isSyn = message.header.kind == MessageKind::Syn;
-    MessageHeader head = header(isSyn ? MessageKind::Ack : MessageKind::Ack2);
+    MessageHeader head = header(isSyn ? MessageKind::Ack : MessageKind::Ack2, message.header.format);
     head.echoUs = message.header.sentAtUs;
     DatagramPacker packer({.header = head, .isEqual = isEqual}, cluster, settings.mtu, maxResponseDatagrams);
     const Differences differences = this->differences(message);

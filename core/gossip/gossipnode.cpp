@@ -51,7 +51,7 @@ GossipNode::Private::Private(GossipIdentity identity, GossipSettings nodeSetting
           .priority = minPriority, // Until it is ready.
           .startedAtMs = static_cast<quint64>(self.startedAtMs),
           .isAdvertised = self.isAdvertised,
-          .version = self.version.left(32)}
+          .version = VersionAndLevel{self.version, self.level}.toText()}
     , members(membershipSettings(settings))
 {
 }
@@ -161,15 +161,17 @@ bool GossipNode::isReady() const
 std::vector<Member> GossipNode::members(MonotonicMs now) const
 {
     const qint64 ownAhead = d->wallUs - d->now * 1000;
+    const bool needsFormat3 = d->store.needsFormat3(d->period);
     std::vector<Member> list{{.id = d->self.id,
                               .address = d->self.address,
                               .generation = d->self.generation,
                               .heartbeat = d->heartbeat,
                               .priority = d->own.priority,
-                              .version = d->own.version,
+                              .version = VersionAndLevel::parse(d->own.version).version,
                               .state = d->hasLeft ? MemberState::Left : MemberState::Alive,
                               .clockOffsetMs = 0,
-                              .vote = d->own.vote}};
+                              .vote = d->own.vote,
+                              .level = d->self.level}};
     if (d->comparedHeartbeat)
         list.front().comparedAgoMs = static_cast<qint64>(d->heartbeat - *d->comparedHeartbeat) * d->settings.intervalMs;
     for (const auto &member : d->members.all()) {
@@ -179,10 +181,14 @@ std::vector<Member> GossipNode::members(MonotonicMs now) const
                                        .generation = member->generation,
                                        .heartbeat = member->heartbeat,
                                        .priority = member->details.priority,
-                                       .version = member->details.version,
+                                       .version = VersionAndLevel::parse(member->details.version).version,
                                        .state = member->state,
                                        .phi = member->state == MemberState::Left ? 0 : member->detector.phi(now),
-                                       .vote = member->details.vote});
+                                       .vote = member->details.vote,
+                                       .level = member->level,
+                                       .holdsUntil = needsFormat3 ? member->holdsUntil : member->holdsFormat2Until});
+        if (d->comparison && d->comparison->peer == member->id)
+            known.partsToCompare = std::max<qsizetype>(1, d->comparison->comparison.partsLeft());
         if (const auto offset = member->clock.offsetUs())
             known.clockOffsetMs = static_cast<double>(*offset - ownAhead) / 1000;
         if (member->comparedAt)
@@ -190,6 +196,16 @@ std::vector<Member> GossipNode::members(MonotonicMs now) const
     }
     std::ranges::sort(list, {}, &Member::id);
     return list;
+}
+
+std::vector<NetworkAddress> GossipNode::silentSeeds() const
+{
+    std::vector<NetworkAddress> silent = d->seeds;
+    std::erase_if(silent, [this](const NetworkAddress &seed) {
+        const auto isThere = [&seed](const auto &member) { return member->isLive() && member->address == seed; };
+        return d->isSeedKnown(seed) || std::ranges::any_of(d->members.all(), isThere);
+    });
+    return silent;
 }
 
 NodeId GossipNode::leader() const
@@ -275,18 +291,18 @@ void GossipNode::Private::beginRound()
         sendSynsToSeeds();
 }
 
-void GossipNode::Private::sendSynTo(NodeId peer)
+void GossipNode::Private::sendSynTo(NodeId peer, bool isUrgent)
 {
     if (const KnownMember *member = members.find(peer); member && member->canBeReached())
-        sendSynTo(member->address);
+        sendSynTo(member->address, formatFor(peer), isUrgent);
 }
 
 /// The first datagram also has the fingerprint of all records.
-void GossipNode::Private::sendSynTo(const NetworkAddress &address, bool isUrgent)
+void GossipNode::Private::sendSynTo(const NetworkAddress &address, WireFormat format, bool isUrgent)
 {
-    const MessageHeader head = header(MessageKind::Syn);
+    const MessageHeader head = header(MessageKind::Syn, format);
     std::optional<StoreState> state{
-        {.period = period, .fingerprint = store.fingerprint(period).low, .isUrgent = isUrgent}};
+        {.period = period, .fingerprint = store.fingerprint(period, format).low, .isUrgent = isUrgent}};
     std::vector<DigestPart> parts = splitDigest(digest({}), settings.mtu - encodedSize(head));
     const size_t first = parts.size() > maxDigestDatagrams ? randomBelow(parts.size()) : 0;
     for (size_t i = 0; i < std::min(parts.size(), maxDigestDatagrams); ++i) {
@@ -307,7 +323,7 @@ void GossipNode::Private::sendSynsToSeeds()
     const size_t wanted = members.peers().empty() ? maxSeedsTried : 1;
     for (size_t i = 0; i < wanted && !unknown.empty(); ++i) {
         const auto chosen = unknown.begin() + static_cast<ptrdiff_t>(randomBelow(unknown.size()));
-        sendSynTo(*chosen);
+        sendSynTo(*chosen, WireFormat::V2);
         unknown.erase(chosen);
     }
 }
@@ -430,6 +446,30 @@ std::vector<NodeId> GossipNode::Private::randomPeers(size_t max)
     return peers;
 }
 
+/// Returns the best format that a member is known to speak. Another version may run at the address of a dead one.
+WireFormat GossipNode::Private::formatFor(NodeId member) const
+{
+    const KnownMember *known = members.find(member);
+    const bool isNewer = known && known->isLive() && known->details.revision != 0 && known->level > 0;
+    return isNewer && self.level > 0 ? WireFormat::V3 : WireFormat::V2;
+}
+
+/// Returns the live members that speak format 3, in ascending order.
+std::vector<NodeId> GossipNode::Private::format3Peers() const
+{
+    std::vector<NodeId> peers = members.peers();
+    std::erase_if(peers, [this](NodeId peer) { return formatFor(peer) == WireFormat::V2; });
+    return peers;
+}
+
+/// Returns whether a live member speaks format 3, or its level is not known yet.
+bool GossipNode::Private::mayHaveFormat3Peer() const
+{
+    return self.level > 0 && std::ranges::any_of(members.all(), [](const auto &member) {
+               return member->isLive() && (member->level > 0 || member->details.revision == 0);
+           });
+}
+
 /// Returns what this node knows of the members in a range of ids, itself included, by id.
 std::vector<DigestEntry> GossipNode::Private::digest(const IdRange &range) const
 {
@@ -462,7 +502,8 @@ DigestEntry GossipNode::Private::ownEntry() const
             .compared = comparedHeartbeat ? heartbeat - *comparedHeartbeat + 1 : 0};
 }
 
-MessageHeader GossipNode::Private::header(MessageKind kind) const
+/// Datagrams that are only about members have format 2, which all members speak.
+MessageHeader GossipNode::Private::header(MessageKind kind, WireFormat format) const
 {
     const bool isResponse = kind == MessageKind::Ack || kind == MessageKind::Ack2;
     return {.kind = kind,
@@ -470,7 +511,8 @@ MessageHeader GossipNode::Private::header(MessageKind kind) const
             .generation = self.generation,
             .heartbeat = heartbeat,
             .startedAtMs = own.startedAtMs,
-            .sentAtUs = static_cast<quint64>(isResponse ? wallUs : now * 1000)};
+            .sentAtUs = static_cast<quint64>(isResponse ? wallUs : now * 1000),
+            .format = format};
 }
 
 void GossipNode::Private::send(const NetworkAddress &to, const QByteArray &datagram)

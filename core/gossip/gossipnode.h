@@ -4,6 +4,7 @@
 #pragma once
 
 #include "gossip/comparison.h"
+#include "gossip/level.h"
 #include "gossip/member.h"
 #include "gossip/networkaddress.h"
 #include "store/record.h"
@@ -39,7 +40,8 @@ struct GossipIdentity {
     NetworkAddress address; ///< Where other nodes reach it, as far as it knows.
     /// The address was set by --advertise. Otherwise other nodes use the address that datagrams come from.
     bool isAdvertised = false;
-    QByteArray version; ///< Version of the software, at most 32 bytes.
+    QByteArray version; ///< Version of the software, at most 24 bytes.
+    int level = currentLevel; ///< Only tests have another one.
 };
 
 struct OutgoingDatagram {
@@ -98,6 +100,7 @@ public:
     /// Asks some members to compare at once. Call it repeatedly once the node no longer accepts writes of clients.
     void handOver(MonotonicMs now);
     /// Returns whether a live member has all that this node had at the first handOver(), or no other member is alive.
+    /// A member of level 0 counts only if format 2 carries all of that.
     [[nodiscard]] bool isHandedOver() const;
     /// Tells the other members that this node leaves. Do not call tick() afterwards.
     void leave(MonotonicMs now);
@@ -113,9 +116,12 @@ public:
 
     // ---- What is known
 
-    /// Returns whether this node has compared with a live member since its start, or found none in time.
+    /// Returns whether this node has compared with a live member since its start, or found none in time. A member
+    /// of level 0 counts only if no newer one is alive.
     [[nodiscard]] bool isReady() const;
     [[nodiscard]] std::vector<Member> members(MonotonicMs now) const; ///< By id, this node included.
+    /// Returns the seeds at which no live member is known.
+    [[nodiscard]] std::vector<NetworkAddress> silentSeeds() const;
     [[nodiscard]] NodeId leader() const; ///< 0 while the members do not agree.
     /// Returns how far the cluster's time is ahead of this node's wall clock, in microseconds. The cluster's time is
     /// the median of all wall clocks.
@@ -134,6 +140,7 @@ public:
         quint64 refusedMembers = 0; ///< Ids that were ignored because there are too many members.
         quint64 refusedOverload = 0; ///< Records that arrived faster than they were written.
         quint64 leaderChanges = 0;
+        quint64 skippedRecords = 0; ///< Records in valid messages that this version cannot store.
     };
     [[nodiscard]] const Statistics &statistics() const;
 

@@ -27,8 +27,8 @@ struct GossipNode::Private {
     void setTime(MonotonicMs monotonic) { setTime(monotonic, wallUs + (monotonic - now) * 1000); }
     void discountPause();
     void beginRound();
-    void sendSynTo(const NetworkAddress &address, bool isUrgent = false);
-    void sendSynTo(NodeId peer);
+    void sendSynTo(const NetworkAddress &address, WireFormat format, bool isUrgent = false);
+    void sendSynTo(NodeId peer, bool isUrgent = false);
     void sendSynsToSeeds();
     [[nodiscard]] bool isSeedKnown(const NetworkAddress &seed) const;
     void sendProbes();
@@ -57,21 +57,30 @@ struct GossipNode::Private {
     // ---- Records
     void receiveRecords(const Message &message, KnownMember &sender);
     [[nodiscard]] bool isNew(const RecordPointer &record, std::vector<RecordPointer> &replies);
-    void pushTo(const std::vector<NodeId> &to, std::span<const RecordPointer> what);
-    [[nodiscard]] std::vector<NodeId> pushTargets(NodeId sender);
+    void spread(std::span<const RecordPointer> what, NodeId sender);
+    void pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what);
+    [[nodiscard]] std::vector<NodeId> pushTargets(NodeId sender) { return pushTargets(members.peers(), sender); }
+    [[nodiscard]] std::vector<NodeId> pushTargets(const std::vector<NodeId> &peers, NodeId sender);
+    [[nodiscard]] std::vector<NodeId> withFormat3Targets(std::vector<NodeId> targets, NodeId sender);
     [[nodiscard]] std::optional<bool> compareState(const Message &message, const KnownMember &sender);
     void handleComparisonStatus(const Message &message, KnownMember &sender);
-    void noteCompared(quint64 heartbeatThen);
+    void noteCompared(quint64 heartbeatThen, WireFormat format, NodeId peer);
+    void turnToFormat3(NodeId peer);
     void compareWith(NodeId peer, bool isUrgent);
     void compareAnnounced();
     void begin(NodeId peer, const std::set<quint16> &parts);
     void endComparison(bool isFinished);
 
+    // ---- Formats
+    [[nodiscard]] WireFormat formatFor(NodeId member) const;
+    [[nodiscard]] std::vector<NodeId> format3Peers() const;
+    [[nodiscard]] bool mayHaveFormat3Peer() const;
+
     // ---- Digests and sending
     [[nodiscard]] std::vector<DigestEntry> digest(const IdRange &range) const;
     [[nodiscard]] DigestEntry entryOf(const KnownMember &member) const;
     [[nodiscard]] DigestEntry ownEntry() const;
-    [[nodiscard]] MessageHeader header(MessageKind kind) const;
+    [[nodiscard]] MessageHeader header(MessageKind kind, WireFormat format = WireFormat::V2) const;
     void send(const NetworkAddress &to, const QByteArray &datagram);
     void send(const std::vector<NodeId> &to, DatagramPacker &packer);
     [[nodiscard]] std::vector<NodeId> randomPeers(size_t max);
@@ -125,7 +134,7 @@ struct GossipNode::Private {
     /// storage error.
     std::optional<MonotonicMs> waitsSince;
     bool isReady = false;
-    int failedComparisons = 0; ///< In a row.
+    int failedComparisons = 0; ///< In a row, including those in format 2 that did not count.
     std::optional<InProgress> comparison;
     MonotonicMs nextComparison = 0; ///< The next regular comparison does not begin earlier.
     std::optional<quint64> comparedHeartbeat; ///< Own heartbeat at the beginning of the last finished comparison.

@@ -25,6 +25,14 @@ constexpr int betweenComparisons = 4; // Intervals.
 constexpr MonotonicMs patience = 5000; // Without a successful comparison, the node is ready after this time.
 constexpr int maxFailures = 5; // The node is also ready after this many failed comparisons.
 
+/// Records that a member has all that this node had at a time, as far as the format carries it.
+void noteHeld(KnownMember &member, MonotonicMs until, WireFormat format)
+{
+    member.holdsFormat2Until = std::max(member.holdsFormat2Until, until);
+    if (format == WireFormat::V3)
+        member.holdsUntil = std::max(member.holdsUntil, until);
+}
+
 } // namespace
 
 // ---- Pushes
@@ -34,26 +42,41 @@ void GossipNode::push(std::span<const RecordPointer> records, MonotonicMs now)
     if (d->hasLeft || records.empty())
         return;
     d->setTime(now);
-    d->pushTo(d->pushTargets(d->self.id), records);
+    d->spread(records, d->self.id);
 }
 
-void GossipNode::Private::pushTo(const std::vector<NodeId> &to, std::span<const RecordPointer> what)
+/// Pushes new records to some members other than their sender.
+void GossipNode::Private::spread(std::span<const RecordPointer> what, NodeId sender)
 {
-    if (to.empty() || what.empty())
-        return;
-    DatagramPacker packer({.header = header(MessageKind::Push)}, cluster, settings.mtu, maxPushDatagrams);
-    for (const RecordPointer &record : what) {
-        if (!packer.add(record))
-            break;
+    std::vector<NodeId> targets = pushTargets(sender);
+    if (std::ranges::any_of(what, [](const RecordPointer &record) { return needsFormat3(*record); }))
+        targets = withFormat3Targets(std::move(targets), sender);
+    pushTo(std::move(targets), what);
+}
+
+/// Sends each member what its format carries.
+void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what)
+{
+    while (!to.empty() && !what.empty()) {
+        const WireFormat format = formatFor(to.front());
+        const auto rest = std::ranges::partition(to, [&](NodeId peer) { return formatFor(peer) == format; });
+        std::vector<NodeId> others(rest.begin(), rest.end());
+        to.erase(rest.begin(), rest.end());
+        DatagramPacker packer({.header = header(MessageKind::Push, format)}, cluster, settings.mtu, maxPushDatagrams);
+        for (const RecordPointer &record : what) {
+            if (!packer.add(record))
+                break;
+        }
+        if (!packer.isEmpty())
+            send(to, packer);
+        to = std::move(others);
     }
-    send(to, packer);
 }
 
 /// Returns the members to push to: the live members before and after this one in the order of ids, so that all are
 /// reached, and a random one, so that it takes fewer steps. The sender is left out.
-std::vector<NodeId> GossipNode::Private::pushTargets(NodeId sender)
+std::vector<NodeId> GossipNode::Private::pushTargets(const std::vector<NodeId> &peers, NodeId sender)
 {
-    const std::vector<NodeId> &peers = members.peers();
     if (peers.empty())
         return {};
     const auto next = static_cast<size_t>(std::ranges::lower_bound(peers, self.id) - peers.begin());
@@ -63,16 +86,29 @@ std::vector<NodeId> GossipNode::Private::pushTargets(NodeId sender)
     return {targets.begin(), targets.end()};
 }
 
+/// Adds targets among the members that speak format 3, if some targets do not. Old members would break the ring.
+std::vector<NodeId> GossipNode::Private::withFormat3Targets(std::vector<NodeId> targets, NodeId sender)
+{
+    if (std::ranges::all_of(targets, [this](NodeId peer) { return formatFor(peer) == WireFormat::V3; }))
+        return targets;
+    for (const NodeId peer : pushTargets(format3Peers(), sender)) {
+        if (std::ranges::find(targets, peer) == targets.end())
+            targets.push_back(peer);
+    }
+    return targets;
+}
+
 void GossipNode::Private::receiveRecords(const Message &message, KnownMember &sender)
 {
     statistics.recordsReceived += message.records.size();
+    statistics.skippedRecords += message.skippedRecords;
     std::vector<RecordPointer> fresh;
     std::vector<RecordPointer> replies;
     for (const RecordPointer &record : message.records) {
         if (isNew(record, replies))
             fresh.push_back(record);
     }
-    pushTo(pushTargets(sender.id), fresh);
+    spread(fresh, sender.id);
     records.insert(records.end(), fresh.begin(), fresh.end());
     if (sender.canBeReached())
         pushTo({sender.id}, replies);
@@ -91,7 +127,7 @@ bool GossipNode::Private::isNew(const RecordPointer &record, std::vector<RecordP
             replies.push_back(current);
         return false;
     }
-    const quint64 hash = fingerprintOf(*record).low;
+    const quint64 hash = fingerprintOf(*record, WireFormat::V3).low;
     if (recent[0].contains(hash) || recent[1].contains(hash))
         return false;
     if (recent[0].size() >= maxRecent) {
@@ -109,9 +145,10 @@ std::optional<bool> GossipNode::Private::compareState(const Message &message, co
 {
     if (!message.state)
         return std::nullopt;
-    const bool isEqual = store.fingerprint(message.state->period).low == message.state->fingerprint;
+    const WireFormat format = message.header.format;
+    const bool isEqual = store.fingerprint(message.state->period, format).low == message.state->fingerprint;
     if (isEqual)
-        noteCompared(heartbeat);
+        noteCompared(heartbeat, format, sender.id);
     else
         compareWith(sender.id, message.state->isUrgent);
     return isEqual;
@@ -119,26 +156,47 @@ std::optional<bool> GossipNode::Private::compareState(const Message &message, co
 
 void GossipNode::Private::handleComparisonStatus(const Message &message, KnownMember &sender)
 {
+    const WireFormat format = message.header.format;
     if (message.holdsUntil)
-        sender.holdsUntil = std::max(sender.holdsUntil, *message.holdsUntil);
+        noteHeld(sender, *message.holdsUntil, format);
     if (!message.isEqual)
         return;
     if (*message.isEqual) {
         const auto askedAt = static_cast<MonotonicMs>(message.header.echoUs / 1000);
-        sender.holdsUntil = std::max(sender.holdsUntil, std::min(askedAt, now));
-        noteCompared(heartbeat);
+        noteHeld(sender, std::min(askedAt, now), format);
+        noteCompared(heartbeat, format, sender.id);
     } else {
         compareWith(sender.id, false);
     }
 }
 
+/// Records a finished comparison. One in format 2 does not count if another member may have more than it covers.
 /// heartbeatThen: when the comparison began.
-void GossipNode::Private::noteCompared(quint64 heartbeatThen)
+void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format, NodeId peer)
 {
+    if (format == WireFormat::V2 && mayHaveFormat3Peer())
+        return turnToFormat3(peer);
     comparedHeartbeat = heartbeatThen;
     waitsSince.reset();
     failedComparisons = 0;
     updateReadiness();
+}
+
+/// Follows a comparison in format 2 by one with a newer member, which may be hard to meet among many old ones.
+void GossipNode::Private::turnToFormat3(NodeId peer)
+{
+    if (comparison)
+        return;
+    // If the newer members cannot be reached, the node must become ready all the same.
+    failedComparisons = std::min(failedComparisons + 1, maxFailures);
+    if (!isReady)
+        nextComparison = now;
+    else if (comparedHeartbeat && heartbeat - *comparedHeartbeat < betweenComparisons)
+        return;
+    if (formatFor(peer) == WireFormat::V3)
+        sendSynTo(peer);
+    else if (const std::vector<NodeId> newer = format3Peers(); !newer.empty())
+        sendSynTo(newer[randomBelow(newer.size())]);
 }
 
 void GossipNode::Private::compareWith(NodeId peer, bool isUrgent)
@@ -169,8 +227,8 @@ void GossipNode::Private::begin(NodeId peer, const std::set<quint16> &parts)
         if (peer == urgentPeer)
             urgentPeer = {};
     }
-    comparison.emplace(
-        InProgress{.peer = peer, .comparison = Comparison(store, period, parts), .heartbeat = heartbeat});
+    comparison.emplace(InProgress{
+        .peer = peer, .comparison = Comparison(store, period, parts, formatFor(peer)), .heartbeat = heartbeat});
     comparisons.push_back({.to = peer, .address = member->address, .request = *comparison->comparison.next()});
 }
 
@@ -179,23 +237,24 @@ std::vector<RecordPointer> GossipNode::receiveComparison(std::optional<CompareRe
     d->setTime(now);
     if (!d->comparison)
         return {};
-    if (!response) {
+    if (!response || response->format != d->comparison->comparison.format()) {
         d->endComparison(false);
         return {};
     }
     d->comparison->isBeingWritten = true;
+    d->statistics.skippedRecords += response->skippedRecords;
     std::vector<RecordPointer> fresh;
     std::vector<RecordPointer> replies;
     for (const RecordPointer &record : d->comparison->comparison.take(*std::move(response))) {
         ++d->statistics.recordsFetched;
-        for (const quint64 hash = fingerprintOf(*record).low; auto &known : d->recent)
+        for (const quint64 hash = fingerprintOf(*record, WireFormat::V3).low; auto &known : d->recent)
             known.erase(hash); // The Writer may have refused it before.
         if (d->isNew(record, replies))
             fresh.push_back(record);
     }
     d->pushTo({d->comparison->peer}, replies);
     if (fresh.size() <= maxRelayed)
-        d->pushTo(d->pushTargets(d->comparison->peer), fresh);
+        d->spread(fresh, d->comparison->peer);
     return fresh;
 }
 
@@ -212,7 +271,7 @@ void GossipNode::written(bool isOnDisk, MonotonicMs now)
     if (auto request = d->comparison->comparison.next())
         d->comparisons.push_back({.to = member->id, .address = member->address, .request = *std::move(request)});
     else
-        d->endComparison(true);
+        d->endComparison(!d->comparison->comparison.hasSkipped());
 }
 
 void GossipNode::Private::endComparison(bool isFinished)
@@ -226,10 +285,11 @@ void GossipNode::Private::endComparison(bool isFinished)
     } else {
         ++statistics.comparisons;
         if (ended.comparison.isComplete()) {
-            noteCompared(ended.heartbeat);
+            const WireFormat format = ended.comparison.format();
+            noteCompared(ended.heartbeat, format, ended.peer);
             if (const KnownMember *member = members.find(ended.peer); member && !hasLeft)
                 send(member->address,
-                     encode({.header = header(MessageKind::Push), .holdsUntil = ended.comparison.respondedAt()},
+                     encode({.header = header(MessageKind::Push, format), .holdsUntil = ended.comparison.respondedAt()},
                             cluster));
         }
     }
@@ -260,15 +320,19 @@ void GossipNode::handOver(MonotonicMs now)
 {
     d->setTime(now);
     d->handsOverSince = d->handsOverSince.value_or(now);
-    for (const NodeId peer : d->pushTargets(d->self.id))
-        d->sendSynTo(d->members.find(peer)->address, true);
+    std::vector<NodeId> targets = d->pushTargets(d->self.id);
+    if (d->store.needsFormat3(d->period))
+        targets = d->withFormat3Targets(std::move(targets), d->self.id);
+    for (const NodeId peer : targets)
+        d->sendSynTo(peer, true);
 }
 
 bool GossipNode::isHandedOver() const
 {
     const std::vector<NodeId> &peers = d->members.peers();
-    return peers.empty() || std::ranges::any_of(peers, [this](NodeId peer) {
-               return d->handsOverSince && d->members.find(peer)->holdsUntil > *d->handsOverSince;
+    const auto held = d->store.needsFormat3(d->period) ? &KnownMember::holdsUntil : &KnownMember::holdsFormat2Until;
+    return peers.empty() || std::ranges::any_of(peers, [&](NodeId peer) {
+               return d->handsOverSince && d->members.find(peer)->*held > *d->handsOverSince;
            });
 }
 

@@ -36,6 +36,9 @@ struct Member {
     std::optional<MonotonicMs> comparedAgoMs{};
     NodeId vote{}; ///< The member that it votes for.
     bool hasOldKey = false; ///< Its first cluster key is not the newest one, or may not be (PeerSecurity).
+    int level = 0; ///< What it understands (gossip/level.h). Also 0 if this node has never received its details.
+    MonotonicMs holdsUntil = -1; ///< It has everything that this node had at this time; -1: not known.
+    qsizetype partsToCompare = 0; ///< Differing parts that this node has yet to fetch from it; at least 1 meanwhile.
 };
 
 } // namespace nesoi

@@ -3,6 +3,8 @@
 
 #include "gossip/membership.h"
 
+#include "gossip/level.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -109,6 +111,7 @@ bool Membership::updateDetails(const MemberDetails &details, MonotonicMs now)
     if (!member || details.generation != member->generation || details.revision <= member->details.revision)
         return false;
     member->details = details;
+    member->level = VersionAndLevel::parse(details.version).level;
     if (details.isAdvertised || !member->hasSourceAddress)
         member->address = details.address;
     else
@@ -269,6 +272,7 @@ void Membership::resetForGeneration(KnownMember &member, quint64 generation, Mon
     // Most nodes come back at the same address. Otherwise the details will correct it.
     another.address = member.address;
     another.clock = member.clock; // The clock of the machine, which has not been restarted.
+    another.level = member.level; // A restart must not turn features off.
     another.since = now;
     another.nextCheck = member.nextCheck;
     member = std::move(another);

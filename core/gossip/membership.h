@@ -37,6 +37,8 @@ struct KnownMember {
     std::optional<quint64> comparedHeartbeat{}; ///< Its heartbeat when its last finished comparison began.
     std::optional<MonotonicMs> comparedAt{}; ///< The approximate time of that.
     MonotonicMs holdsUntil = -1; ///< It has everything that this node had at this time.
+    MonotonicMs holdsFormat2Until = -1; ///< The same for all that format 2 carries.
+    int level = 0; ///< From its latest details, also if these were of an earlier generation.
 
     [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }
     [[nodiscard]] bool canBeReached() const { return address.port != 0; }

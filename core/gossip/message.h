@@ -7,6 +7,7 @@
 #include "gossip/member.h"
 #include "gossip/networkaddress.h"
 #include "store/record.h"
+#include "store/wireformat.h"
 
 #include <optional>
 #include <set>
@@ -36,6 +37,8 @@ struct MessageHeader {
     quint64 echoUs = 0; ///< sentAtUs of the datagram that this one responds to.
     quint64 delayUs = 0; ///< Time between receiving that datagram and sending this one.
 
+    WireFormat format = WireFormat::V2; ///< Also says which records the fingerprint and the confirmations cover.
+
     [[nodiscard]] bool isResponse() const { return kind == MessageKind::Ack || kind == MessageKind::Ack2; }
     bool operator==(const MessageHeader &) const = default;
 };
@@ -46,6 +49,8 @@ constexpr int maxPriority = 1000;
 /// Details that a member publishes about itself. They seldom change, so they are sent only to nodes that have an older
 /// revision.
 struct MemberDetails {
+    static constexpr qsizetype maxVersionSize = 32;
+
     NodeId id;
     quint64 generation = 0;
     quint64 revision = 0; ///< Counts changes within the generation, from 1; 0: no details.
@@ -55,7 +60,7 @@ struct MemberDetails {
     NodeId vote{}; ///< The member that it votes for; 0: it abstains.
     bool left = false; ///< Final for this generation.
     bool isAdvertised = false; ///< The address was set by --advertise and is used wherever datagrams come from.
-    QByteArray version{}; ///< Printable ASCII, at most 32 bytes.
+    QByteArray version{}; ///< VersionAndLevel::toText(): printable ASCII.
 
     bool operator==(const MemberDetails &) const = default;
 };
@@ -82,6 +87,7 @@ struct Message {
     std::vector<MemberDetails> details{};
     std::vector<RecordPointer> records{};
     std::vector<quint16> parts{}; ///< In a Push: new records that are too large for a datagram are in these parts.
+    size_t skippedRecords = 0; ///< Records of a received datagram that this version cannot store.
 };
 
 } // namespace nesoi

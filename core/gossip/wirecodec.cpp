@@ -10,7 +10,9 @@
 
 #include <algorithm>
 #include <bit>
+#include <limits>
 #include <tuple>
+#include <utility>
 
 namespace nesoi
 {
@@ -19,7 +21,6 @@ namespace
 {
 
 constexpr QByteArrayView magic("NS");
-constexpr qsizetype maxVersionSize = 32;
 constexpr qsizetype maxBodySize = 65'507; // Maximum size of a UDP datagram.
 
 // Minimum sizes of one item.
@@ -37,6 +38,7 @@ constexpr quint8 kindBits = 3;
 constexpr quint8 refreshBit = 4;
 constexpr quint8 clientBit = 8;
 constexpr quint8 replacesBit = 16;
+constexpr quint8 fieldsBit = 32; // Only in format 3.
 
 // Bits of the flags of details.
 constexpr quint8 leftBit = 1;
@@ -64,7 +66,7 @@ quint64 comparedAndDown(const DigestEntry &entry)
 void put(Encoder &out, const MessageHeader &header, quint64 cluster)
 {
     out.raw(magic);
-    out.byte(wireVersion);
+    out.byte(static_cast<quint8>(header.format));
     out.byte(static_cast<quint8>(header.kind));
     out.fixed32(static_cast<quint32>(cluster >> 32));
     out.fixed64(header.sender.value);
@@ -131,9 +133,33 @@ void put(Encoder &out, const MemberDetails &details)
     out.sized(details.version);
 }
 
-void put(Encoder &out, const RecordPointer &record)
+void put(Encoder &out, const MemberDetails &details, WireFormat format)
 {
-    encode(out, *record);
+    if (format == WireFormat::V2)
+        return put(out, details);
+    Encoder content;
+    put(content, details);
+    out.sized(content.take());
+}
+
+qsizetype sizeWithLength(qsizetype size)
+{
+    return Encoder::varintSize(static_cast<quint64>(size)) + size;
+}
+
+bool sendsFields(const Record &record, WireFormat format)
+{
+    return format != WireFormat::V2 && !record.fields().isEmpty();
+}
+
+/// Returns the size of a record without the length that format 3 puts before it.
+qsizetype contentSize(const Record &record, WireFormat format)
+{
+    return 1 + 8 + 8 + (record.changedAt != record.time ? 8 : 0)
+        + (record.client().isEmpty() ? 0 : sizeWithLength(record.client().size()))
+        + (record.replaces.ticks != 0 ? 8 : 0) + sizeWithLength(record.pathText().size())
+        + (record.isTombstone() ? 0 : sizeWithLength(record.body().size()))
+        + (sendsFields(record, format) ? sizeWithLength(record.fields().size()) : 0);
 }
 
 void put(Encoder &out, quint16 part)
@@ -141,12 +167,12 @@ void put(Encoder &out, quint16 part)
     out.fixed16(part);
 }
 
-template <typename Item>
-void putAll(Encoder &out, const std::vector<Item> &items)
+template <typename Item, typename... Format>
+void putAll(Encoder &out, const std::vector<Item> &items, Format... format)
 {
     out.varint(static_cast<quint64>(items.size()));
     for (const Item &item : items)
-        put(out, item);
+        put(out, item, format...);
 }
 
 NodeId getId(Decoder &in)
@@ -157,10 +183,15 @@ NodeId getId(Decoder &in)
     return id;
 }
 
-MessageHeader getHeader(Decoder &in, quint8 kind)
+MessageHeader getHeader(Decoder &in, quint8 kind, WireFormat format)
 {
+    const bool isKnown
+        = kind >= static_cast<quint8>(MessageKind::Syn) && kind <= static_cast<quint8>(MessageKind::Push);
+    if (!isKnown && format == WireFormat::V2)
+        in.fail();
     MessageHeader header;
-    header.kind = static_cast<MessageKind>(kind);
+    header.format = format;
+    header.kind = isKnown ? static_cast<MessageKind>(kind) : MessageKind::Push;
     header.sender = getId(in);
     header.generation = in.number();
     header.heartbeat = in.number();
@@ -201,7 +232,8 @@ void getExtras(Decoder &in, Message &message)
     const quint8 bits = in.byte();
     const bool hasState = (bits & StateBit) != 0;
     const bool isAnswered = (bits & AnsweredBit) != 0;
-    if (bits > (StateBit | UrgentBit | AnsweredBit | EqualBit | HoldsBit) || (!hasState && (bits & UrgentBit) != 0)
+    const bool hasUnknown = bits > (StateBit | UrgentBit | AnsweredBit | EqualBit | HoldsBit);
+    if ((hasUnknown && message.header.format == WireFormat::V2) || (!hasState && (bits & UrgentBit) != 0)
         || (!isAnswered && (bits & EqualBit) != 0))
         in.fail();
     if (hasState) {
@@ -224,7 +256,7 @@ DigestEntry getEntry(Decoder &in)
     return entry;
 }
 
-MemberDetails getDetails(Decoder &in)
+MemberDetails getDetailsContent(Decoder &in, WireFormat format)
 {
     const auto isPrintable = [](char c) { return c >= ' ' && c <= '~'; };
     MemberDetails details;
@@ -246,8 +278,8 @@ MemberDetails getDetails(Decoder &in)
     details.startedAtMs = in.number();
     if ((flags & voteBit) != 0)
         details.vote = getId(in);
-    details.version = in.sized(maxVersionSize).toByteArray();
-    const bool isKnownForm = (flags & ~(leftBit | ipv6Bit | voteBit | advertisedBit)) == 0
+    details.version = in.sized(MemberDetails::maxVersionSize).toByteArray();
+    const bool isKnownForm = (format != WireFormat::V2 || (flags & ~(leftBit | ipv6Bit | voteBit | advertisedBit)) == 0)
         && ((flags & ipv6Bit) == 0 || !details.address.isIPv4());
     if (!isKnownForm || details.generation == 0 || details.revision == 0 || details.address.port == 0
         || priority < minPriority || priority > maxPriority || !std::ranges::all_of(details.version, isPrintable))
@@ -256,10 +288,46 @@ MemberDetails getDetails(Decoder &in)
     return details;
 }
 
-/// Returns null if the decoder fails; then the whole datagram is refused.
-RecordPointer getRecord(Decoder &in)
+/// Reads a length, and returns a decoder for that many bytes. What it does not read is skipped.
+Decoder getContent(Decoder &in)
 {
-    return decodeRecord(in, maxBodySize);
+    return Decoder(in.sized(std::numeric_limits<qsizetype>::max()));
+}
+
+MemberDetails getDetails(Decoder &in, WireFormat format)
+{
+    if (format == WireFormat::V2)
+        return getDetailsContent(in, format);
+    Decoder content = getContent(in);
+    MemberDetails details = getDetailsContent(content, format);
+    if (content.failed())
+        in.fail();
+    return details;
+}
+
+/// Returns null if the decoder fails.
+RecordPointer getRecordContent(Decoder &in, qsizetype maxBody, WireFormat format)
+{
+    const quint8 flags = in.byte();
+    const auto kind = static_cast<Record::Kind>(flags & kindBits);
+    const HybridTime time{in.fixed64()};
+    const NodeId author = getId(in);
+    const HybridTime changedAt = (flags & refreshBit) != 0 ? HybridTime{in.fixed64()} : time;
+    const QByteArrayView client = (flags & clientBit) != 0 ? decodeClient(in) : QByteArrayView();
+    const bool hasReplaced = (flags & replacesBit) != 0;
+    const HybridTime replaces{hasReplaced ? in.fixed64() : 0};
+    const ResourcePath path = decodePath(in, format);
+    const bool isValue = kind == Record::Kind::Value;
+    const QByteArrayView body = isValue ? in.sized(maxBody) : QByteArrayView();
+    const QByteArrayView fields = (flags & fieldsBit) != 0 ? in.sized(Record::maxFieldsSize) : QByteArrayView();
+    const bool hasUnknown = (flags & ~(kindBits | refreshBit | clientBit | replacesBit)) != 0;
+    if ((flags & kindBits) == 0 || (hasUnknown && format == WireFormat::V2) || (hasReplaced && replaces == HybridTime())
+        || (isValue && body.isEmpty()) || time > HybridTime::max || time.ticks == 0 || changedAt > time
+        || changedAt.ticks == 0)
+        in.fail();
+    if (in.failed())
+        return {};
+    return RecordPointer(Record::create(path, time, author, kind, body, changedAt, client, replaces, fields));
 }
 
 bool isRisingWithin(const std::vector<DigestEntry> &entries, const std::optional<IdRange> &range)
@@ -391,19 +459,29 @@ qsizetype Decoder::count(qsizetype minSize)
     return m_failed ? 0 : static_cast<qsizetype>(items);
 }
 
+std::optional<WireFormat> toWireFormat(quint8 number)
+{
+    const auto format = static_cast<WireFormat>(number);
+    return format == WireFormat::V2 || format == WireFormat::V3 ? std::optional(format) : std::nullopt;
+}
+
 quint64 clusterHash(QByteArrayView name)
 {
     const QByteArray hash = QCryptographicHash::hash(name, QCryptographicHash::Sha256);
     return qFromBigEndian<quint64>(hash.constData());
 }
 
-void encode(Encoder &out, const Record &record)
+void encode(Encoder &out, const Record &record, WireFormat format)
 {
+    if (format != WireFormat::V2)
+        out.varint(static_cast<quint64>(contentSize(record, format)));
+    const bool hasFields = sendsFields(record, format);
     const bool isRefresh = record.changedAt != record.time;
     const bool hasClient = !record.client().isEmpty();
     const bool hasReplaced = record.replaces != HybridTime();
     out.byte(static_cast<quint8>(static_cast<quint8>(record.kind) | (isRefresh ? refreshBit : 0)
-                                 | (hasClient ? clientBit : 0) | (hasReplaced ? replacesBit : 0)));
+                                 | (hasClient ? clientBit : 0) | (hasReplaced ? replacesBit : 0)
+                                 | (hasFields ? fieldsBit : 0)));
     out.fixed64(record.time.ticks);
     out.fixed64(record.author.value);
     if (isRefresh)
@@ -415,12 +493,14 @@ void encode(Encoder &out, const Record &record)
     out.sized(record.pathText());
     if (!record.isTombstone())
         out.sized(record.body());
+    if (hasFields)
+        out.sized(record.fields());
 }
 
-ResourcePath decodePath(Decoder &in)
+ResourcePath decodePath(Decoder &in, WireFormat format)
 {
     const auto path = ResourcePath::fromRecordText(in.sized(maxPathSize));
-    if (!path)
+    if (!path || (format == WireFormat::V2 && path->traits().level > 0))
         in.fail();
     return path.value_or(ResourcePath::applications());
 }
@@ -433,26 +513,47 @@ QByteArrayView decodeClient(Decoder &in)
     return client;
 }
 
-RecordPointer decodeRecord(Decoder &in, qsizetype maxBodySize)
+RecordPointer decodeRecord(Decoder &in, qsizetype maxBodySize, WireFormat format)
 {
-    const quint8 flags = in.byte();
-    const auto kind = static_cast<Record::Kind>(flags & kindBits);
-    const HybridTime time{in.fixed64()};
-    const NodeId author = getId(in);
-    const HybridTime changedAt = (flags & refreshBit) != 0 ? HybridTime{in.fixed64()} : time;
-    const QByteArrayView client = (flags & clientBit) != 0 ? decodeClient(in) : QByteArrayView();
-    const bool hasReplaced = (flags & replacesBit) != 0;
-    const HybridTime replaces{hasReplaced ? in.fixed64() : 0};
-    const ResourcePath path = decodePath(in);
-    const bool isValue = kind == Record::Kind::Value;
-    const QByteArrayView body = isValue ? in.sized(maxBodySize) : QByteArrayView();
-    if ((flags & kindBits) == 0 || (flags & ~(kindBits | refreshBit | clientBit | replacesBit)) != 0
-        || (hasReplaced && replaces == HybridTime()) || (isValue && body.isEmpty()) || time > HybridTime::max
-        || time.ticks == 0 || changedAt > time || changedAt.ticks == 0)
-        in.fail();
-    if (in.failed())
-        return {};
-    return RecordPointer(Record::create(path, time, author, kind, body, changedAt, client, replaces));
+    if (format == WireFormat::V2)
+        return getRecordContent(in, maxBodySize, format);
+    Decoder content = getContent(in);
+    return getRecordContent(content, maxBodySize, format);
+}
+
+void encodeRecordList(Encoder &out, std::span<const RecordPointer> records, WireFormat format)
+{
+    const auto isCarried = [format](const RecordPointer &record) { return carries(format, *record); };
+    out.varint(static_cast<quint64>(std::ranges::count_if(records, isCarried)));
+    for (const RecordPointer &record : records) {
+        if (isCarried(record))
+            encode(out, *record, format);
+    }
+}
+
+RecordList decodeRecordList(Decoder &in, qsizetype maxBodySize, WireFormat format)
+{
+    RecordList list{.records
+                    = in.list(minRecordSize, [&](Decoder &from) { return decodeRecord(from, maxBodySize, format); })};
+    list.skipped = std::erase(list.records, RecordPointer());
+    return list;
+}
+
+void encodeField(Encoder &out, quint64 tag, QByteArrayView value)
+{
+    out.varint(tag);
+    out.sized(value);
+}
+
+std::optional<QByteArrayView> findField(QByteArrayView fields, quint64 tag)
+{
+    for (Decoder in(fields); !in.atEnd() && !in.failed();) {
+        const quint64 found = in.varint();
+        const QByteArrayView value = in.sized(Record::maxFieldsSize);
+        if (found == tag && !in.failed())
+            return value;
+    }
+    return std::nullopt;
 }
 
 quint16 decodePartNumber(Decoder &in)
@@ -470,8 +571,8 @@ QByteArray encode(const Message &message, quint64 cluster)
     put(out, message.range);
     putExtras(out, message);
     putAll(out, message.entries);
-    putAll(out, message.details);
-    putAll(out, message.records);
+    putAll(out, message.details, message.header.format);
+    encodeRecordList(out, message.records, message.header.format);
     putAll(out, message.parts);
     return out.take();
 }
@@ -481,21 +582,22 @@ Result<Message, WireError> decode(QByteArrayView datagram, quint64 cluster)
     Decoder in(datagram);
     if (in.raw(magic.size()) != magic)
         return WireError::Malformed;
-    if (in.byte() != wireVersion)
+    const std::optional<WireFormat> format = toWireFormat(in.byte());
+    if (!format)
         return in.failed() ? WireError::Malformed : WireError::UnknownVersion;
     const quint8 kind = in.byte();
     if (in.fixed32() != static_cast<quint32>(cluster >> 32))
         return in.failed() ? WireError::Malformed : WireError::OtherCluster;
-    if (kind < static_cast<quint8>(MessageKind::Syn) || kind > static_cast<quint8>(MessageKind::Push))
-        return WireError::Malformed;
 
-    Message message{.header = getHeader(in, kind), .range = getRange(in)};
+    Message message{.header = getHeader(in, kind, *format), .range = getRange(in)};
     getExtras(in, message);
     message.entries = in.list(minEntrySize, getEntry);
-    message.details = in.list(minDetailsSize, getDetails);
-    message.records = in.list(minRecordSize, getRecord);
+    message.details = in.list(minDetailsSize, [&](Decoder &from) { return getDetails(from, *format); });
+    RecordList list = decodeRecordList(in, maxBodySize, *format);
+    message.records = std::move(list.records);
+    message.skippedRecords = list.skipped;
     message.parts = in.list(sizeof(quint16), decodePartNumber);
-    if (in.failed() || !in.atEnd() || !isRisingWithin(message.entries, message.range))
+    if (in.failed() || (*format == WireFormat::V2 && !in.atEnd()) || !isRisingWithin(message.entries, message.range))
         return WireError::Malformed;
     return message;
 }
@@ -515,20 +617,17 @@ qsizetype encodedSize(const DigestEntry &entry)
         + Encoder::varintSize(entry.revision) + Encoder::varintSize(comparedAndDown(entry));
 }
 
-qsizetype encodedSize(const MemberDetails &details)
+qsizetype encodedSize(const MemberDetails &details, WireFormat format)
 {
     Encoder out;
-    put(out, details);
+    put(out, details, format);
     return out.take().size();
 }
 
-qsizetype encodedSize(const Record &record)
+qsizetype encodedSize(const Record &record, WireFormat format)
 {
-    const auto sized
-        = [](QByteArrayView bytes) { return Encoder::varintSize(static_cast<quint64>(bytes.size())) + bytes.size(); };
-    return 1 + 8 + 8 + (record.changedAt != record.time ? 8 : 0)
-        + (record.client().isEmpty() ? 0 : sized(record.client())) + (record.replaces.ticks != 0 ? 8 : 0)
-        + sized(record.pathText()) + (record.isTombstone() ? 0 : sized(record.body()));
+    const qsizetype size = contentSize(record, format);
+    return format == WireFormat::V2 ? size : sizeWithLength(size);
 }
 
 } // namespace nesoi

@@ -5,11 +5,14 @@
 
 #include "gossip/message.h"
 #include "result.h"
+#include "store/wireformat.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
 
 #include <algorithm>
+#include <optional>
+#include <span>
 #include <vector>
 
 namespace nesoi
@@ -77,20 +80,37 @@ private:
     bool m_failed = false;
 };
 
-constexpr quint8 wireVersion = 2;
+/// Returns the format with this number, or nothing if this version does not speak it.
+[[nodiscard]] std::optional<WireFormat> toWireFormat(quint8 number);
 
 /// Returns the hash that represents the name of a cluster on the wire: the first 64 bits of its SHA-256.
 [[nodiscard]] quint64 clusterHash(QByteArrayView name);
 
-constexpr qsizetype maxPathSize = 300; ///< Of a resource, in bytes.
-/// Reads the path of a record. If the decoder fails, returns any path.
-[[nodiscard]] ResourcePath decodePath(Decoder &in);
+constexpr qsizetype maxPathSize = ResourcePath::maxSize; ///< Of a resource, in bytes.
+/// Reads the path of a record that the format carries. If the decoder fails, returns any path.
+[[nodiscard]] ResourcePath decodePath(Decoder &in, WireFormat format = WireFormat::V2);
 /// Reads Record::client. Fails if it has characters that no name or address has.
 [[nodiscard]] QByteArrayView decodeClient(Decoder &in);
-void encode(Encoder &out, const Record &record);
-/// Returns null if the decoder fails.
-[[nodiscard]] RecordPointer decodeRecord(Decoder &in, qsizetype maxBodySize);
+/// Writes a record that the format carries(). Format 2 leaves out its fields.
+void encode(Encoder &out, const Record &record, WireFormat format = WireFormat::V2);
+/// Returns null if the decoder fails. In format 3 it also returns null, without failing, for a record that this version
+/// cannot store.
+[[nodiscard]] RecordPointer decodeRecord(Decoder &in, qsizetype maxBodySize, WireFormat format = WireFormat::V2);
 constexpr qsizetype minRecordSize = 1 + 8 + 8 + 1; ///< On the wire.
+
+/// Writes a list of those records that the format carries().
+void encodeRecordList(Encoder &out, std::span<const RecordPointer> records, WireFormat format);
+struct RecordList {
+    std::vector<RecordPointer> records{};
+    size_t skipped = 0; ///< Records that this version cannot store.
+};
+[[nodiscard]] RecordList decodeRecordList(Decoder &in, qsizetype maxBodySize, WireFormat format);
+
+/// Writes one field of Record::fields(). Tags begin at 1, and must rise from field to field.
+void encodeField(Encoder &out, quint64 tag, QByteArrayView value);
+/// Returns the value of a field in Record::fields(), or nothing if it is missing. fields: may be any bytes.
+[[nodiscard]] std::optional<QByteArrayView> findField(QByteArrayView fields, quint64 tag);
+
 /// Reads the number of a part of the PartIndex. Fails if there is no such part.
 [[nodiscard]] quint16 decodePartNumber(Decoder &in);
 
@@ -98,13 +118,13 @@ constexpr qsizetype minRecordSize = 1 + 8 + 8 + 1; ///< On the wire.
 
 enum class WireError : quint8 { Malformed, UnknownVersion, OtherCluster };
 /// Decodes a datagram. In the result, ids are not 0, entries are in ascending order of ids, and each record has a path
-/// of a record.
+/// of a record. In format 3, whatever is unknown is skipped, and an unknown kind of message counts as a Push.
 [[nodiscard]] Result<Message, WireError> decode(QByteArrayView datagram, quint64 cluster);
 
 // Sizes on the wire, in bytes.
 [[nodiscard]] qsizetype encodedSize(const MessageHeader &header); ///< Size of a datagram without the items below.
 [[nodiscard]] qsizetype encodedSize(const DigestEntry &entry);
-[[nodiscard]] qsizetype encodedSize(const MemberDetails &details);
-[[nodiscard]] qsizetype encodedSize(const Record &record);
+[[nodiscard]] qsizetype encodedSize(const MemberDetails &details, WireFormat format);
+[[nodiscard]] qsizetype encodedSize(const Record &record, WireFormat format);
 
 } // namespace nesoi

@@ -50,6 +50,8 @@ constexpr std::array<KindTraits, kindCount> resourceKinds{{
      .hasIssuedSecret = true,
      .needsClusterKey = true,
      .keepsTombstone = true},
+    {.kind = Kind::Unknown, .isKnown = false, .level = 1},
+    {.kind = Kind::UnknownBelowTokens, .isKnown = false, .level = 1, .needsClusterKey = true, .keepsTombstone = true},
 }};
 
 } // namespace nesoi

@@ -33,9 +33,11 @@ enum class ResourceKind : quint8 {
     Hook,
     AllHooks,
     Tokens,
-    Token
+    Token,
+    Unknown, ///< A record of a later version. Nodes store it and pass it on, but clients never see it.
+    UnknownBelowTokens ///< The same; like a token, it needs a cluster key, and its tombstone stays for ever.
 };
-inline constexpr size_t kindCount = 10;
+inline constexpr size_t kindCount = 12;
 
 /// All that depends on the kind of a resource or a collection: one row of the table in kinds.cpp.
 struct KindTraits {
@@ -48,6 +50,8 @@ struct KindTraits {
     bool hasHooks = false; ///< "web-hooks" below it stands for its Hooks.
 
     // Only for records:
+    bool isKnown = true; ///< False for the records of later versions, which have no parse and no collection.
+    int level = 0; ///< Clients can write it only if all members have this level. Wire format 2 has only level 0.
     Parse *parse = nullptr; ///< Implements parseDocument().
     QByteArray (*show)(QByteArrayView stored, const QByteArray &newSecret) = nullptr; ///< Null: shown as stored.
     KeyOrder keyOrder = KeyOrder::Sorted;

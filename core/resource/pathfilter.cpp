@@ -10,6 +10,8 @@ namespace nesoi
 
 std::vector<QByteArray> filterPathsOf(const ResourcePath &record)
 {
+    if (!record.isKnown())
+        return {};
     const QByteArray &text = record.text();
     std::vector<QByteArray> paths;
     for (const ResourcePath &place : record.shownAt())

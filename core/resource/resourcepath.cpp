@@ -13,6 +13,7 @@ namespace
 
 constexpr QByteArrayView hooksSegment("web-hooks");
 constexpr qsizetype maxNameSize = 128;
+constexpr int maxUnknownSegments = 8;
 
 Problem badName()
 {
@@ -73,6 +74,19 @@ Result<ResourceKind, Problem> kindAt(QByteArrayView path)
     return kind;
 }
 
+/// Returns whether a later version may have a record at this path. All versions must agree on these limits.
+bool isWithinUnknownLimits(QByteArrayView path)
+{
+    if (!path.startsWith('/') || path.size() > ResourcePath::maxSize)
+        return false;
+    int segments = 0;
+    for (; !path.isEmpty(); ++segments) {
+        if (!ResourcePath::isName(takeSegment(path).sliced(1)))
+            return false;
+    }
+    return segments >= 2 && segments <= maxUnknownSegments;
+}
+
 } // namespace
 
 ResourcePath::ResourcePath(Kind root)
@@ -100,10 +114,19 @@ Result<ResourcePath, Problem> ResourcePath::parse(QByteArrayView decodedPath)
 
 std::optional<ResourcePath> ResourcePath::fromRecordText(QByteArrayView text)
 {
-    Result<ResourcePath, Problem> path = parse(text);
-    if (!path || !path->isRecord() || path->text() != text)
+    if (const auto kind = kindAt(text))
+        return traitsOf(*kind).parse ? std::optional(ResourcePath(*kind, text.toByteArray())) : std::nullopt;
+    if (!isWithinUnknownLimits(text))
         return std::nullopt;
-    return *std::move(path);
+    return ResourcePath(text.startsWith("/tokens/") ? Kind::UnknownBelowTokens : Kind::Unknown, text.toByteArray());
+}
+
+std::optional<ResourcePath> ResourcePath::fromKnownRecordText(QByteArrayView text)
+{
+    std::optional<ResourcePath> path = fromRecordText(text);
+    if (path && !path->isKnown())
+        path.reset();
+    return path;
 }
 
 bool ResourcePath::isName(QByteArrayView name)
@@ -139,7 +162,7 @@ bool ResourcePath::isOfHooks() const
 
 ResourcePath ResourcePath::collection() const
 {
-    if (!traits().root.isEmpty())
+    if (!traits().root.isEmpty() || !isKnown())
         return *this;
     QByteArray above = m_text.first(m_text.lastIndexOf('/'));
     // Hooks are the member of nothing, and have two kinds above them.
@@ -150,6 +173,8 @@ ResourcePath ResourcePath::collection() const
 
 std::vector<ResourcePath> ResourcePath::shownAt() const
 {
+    if (!isKnown())
+        return {};
     std::vector<ResourcePath> places{*this, collection()};
     if (m_kind == Kind::Host)
         places.push_back(services());

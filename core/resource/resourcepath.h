@@ -34,21 +34,27 @@ namespace nesoi
 ///     /web-hooks                AllHooks (collection: the hooks of all subjects, which stand in their own Hooks, too)
 ///     /tokens                   Tokens (collection)
 ///     /tokens/NAME              Token
+///     /tokens/NAME/…            UnknownBelowTokens (only from fromRecordText())
+///     /NAME/…                   Unknown (the same): any other path of 2 to 8 names
 ///
 /// Invariant: every name matches [0-9A-Za-z._-]{1,128} and is neither "." nor ".."; no host is called "web-hooks". So
-/// the text needs no escaping in a URL, in JSON or in a log, and is at most 275 bytes long.
+/// the text needs no escaping in a URL, in JSON or in a log, and is at most 275 bytes long; an unknown one 300.
 class ResourcePath
 {
 public:
     using Kind = ResourceKind;
+
+    static constexpr qsizetype maxSize = 300; ///< Of text(), in bytes.
 
     /// Parses the path of a request, which must already be percent-decoded. Ignores one trailing slash. An invalid name
     /// is a 400 Problem, an unknown path a 404 Problem.
     [[nodiscard]] static Result<ResourcePath, Problem> parse(QByteArrayView decodedPath);
 
     /// Parses text() as it is stored in the data file and in datagrams. Returns nothing if it is not the path of a
-    /// Record (isRecord()).
+    /// Record (isRecord()). It also accepts the paths of later versions (not isKnown()).
     [[nodiscard]] static std::optional<ResourcePath> fromRecordText(QByteArrayView text);
+    /// The same, but only for the kinds that this version knows. Use it for all that clients send or see.
+    [[nodiscard]] static std::optional<ResourcePath> fromKnownRecordText(QByteArrayView text);
     /// Returns the path that has this kind() and this text(), without checking them.
     [[nodiscard]] static ResourcePath restore(Kind kind, QByteArray text) { return {kind, std::move(text)}; }
 
@@ -70,7 +76,9 @@ public:
     [[nodiscard]] Kind kind() const { return m_kind; }
     [[nodiscard]] const KindTraits &traits() const { return traitsOf(m_kind); }
     [[nodiscard]] const QByteArray &text() const { return m_text; } ///< Canonical: no trailing slash.
-    [[nodiscard]] bool isRecord() const { return traits().parse != nullptr; } ///< Stored as a record of its own.
+    [[nodiscard]] bool isKnown() const { return traits().isKnown; } ///< False for a record of a later version.
+    /// Returns whether it is stored as a record of its own.
+    [[nodiscard]] bool isRecord() const { return traits().parse != nullptr || !isKnown(); }
     [[nodiscard]] bool isOfHooks() const; ///< Hook, Hooks or AllHooks: shown with delivery states.
 
     /// Returns the name of the application, the service, the host, the hook or the token. Empty for the other
@@ -78,7 +86,7 @@ public:
     [[nodiscard]] QByteArrayView name() const { return QByteArrayView(m_text).sliced(m_nameAt); }
 
     /// Returns the collection that contains this path: /app, /srv, /srv/NAME, …/web-hooks or /tokens. Returns the path
-    /// itself for /app, /srv, /web-hooks and /tokens, and the subject for Hooks.
+    /// itself for /app, /srv, /web-hooks, /tokens and unknown paths, and the subject for Hooks.
     [[nodiscard]] ResourcePath collection() const;
 
     /// Returns the paths at which this record is visible: its own, and those of the collections whose text contains it.

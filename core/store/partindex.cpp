@@ -20,6 +20,14 @@ Fingerprint fingerprintOf(const Record &record)
     return hash.result();
 }
 
+Fingerprint fingerprintOf(const Record &record, WireFormat format)
+{
+    const Fingerprint plain = fingerprintOf(record);
+    if (format == WireFormat::V2 || record.fields().isEmpty())
+        return plain;
+    return {mixBits(plain.low), mixBits(plain.high)};
+}
+
 qint64 TombstoneGrace::oldFrom(const Record &tombstone) const
 {
     if (tombstone.traits().keepsTombstone)
@@ -86,33 +94,45 @@ void PartIndex::setPeriod(qint64 period)
     m_period = period;
 }
 
+PartIndex::Sums PartIndex::sumsOf(const Record &record)
+{
+    const Fingerprint hash = fingerprintOf(record, WireFormat::V3);
+    if (!needsFormat3(record))
+        return {hash, hash};
+    return {carries(WireFormat::V2, record) ? fingerprintOf(record, WireFormat::V2) : Fingerprint(), hash};
+}
+
 void PartIndex::addToSums(Part &part, const Record &record)
 {
-    const Fingerprint hash = fingerprintOf(record);
-    part.sum += hash;
-    m_total += hash;
+    const Sums hashes = sumsOf(record);
+    for (Sums *sums : {&part.sums, &m_total}) {
+        sums->v2 += hashes.v2;
+        sums->v3 += hashes.v3;
+    }
 }
 
 void PartIndex::removeFromSums(Part &part, const Record &record)
 {
-    const Fingerprint hash = fingerprintOf(record);
-    part.sum -= hash;
-    m_total -= hash;
+    const Sums hashes = sumsOf(record);
+    for (Sums *sums : {&part.sums, &m_total}) {
+        sums->v2 -= hashes.v2;
+        sums->v3 -= hashes.v3;
+    }
 }
 
-Fingerprint PartIndex::groupSum(size_t group) const
+Fingerprint PartIndex::groupSum(size_t group, WireFormat format) const
 {
     Fingerprint sum;
     for (size_t part = group * groupSize; part < (group + 1) * groupSize; ++part)
-        sum += m_parts[part].sum;
+        sum += m_parts[part].sums.in(format);
     return sum;
 }
 
-std::vector<RecordPointer> PartIndex::records(size_t part) const
+std::vector<RecordPointer> PartIndex::records(size_t part, WireFormat format) const
 {
     std::vector<RecordPointer> records;
     std::ranges::copy_if(m_parts[part].records, std::back_inserter(records),
-                         [this](const RecordPointer &record) { return !isOld(*record); });
+                         [&](const RecordPointer &record) { return !isOld(*record) && carries(format, *record); });
     return records;
 }
 

@@ -5,6 +5,7 @@
 
 #include "store/hash128.h"
 #include "store/record.h"
+#include "store/wireformat.h"
 
 #include <array>
 #include <map>
@@ -16,6 +17,9 @@ namespace nesoi
 
 /// Returns the hash of a record's path and version; the same on every node.
 [[nodiscard]] Fingerprint fingerprintOf(const Record &record);
+/// Returns the hash that stands for a record in comparisons. In format 3 it also says whether the record has fields, so
+/// a node fetches them if its copy has lost them.
+[[nodiscard]] Fingerprint fingerprintOf(const Record &record, WireFormat format);
 
 /// How long deletions are remembered. Time is counted in periods, of which the cluster's time makes one number. All
 /// nodes must use the same values; only the simulator has others than these.
@@ -53,14 +57,23 @@ public:
     /// Excludes the tombstones that are old in this period, and no others.
     void setPeriod(qint64 period);
 
-    [[nodiscard]] const Fingerprint &total() const { return m_total; }
-    [[nodiscard]] const Fingerprint &sum(size_t part) const { return m_parts[part].sum; }
-    [[nodiscard]] Fingerprint groupSum(size_t group) const;
-    [[nodiscard]] std::vector<RecordPointer> records(size_t part) const;
+    // These cover the records that the format carries.
+    [[nodiscard]] Fingerprint total(WireFormat format) const { return m_total.in(format); }
+    [[nodiscard]] Fingerprint sum(size_t part, WireFormat format) const { return m_parts[part].sums.in(format); }
+    [[nodiscard]] Fingerprint groupSum(size_t group, WireFormat format) const;
+    [[nodiscard]] std::vector<RecordPointer> records(size_t part, WireFormat format) const;
 
 private:
+    struct Sums {
+        Fingerprint v2{};
+        Fingerprint v3{};
+
+        [[nodiscard]] const Fingerprint &in(WireFormat format) const { return format == WireFormat::V2 ? v2 : v3; }
+    };
+    [[nodiscard]] static Sums sumsOf(const Record &record);
+
     struct Part {
-        Fingerprint sum{}; ///< Without old tombstones.
+        Sums sums{}; ///< Without old tombstones.
         std::vector<RecordPointer> records{}; ///< With them.
     };
     [[nodiscard]] bool isOld(const Record &record) const;
@@ -69,7 +82,7 @@ private:
 
     const TombstoneGrace m_grace;
     qint64 m_period = 0;
-    Fingerprint m_total;
+    Sums m_total;
     std::vector<Part> m_parts;
     std::multimap<qint64, RecordPointer> m_tombstones; ///< By the period from which they are old.
 };

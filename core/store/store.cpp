@@ -24,6 +24,11 @@ QByteArrayView collectionText(QByteArrayView path)
     return path.first(path.lastIndexOf('/'));
 }
 
+qint64 storedSizeOf(const Record &record)
+{
+    return storedSize(record.pathText(), record.body()) + record.fields().size();
+}
+
 bool isEverything(const Selection &selection)
 {
     return selection.prefix.isEmpty() && selection.after.isEmpty() && selection.limit < 0;
@@ -225,9 +230,9 @@ Change Store::apply(const RecordPointer &record)
     if (current)
         m_parts.remove(*current);
     m_parts.add(record);
-    m_size.stored += storedSize(record->pathText(), record->body());
+    m_size.stored += storedSizeOf(*record);
     if (current)
-        m_size.stored -= storedSize(current->pathText(), current->body());
+        m_size.stored -= storedSizeOf(*current);
     if (record->isTombstone()) {
         if (live)
             removeFromCollections(live);
@@ -237,6 +242,8 @@ Change Store::apply(const RecordPointer &record)
             m_tombstones.erase(record->pathText());
         addToCollections(record, live);
     }
+    if (current && current->version() == record->version())
+        return {Change::Kind::Completed, current, record};
     if (record->isTombstone())
         return {Change::Kind::Deleted, current, record};
     return {live ? Change::Kind::Replaced : Change::Kind::Created, current, record};
@@ -246,6 +253,15 @@ std::vector<RecordPointer> Store::tombstones() const
 {
     const std::shared_lock lock(m_mutex);
     return {m_tombstones.begin(), m_tombstones.end()};
+}
+
+std::vector<RecordPointer> Store::unknownRecords(ResourceKind kind) const
+{
+    std::vector<RecordPointer> records;
+    const std::shared_lock lock(m_mutex);
+    for (const auto &[text, collection] : collectionsOf(kind))
+        records.insert(records.end(), collection.members.begin(), collection.members.end());
+    return records;
 }
 
 void Store::drop(std::span<const RecordPointer> records)
@@ -260,13 +276,19 @@ void Store::drop(std::span<const RecordPointer> records)
         else
             continue;
         m_parts.remove(*record);
-        m_size.stored -= storedSize(record->pathText(), record->body());
+        m_size.stored -= storedSizeOf(*record);
     }
 }
 
-Fingerprint Store::fingerprint(qint64 period) const
+Fingerprint Store::fingerprint(qint64 period, WireFormat format) const
 {
-    return readParts(period, [](const PartIndex &parts) { return parts.total(); });
+    return readParts(period, [format](const PartIndex &parts) { return parts.total(format); });
+}
+
+bool Store::needsFormat3(qint64 period) const
+{
+    return readParts(period,
+                     [](const PartIndex &parts) { return parts.total(WireFormat::V2) != parts.total(WireFormat::V3); });
 }
 
 quint64 Store::changesOf(const ResourcePath &subject) const
@@ -359,7 +381,8 @@ void Store::count(const Record &live, qsizetype by)
     qsizetype &kind = live.pathKind() == Kind::Application ? m_size.applications
         : live.pathKind() == Kind::Token                   ? m_size.tokens
         : live.pathKind() == Kind::Host                    ? m_size.hosts
-                                                           : m_size.hooks;
+        : live.pathKind() == Kind::Hook                    ? m_size.hooks
+                                                           : m_size.unknown;
     kind += by;
     m_size.bytes += by * live.body().size();
 }

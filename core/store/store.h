@@ -7,6 +7,7 @@
 #include "store/partindex.h"
 #include "store/record.h"
 #include "store/sortedrecords.h"
+#include "store/wireformat.h"
 #include "store/writepreferringmutex.h"
 
 #include <array>
@@ -22,11 +23,18 @@ namespace nesoi
 
 /// The effect of applying a record.
 struct Change {
-    enum class Kind : quint8 { Created, Replaced, Deleted, Stale };
+    enum class Kind : quint8 { Created, Replaced, Deleted, Stale, Completed };
     /// Stale: the store already had this record or a newer one. Deleted: also if there was nothing to delete.
+    /// Completed: the version is the same, but the record has got back its Record::fields().
     Kind kind = Kind::Stale;
     RecordPointer before; ///< The previous record (a value or a tombstone); null if there was none.
     RecordPointer after; ///< The current record.
+
+    /// Returns whether clients can notice the change.
+    [[nodiscard]] bool isVisible() const
+    {
+        return kind != Kind::Stale && kind != Kind::Completed && after->traits().isKnown;
+    }
 };
 
 /// The changes that became visible at once.
@@ -129,13 +137,17 @@ public:
     Change apply(const RecordPointer &record);
     /// Returns all tombstones, ordered by the text of their path.
     [[nodiscard]] std::vector<RecordPointer> tombstones() const;
+    /// Returns the live records of a kind that is not KindTraits::isKnown. No collection shows them.
+    [[nodiscard]] std::vector<RecordPointer> unknownRecords(ResourceKind kind) const;
     /// Removes records without a trace.
     void drop(std::span<const RecordPointer> records);
 
     // ---- Comparison with other nodes. period: TombstoneGrace.
 
-    /// Returns the fingerprint of all records.
-    [[nodiscard]] Fingerprint fingerprint(qint64 period) const;
+    /// Returns the fingerprint of all records that the format carries.
+    [[nodiscard]] Fingerprint fingerprint(qint64 period, WireFormat format = WireFormat::V3) const;
+    /// Returns whether format 2 leaves out some records or fields.
+    [[nodiscard]] bool needsFormat3(qint64 period) const;
     /// Calls read with the index of all records, under the lock.
     template <typename Read>
     auto readParts(qint64 period, Read read) const
@@ -156,8 +168,9 @@ public:
     [[nodiscard]] quint64 changesOf(const ResourcePath &subject) const;
     struct Size {
         qsizetype applications = 0, services = 0, hosts = 0, hooks = 0, tokens = 0, tombstones = 0;
+        qsizetype unknown = 0; ///< Live records of later versions.
         qint64 bytes = 0; ///< Total size of the live bodies.
-        qint64 stored = 0; ///< Sum of storedSize() over all records, including tombstones.
+        qint64 stored = 0; ///< Sum of storedSize() over all records, including tombstones, and their fields.
     };
     [[nodiscard]] Size size() const;
 

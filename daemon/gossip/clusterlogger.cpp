@@ -113,7 +113,12 @@ void ClusterLogger::noteRefused(const GossipNode::Statistics &gossip, MonotonicM
             qCWarning(lcGossip, "Refused %llu datagrams: %s.", qulonglong(count - before), why);
         return count > before;
     };
+    const bool hasSkipped = gossip.skippedRecords > m_refused.skippedRecords;
+    if (hasSkipped)
+        qCWarning(lcGossip, "Skipped %llu records of other members that this version cannot store. Upgrade this node.",
+                  qulonglong(gossip.skippedRecords - m_refused.skippedRecords));
     const bool isNew[] = {
+        hasSkipped,
         warn(m_refused.refusedCluster, gossip.refusedCluster, "their senders have another --cluster"),
         warn(m_refused.refusedVersion, gossip.refusedVersion, "their senders run another version of nesoid"),
         warn(m_refused.refusedMalformed, gossip.refusedMalformed, "they are damaged, or not from a nesoid"),

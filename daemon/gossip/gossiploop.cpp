@@ -4,6 +4,7 @@
 #include "gossip/gossiploop.h"
 
 #include "access/peersecurity.h"
+#include "buildversion.h"
 #include "clocks.h"
 #include "gossip/wirecodec.h"
 #include "logging.h"
@@ -42,10 +43,15 @@ GossipLoop::GossipLoop(GossipSetup setup, std::unique_ptr<UdpTransport> transpor
     , m_tick(new QTimer(this))
     , m_maintenance(new QTimer(this))
     , m_client(new CompareClient(clusterHash(m_setup.settings.cluster), m_setup.security, this))
+    , m_format1(new Format1Detector(this))
     , m_knownAddresses(writer.savedMemberAddresses())
 {
     m_transport->setParent(this);
     connect(m_transport, &UdpTransport::received, this, &GossipLoop::receive);
+    connect(m_transport, &UdpTransport::format1Received, this, [this](const NetworkAddress &from) {
+        ++m_format1Datagrams;
+        m_format1->report(from);
+    });
     connect(m_transport, &UdpTransport::paused, this, &GossipLoop::flush);
     connect(m_seeds, &SeedResolver::changed, this, &GossipLoop::useSeeds);
     connect(m_tick, &QTimer::timeout, this, &GossipLoop::tick);
@@ -166,7 +172,7 @@ std::unique_ptr<GossipNode> GossipLoop::newNode() const
                             .startedAtMs = m_startedAtMs,
                             .address = m_setup.address,
                             .isAdvertised = m_setup.isAdvertised,
-                            .version = NESOI_VERSION};
+                            .version = buildVersion()};
     return std::make_unique<GossipNode>(std::move(identity), m_setup.settings, m_store,
                                         [] { return QRandomGenerator::global()->generate64(); });
 }
@@ -264,6 +270,7 @@ void GossipLoop::publish()
     m_setup.security.noteOldKeys(view->members, m_id, now);
     view->isOpen = m_setup.security.keys()->isEmpty();
     view->gossip = m_gossip->statistics();
+    view->gossip.refusedVersion += m_format1Datagrams;
     view->clockOffsetMs = static_cast<double>(m_gossip->clusterOffsetUs()) / 1000;
     view->upSince = std::min(m_startedAt, m_gossip->upSince());
     m_published = now;
@@ -285,6 +292,7 @@ void GossipLoop::maintain()
 {
     m_writer.watchDisk();
     m_gossip->setHealthy(!m_writer.storageError());
+    m_format1->checkSeeds(m_gossip->silentSeeds());
     rememberMembers();
 }
 

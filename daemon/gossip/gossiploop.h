@@ -6,6 +6,7 @@
 #include "gossip/clusterlogger.h"
 #include "gossip/clusterview.h"
 #include "gossip/compareclient.h"
+#include "gossip/format1detector.h"
 #include "gossip/gossipnode.h"
 #include "gossip/gossipservice.h"
 #include "gossip/seedresolver.h"
@@ -83,12 +84,14 @@ private:
     QTimer *m_tick;
     QTimer *m_maintenance;
     CompareClient *m_client;
+    Format1Detector *m_format1;
 
     KnownAddresses m_knownAddresses;
     std::optional<MonotonicMs> m_handsOverBy; ///< Deadline of handOver() while it is waiting.
     bool m_hasLeft = false;
     bool m_hasBeenReady = false;
     MonotonicMs m_published = 0;
+    quint64 m_format1Datagrams = 0;
     ClusterLogger m_logger;
 
     std::atomic<bool> m_wantsCommits{false};

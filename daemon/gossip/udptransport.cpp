@@ -5,6 +5,7 @@
 
 #include "access/peersecurity.h"
 #include "clocks.h"
+#include "gossip/format1detector.h"
 #include "gossip/hostaddress.h"
 #include "logging.h"
 
@@ -95,6 +96,10 @@ void UdpTransport::readSome()
 
 void UdpTransport::open(const NetworkAddress &from, QByteArrayView envelope)
 {
+    if (Format1Detector::isFormat1(envelope)) { // It has no envelope.
+        Q_EMIT format1Received(from);
+        return;
+    }
     const auto opened = m_security.open(from, envelope, monotonicMilliseconds());
     if (opened.toSend)
         write(*opened.toSend);

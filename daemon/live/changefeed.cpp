@@ -3,10 +3,23 @@
 
 #include "live/changefeed.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
 {
+
+namespace
+{
+
+/// A completed web-hook has a new Record::sequence, which the Notifier must know.
+bool isPassedOn(const Change &change)
+{
+    return change.isVisible()
+        || (change.kind == Change::Kind::Completed && change.after->pathKind() == ResourcePath::Kind::Hook);
+}
+
+} // namespace
 
 ChangeFeed::ChangeFeed(Liveness &liveness, std::vector<CommitListener *> listeners)
     : m_liveness(liveness)
@@ -15,6 +28,16 @@ ChangeFeed::ChangeFeed(Liveness &liveness, std::vector<CommitListener *> listene
 }
 
 void ChangeFeed::committed(const Commit &commit)
+{
+    if (std::ranges::all_of(commit.changes, isPassedOn))
+        return passOn(commit);
+    Commit rest = commit;
+    std::erase_if(rest.changes, [](const Change &change) { return !isPassedOn(change); });
+    if (!rest.changes.empty())
+        passOn(rest);
+}
+
+void ChangeFeed::passOn(const Commit &commit)
 {
     const std::lock_guard lock(m_mutex);
     const std::optional<Commit> extended = m_liveness.update(commit);

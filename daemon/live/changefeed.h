@@ -15,7 +15,7 @@ namespace nesoi
 {
 
 /// Passes the Writer's commits on to listeners, together with the deaths and returns of hosts that Liveness finds. For
-/// expired hosts it creates commits of its own.
+/// expired hosts it creates commits of its own. It leaves out the changes of unknown kinds of records.
 ///
 /// Threads: committed() is called on the thread that writes, processExpirations() on another one. Listeners are called
 /// on these two threads, one at a time, in the order in which hosts die and come back. They may read from Liveness.
@@ -30,6 +30,7 @@ public:
     std::optional<std::chrono::microseconds> processExpirations();
 
 private:
+    void passOn(const Commit &commit);
     void publish(const Commit &commit);
 
     Liveness &m_liveness;

@@ -26,6 +26,7 @@ std::optional<LiveEvent::Kind> kindOf(const Change &change)
             return LiveEvent::Kind::Deleted;
         break;
     case Change::Kind::Stale:
+    case Change::Kind::Completed:
         break;
     }
     return std::nullopt;

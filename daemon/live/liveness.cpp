@@ -21,7 +21,14 @@ constexpr size_t reapAtOnce = 1000;
 
 bool concernsHost(const Change &change)
 {
-    return change.kind != Change::Kind::Stale && change.after->pathKind() == ResourcePath::Kind::Host;
+    return change.isVisible() && change.after->pathKind() == ResourcePath::Kind::Host;
+}
+
+/// The Store may have another copy of the same version (Change::Kind::Completed).
+bool isCurrentIn(const Store &store, const Record &host)
+{
+    const RecordPointer current = store.find(host.path());
+    return current && current->version() == host.version();
 }
 
 } // namespace
@@ -93,8 +100,7 @@ std::optional<Commit> Liveness::update(const Commit &commit)
             extended.expired.push_back(change.after);
     }
     std::erase_if(extended.expired, [this](const RecordPointer &host) {
-        const ResourcePath path = host->path();
-        return !m_index.isDead(path) || m_store.find(path) != host;
+        return !m_index.isDead(host->path()) || !isCurrentIn(m_store, *host);
     });
     const std::optional<qint64> next = m_index.next(steadyNow());
     const bool isSooner = next && *next < m_nextCheck;
@@ -142,10 +148,9 @@ std::vector<RecordPointer> Liveness::expire()
     std::vector<RecordPointer> expired = m_index.expire(steadyNow());
     // If a host was just written or dropped, its commit follows.
     std::erase_if(expired, [this](const RecordPointer &record) {
-        const ResourcePath path = record->path();
-        const bool isCurrent = m_store.find(path) == record;
+        const bool isCurrent = isCurrentIn(m_store, *record);
         if (!isCurrent)
-            m_index.remove(path);
+            m_index.remove(record->path());
         return !isCurrent;
     });
     lock.unlock();

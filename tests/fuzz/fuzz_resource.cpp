@@ -42,7 +42,10 @@ void fuzzPath(QByteArrayView input)
     const auto path = ResourcePath::parse(input);
     if (!path) {
         checkProblem(path.error());
-        require(!ResourcePath::fromRecordText(input), "no record has a path that is refused");
+        require(!ResourcePath::fromKnownRecordText(input), "no known record has a path that is refused");
+        const auto unknown = ResourcePath::fromRecordText(input);
+        require(!unknown || (unknown->text() == input && input.size() <= ResourcePath::maxSize), "it is kept as it is");
+        require(!unknown || unknown->shownAt().empty(), "an unknown record is shown nowhere");
         return;
     }
     require(path->text() == input || path->text() + '/' == input, "a path is kept but for a trailing slash");

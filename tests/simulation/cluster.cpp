@@ -20,7 +20,7 @@ Records recordsOf(const Store &store, qint64 period)
     return store.readParts(period, [&](const PartIndex &index) {
         Records records;
         for (size_t part = 0; part < PartIndex::partCount; ++part) {
-            for (const RecordPointer &record : index.records(part)) {
+            for (const RecordPointer &record : index.records(part, WireFormat::V3)) {
                 if (!record->isTombstone() || store.grace().oldFrom(*record) > period)
                     records.emplace(record->path().text(), record);
             }

@@ -719,7 +719,7 @@ void TestGossipNode::otherClustersAndVersionsAreCounted()
     receive(encode(probe, clusterHash("other")));
     receive(datagram.chopped(1));
     receive({});
-    datagram[2] = wireVersion + 1;
+    datagram[2] = 4;
     receive(datagram);
     const GossipNode::Statistics &counted = cluster.gossip(0).statistics();
     QCOMPARE(counted.refusedCluster, quint64(1));

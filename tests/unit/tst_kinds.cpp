@@ -104,7 +104,7 @@ void TestKinds::everyKindHasAPathThatLeadsBack()
         QCOMPARE(ResourcePath::parse(above.text())->kind(), above.kind());
         QCOMPARE(above == path, !path.traits().root.isEmpty());
     }
-    QCOMPARE(kinds.size(), kindCount);
+    QCOMPARE(std::ssize(kinds), std::ranges::count_if(resourceKinds, &KindTraits::isKnown));
     QCOMPARE(texts.join(' '),
              "/app /srv /web-hooks /tokens /app/x /srv/x /tokens/x /app/x/web-hooks /srv/x/x /srv/x/web-hooks "
              "/app/x/web-hooks/x /srv/x/web-hooks/x");

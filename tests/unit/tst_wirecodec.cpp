@@ -188,7 +188,7 @@ void TestWireCodec::tellsOtherClustersAndVersionsFromGarbage()
 {
     QByteArray datagram = encode(fullMessage(), cluster);
     QVERIFY(decode(datagram, ~cluster).error() == WireError::OtherCluster);
-    datagram[2] = wireVersion + 1;
+    datagram[2] = 4;
     QVERIFY(decode(datagram, cluster).error() == WireError::UnknownVersion);
     datagram[0] = 'X';
     QVERIFY(decode(datagram, cluster).error() == WireError::Malformed);
@@ -239,9 +239,9 @@ void TestWireCodec::sizesAreAtLeastWhatIsWritten()
     for (const DigestEntry &entry : message.entries)
         most += encodedSize(entry);
     for (const MemberDetails &details : message.details)
-        most += encodedSize(details);
+        most += encodedSize(details, message.header.format);
     for (const RecordPointer &each : message.records)
-        most += encodedSize(*each);
+        most += encodedSize(*each, message.header.format);
     most += static_cast<qsizetype>(message.parts.size()) * 2;
     const qsizetype written = encode(message, cluster).size();
     QVERIFY(written <= most);

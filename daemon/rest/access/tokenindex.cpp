@@ -3,6 +3,8 @@
 
 #include "rest/access/tokenindex.h"
 
+#include "logging.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -16,7 +18,7 @@ constexpr char administrator[] = "admin";
 
 bool isToken(const Change &change)
 {
-    return change.after->pathKind() == ResourcePath::Kind::Token && change.kind != Change::Kind::Stale;
+    return change.after->pathKind() == ResourcePath::Kind::Token && change.isVisible();
 }
 
 void remove(TokenIndex::Snapshot &tokens, const QByteArray &name)
@@ -31,8 +33,13 @@ void remove(TokenIndex::Snapshot &tokens, const QByteArray &name)
 void add(TokenIndex::Snapshot &tokens, const Record &record)
 {
     const auto token = parseToken(record.body());
-    if (!token)
+    if (!token) {
+        qCWarning(lcAccess,
+                  "The token %s has a restriction that this version does not know, so it is not valid on this node. "
+                  "Upgrade this node.",
+                  record.name().toByteArray().constData());
         return;
+    }
     const auto pointer = std::make_shared<const Token>(*token);
     if (token->name == anonymousToken)
         tokens.anonymous = pointer;

@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "gossip/level.h"
+
+#include "gossip/message.h"
+
+#include <QByteArrayList>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr QByteArrayView levelMark(" L");
+constexpr qsizetype maxLevelDigits = 3;
+constexpr qsizetype maxNamedMembers = 5;
+
+QByteArray describeMember(const Member &member)
+{
+    QByteArrayList facts{member.id.toHex(), member.version.isEmpty() ? "unknown version" : "version " + member.version};
+    if (member.state == MemberState::Dead)
+        facts.append("dead");
+    return member.address.port == 0 ? facts.join(", ") : member.address.toText() + " (" + facts.join(", ") + ')';
+}
+
+} // namespace
+
+VersionAndLevel VersionAndLevel::parse(const QByteArray &text)
+{
+    const qsizetype mark = text.lastIndexOf(levelMark);
+    const QByteArray digits = mark < 0 ? QByteArray() : text.sliced(mark + levelMark.size());
+    if (digits.isEmpty() || digits.size() > maxLevelDigits
+        || !std::ranges::all_of(digits, [](char c) { return c >= '0' && c <= '9'; }))
+        return {.version = text};
+    return {.version = text.first(mark), .level = digits.toInt()};
+}
+
+QByteArray VersionAndLevel::toText() const
+{
+    const QByteArray suffix = level == 0 ? QByteArray() : levelMark.toByteArray() + QByteArray::number(level);
+    return version.left(MemberDetails::maxVersionSize - suffix.size()) + suffix;
+}
+
+std::optional<Problem> checkLevel(std::span<const Member> members, int level, QByteArrayView feature)
+{
+    QByteArrayList names;
+    qsizetype count = 0;
+    for (const Member &member : members) {
+        if (member.level < level && member.state != MemberState::Left && ++count <= maxNamedMembers)
+            names.append(describeMember(member));
+    }
+    if (count == 0)
+        return std::nullopt;
+    const QByteArray more = count > names.size() ? " and " + QByteArray::number(count - names.size()) + " more" : "";
+    return Problem{409, "old-member",
+                   feature.toByteArray() + " needs a newer nesoid on all members: upgrade " + names.join(", ") + more
+                       + '.'};
+}
+
+} // namespace nesoi

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "gossip/member.h"
+#include "resource/problem.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <optional>
+#include <span>
+
+namespace nesoi
+{
+
+/// The level of this version. A level says what a member understands, and includes all lower ones:
+///  0. Release 0.1.0. It speaks only wire format 2.
+///  1. Speaks wire format 3. Stores unknown kinds of records and unknown fields, and passes them on.
+constexpr int currentLevel = 1;
+
+/// What MemberDetails::version contains.
+struct VersionAndLevel {
+    QByteArray version; ///< Of the software.
+    int level = 0; ///< 0…999.
+
+    /// Accepts any text. Without a suffix such as " L1", the level is 0.
+    [[nodiscard]] static VersionAndLevel parse(const QByteArray &text);
+    /// Returns a text of at most 32 bytes, such as "0.2.0 L1". The version is shortened if necessary.
+    [[nodiscard]] QByteArray toText() const;
+
+    bool operator==(const VersionAndLevel &) const = default;
+};
+
+/// Returns why a client cannot use a feature yet, or nothing if all members have the level that it needs. Dead members
+/// count, because they may return; those that left do not. feature: begins the sentence, such as "/app/shop/schema".
+[[nodiscard]] std::optional<Problem> checkLevel(std::span<const Member> members, int level, QByteArrayView feature);
+
+} // namespace nesoi
