@@ -11,6 +11,7 @@
 
 #include <QSignalSpy>
 #include <QTcpServer>
+#include <QTcpSocket>
 #include <QtTest>
 
 #include <algorithm>
@@ -83,6 +84,8 @@ private Q_SLOTS:
     void usesLongPollingWithoutAnEventStream();
     void responsesContainEtagBodyAndReason();
     void limitsResponses();
+    void readsChunksOnlyIfAllArrive_data();
+    void readsChunksOnlyIfAllArrive();
     void cancelsRequests();
     void requestsFailWhileOffline();
     void readOnlyClientChangesNothing();
@@ -359,6 +362,40 @@ void ClusterClientTest::limitsResponses()
     QVERIFY(waitFor([&] { return late.has_value(); }));
     QVERIFY(late->error);
     QCOMPARE(late->error->kind, NetworkError::Kind::Timeout);
+}
+
+void ClusterClientTest::readsChunksOnlyIfAllArrive_data()
+{
+    QTest::addColumn<QByteArray>("chunks");
+    QTest::addColumn<bool>("isComplete");
+
+    QTest::newRow("complete") << QByteArray("1\r\n{\r\n1\r\n}\r\n0\r\n\r\n") << true;
+    QTest::newRow("aborted after a chunk") << QByteArray("2\r\n{}\r\n") << false;
+    QTest::newRow("aborted in a chunk") << QByteArray("9\r\n{}") << false;
+    QTest::newRow("aborted after the head") << QByteArray() << false;
+}
+
+void ClusterClientTest::readsChunksOnlyIfAllArrive()
+{
+    QFETCH(QByteArray, chunks);
+    QFETCH(bool, isComplete);
+    QTcpServer server;
+    QVERIFY(server.listen(QHostAddress::LocalHost));
+    connect(&server, &QTcpServer::newConnection, &server, [&] {
+        QTcpSocket *socket = server.nextPendingConnection();
+        connect(socket, &QTcpSocket::readyRead, socket, [socket, chunks] {
+            socket->readAll();
+            socket->write("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + chunks);
+            socket->disconnectFromHost();
+        });
+    });
+    ClusterClient client;
+    std::optional<ApiResponse> response;
+    const RequestHandle handle = client.sendTo({u"127.0.0.1"_s, server.serverPort()}, {.path = "/export"}, this,
+                                               [&](const ApiResponse &given) { response = given; });
+    QVERIFY(waitFor([&] { return response.has_value(); }));
+    QCOMPARE(response->ok(), isComplete);
+    QCOMPARE(response->body, isComplete ? "{}"_ba : QByteArray());
 }
 
 void ClusterClientTest::cancelsRequests()

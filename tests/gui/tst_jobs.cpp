@@ -41,9 +41,9 @@ ResourcePath pathOf(QByteArrayView text)
 
 /// A node and a client that is connected to it.
 struct Cluster {
-    [[nodiscard]] bool start()
+    [[nodiscard]] bool start(const QStringList &options = {})
     {
-        if (!node.start())
+        if (!node.start(options))
             return false;
         client.connectTo({{u"127.0.0.1"_s, node.port()}});
         return waitFor([this] { return client.isOnline(); });
@@ -112,6 +112,8 @@ private Q_SLOTS:
     void importCanBeCancelledAndContinued();
     void importStopsIfTheNodeFails();
     void exportsThousandsOfResources();
+    void exportsAndImportsDeepResources();
+    void importsAnExportWithMuchIndentation();
     void findsDifferences();
     void measuresTheLoadOfNodes();
     void saysWhyANodeIsNotMeasured();
@@ -496,6 +498,40 @@ void JobsTest::exportsThousandsOfResources()
     ImportJob job(cluster.client, file);
     QVERIFY(plan(job));
     QCOMPARE(job.count(ImportJob::Action::Unchanged), applications / 2);
+}
+
+void JobsTest::exportsAndImportsDeepResources()
+{
+    Cluster cluster;
+    QVERIFY(cluster.start({u"--max-depth"_s, u"200"_s}));
+    const QByteArray config = QByteArray(150, '[') + QByteArray(150, ']');
+    QCOMPARE(cluster.rest().put("/app/deep", applicationBody("deep", config)).status, 201);
+    const QByteArray file = exported(cluster.client, {pathOf("/app/deep")});
+    QCOMPARE(cluster.rest().remove("/app/deep").status, 204);
+
+    ImportJob job(cluster.client, file);
+    QVERIFY(plan(job) && apply(job));
+    QCOMPARE(job.count(ImportJob::Result::Done), 1);
+    QCOMPARE(cluster.rest().get("/app/deep").body.count('['), 150);
+}
+
+void JobsTest::importsAnExportWithMuchIndentation()
+{
+    Cluster cluster;
+    QVERIFY(cluster.start());
+    const QByteArray config = QByteArray(50, '[') + QByteArray("0,").repeated(5000) + '0' + QByteArray(50, ']');
+    QList<ResourcePath> selection;
+    for (int i = 0; i < 40; ++i) {
+        const QByteArray name = "a" + QByteArray::number(i);
+        QCOMPARE(cluster.rest().put("/app/" + name, applicationBody(name, config)).status, 201);
+        selection.append(pathOf("/app/" + name));
+    }
+    const QByteArray file = exported(cluster.client, selection);
+    QVERIFY(file.size() > 20'000'000);
+
+    ImportJob job(cluster.client, file);
+    QVERIFY(plan(job));
+    QCOMPARE(job.count(ImportJob::Action::Unchanged), 40);
 }
 
 void JobsTest::findsDifferences()

@@ -13,11 +13,9 @@ namespace nesoi
 namespace
 {
 
-constexpr int maxDepth = 64; // Default limit of the nodes. They refuse deeper documents.
-
 std::optional<CanonicalObject> storedObject(ResourcePath::Kind kind, QByteArrayView text)
 {
-    auto object = parseCanonicalObject(text, maxDepth, traitsOf(kind).keyOrder);
+    auto object = parseCanonicalObject(text, maxResourceDepth, traitsOf(kind).keyOrder);
     if (!object)
         return std::nullopt;
     for (const QByteArrayView member : traitsOf(kind).addedMembers)
@@ -45,7 +43,7 @@ std::optional<QByteArray> renamedText(const ResourcePath &path, QByteArrayView t
 
 bool hasHiddenSecret(QByteArrayView text)
 {
-    const auto object = parseCanonicalObject(text, maxDepth);
+    const auto object = parseCanonicalObject(text, maxResourceDepth);
     const JsonMember *secret = object ? object->find("secret") : nullptr;
     return secret && secret->text == "true";
 }

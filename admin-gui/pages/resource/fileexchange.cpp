@@ -24,7 +24,8 @@ using namespace std::chrono_literals;
 namespace
 {
 
-constexpr qint64 maxBytes = 512LL << 20; // Maximum size of a file to import. Exports are smaller.
+constexpr qint64 maxUncheckedBytes = 512LL << 20; // A larger file is only read if it begins like an export.
+constexpr qint64 exportHeadBytes = 4096;
 
 } // namespace
 
@@ -33,7 +34,7 @@ Result<QByteArray, QString> readFile(const QString &file)
     QFile read(file);
     if (!read.open(QIODevice::ReadOnly))
         return read.errorString();
-    if (read.size() > maxBytes)
+    if (read.size() > maxUncheckedBytes && !read.peek(exportHeadBytes).contains("\"nesoi_export\""))
         return FileExchange::tr("It is too large to be an export of Nesoi.");
     return read.readAll();
 }
