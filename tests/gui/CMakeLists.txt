@@ -14,6 +14,7 @@ target_link_libraries(nesoi-console-test-support PUBLIC
 
 nesoi_tests(console-tests nesoi-console-test-support nesoi-translations)
 target_compile_definitions(console-tests PRIVATE NESOI_ADMIN="$<TARGET_FILE:nesoi-admin>")
+target_compile_definitions(console-tests PRIVATE NESOI_RELEASE_FILES="${CMAKE_CURRENT_SOURCE_DIR}/releases")
 add_dependencies(console-tests nesoi-admin)
 
 # Creates the pictures for scripts/screenshots.

@@ -7,6 +7,7 @@
 #include "models/hostmodel.h"
 #include "pages/services/statedelegate.h"
 #include "shell/look/symbol.h"
+#include "shell/window/windowlayout.h"
 
 #include <QHeaderView>
 #include <QTreeView>
@@ -52,6 +53,9 @@ HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     view().header()->moveSection(HostModel::Service, 0);
     for (const int column : {HostModel::Name, HostModel::Service})
         view().header()->resizeSection(column, 110);
+    setEarlierColumns(*view().header(),
+                      {HostModel::Name, HostModel::Status, HostModel::Endpoints, HostModel::Master, HostModel::Ttl,
+                       HostModel::Updated});
     connect(this, &ResourceList::resourcesAdded, this, [this] { m_hadHosts = true; });
     connect(&m_model, &HostModel::rowsInserted, this,
             [this](const QModelIndex &, int first, int last) { showConfigurations(first, last); });

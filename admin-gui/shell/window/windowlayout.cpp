@@ -9,6 +9,8 @@
 #include <QSplitter>
 #include <QTabWidget>
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -18,6 +20,7 @@ namespace
 {
 
 constexpr QLatin1StringView geometryKey{"window/geometry"};
+constexpr const char *earlierColumnsProperty = "earlierColumns";
 
 QByteArray stateOf(const QTabWidget &tabs)
 {
@@ -32,6 +35,37 @@ QByteArray stateOf(const auto &part)
 void setState(QTabWidget &tabs, const QByteArray &state)
 {
     tabs.setCurrentIndex(state.toInt());
+}
+
+/// Copies what a user can change: the order of the columns, their widths and the sorting. columns: for each column of
+/// `earlier`, its number in `header`.
+void copyColumns(const QHeaderView &earlier, QHeaderView &header, const QList<int> &columns)
+{
+    QList<int> positions;
+    for (const int column : columns)
+        positions.append(header.visualIndex(column));
+    std::ranges::sort(positions);
+    for (int position = 0; position < earlier.count(); ++position) {
+        const int earlierColumn = earlier.logicalIndex(position);
+        const int column = columns.value(earlierColumn, -1);
+        if (column < 0) // The file may have been edited by hand.
+            return;
+        header.swapSections(header.visualIndex(column), positions.at(position));
+        if (!earlier.isSectionHidden(earlierColumn))
+            header.resizeSection(column, earlier.sectionSize(earlierColumn));
+    }
+    header.setSortIndicator(columns.value(earlier.sortIndicatorSection()), earlier.sortIndicatorOrder());
+}
+
+void setState(QHeaderView &header, const QByteArray &state)
+{
+    const auto columns = header.property(earlierColumnsProperty).value<QList<int>>();
+    QHeaderView saved(Qt::Horizontal);
+    saved.doItemsLayout(); // Otherwise it would do so later, and remove the restored columns.
+    if (!columns.isEmpty() && saved.restoreState(state) && saved.count() == columns.size())
+        copyColumns(saved, header, columns);
+    else
+        header.restoreState(state);
 }
 
 void setState(auto &part, const QByteArray &state)
@@ -86,6 +120,11 @@ void restoreLayout(QSettings &settings, const QWidget &page)
         if (!state.isEmpty())
             setState(kept, state);
     });
+}
+
+void setEarlierColumns(QHeaderView &header, const QList<int> &columns)
+{
+    header.setProperty(earlierColumnsProperty, QVariant::fromValue(columns));
 }
 
 } // namespace nesoi

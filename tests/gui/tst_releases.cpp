@@ -1,0 +1,207 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "app/console.h"
+#include "app/credentialstore.h"
+#include "client/jobs/exportjob.h"
+#include "client/jobs/exportparser.h"
+#include "client/jobs/importjob.h"
+#include "models/hostmodel.h"
+#include "nodeprocess.h"
+#include "pages/resource/fileexchange.h"
+#include "restclient.h"
+#include "shell/connection/savedconnections.h"
+#include "shell/language/languageswitch.h"
+#include "shell/look/appearance.h"
+#include "shell/look/systemscheme.h"
+#include "waitfor.h"
+
+#include <QDataStream>
+#include <QHeaderView>
+#include <QSettings>
+#include <QSplitter>
+#include <QTemporaryDir>
+#include <QTemporaryFile>
+#include <QTreeView>
+#include <QtTest>
+
+#include <optional>
+
+namespace tst_releases
+{
+
+using namespace nesoi;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+QDir folderOf(const QString &release)
+{
+    return {QStringLiteral(NESOI_RELEASE_FILES "/") + release};
+}
+
+/// Copies the files of a release into a folder. Returns the path of the settings.
+QString copySettings(const QString &release, const QTemporaryDir &folder)
+{
+    for (const QFileInfo &file : folderOf(release).entryInfoList(QDir::Files))
+        QFile::copy(file.filePath(), folder.filePath(file.fileName()));
+    return folder.filePath(u"nesoi-admin.ini"_s);
+}
+
+void addReleases()
+{
+    QTest::addColumn<QString>("release");
+    for (const QString &release : folderOf({}).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        QTest::newRow(qPrintable(release)) << release;
+}
+
+/// Returns the sizes that a splitter aims at. Unlike sizes(), they do not depend on the window.
+QList<int> savedSizes(const QSplitter &splitter)
+{
+    QDataStream state(splitter.saveState());
+    qint32 marker = 0;
+    qint32 version = 0;
+    QList<int> sizes;
+    state >> marker >> version >> sizes;
+    return sizes;
+}
+
+QList<int> shownColumns(const QHeaderView &header)
+{
+    QList<int> columns;
+    for (int position = 0; position < header.count(); ++position) {
+        if (!header.isSectionHidden(header.logicalIndex(position)))
+            columns.append(header.logicalIndex(position));
+    }
+    return columns;
+}
+
+} // namespace
+
+/// Opens the files that released consoles wrote.
+class ReleasesTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void connectionsAreKept_data() { addReleases(); }
+    void connectionsAreKept();
+    void credentialsAndMarksOfConnectionsAreKept();
+    void lookAndLayoutAreKept_data() { addReleases(); }
+    void lookAndLayoutAreKept();
+    void exportsAreImported_data() { addReleases(); }
+    void exportsAreImported();
+    void aHugeFileIsNotReadUnlessItIsAnExport();
+};
+
+void ReleasesTest::connectionsAreKept()
+{
+    QFETCH(QString, release);
+    const QTemporaryDir folder;
+    QSettings settings(copySettings(release, folder), QSettings::IniFormat);
+    const QList<Connection> saved = savedConnections(settings);
+    QCOMPARE(saved.size(), 2);
+    QCOMPARE(saved[0].name, u"Zürich, production"_s);
+    QCOMPARE(saved[0].addresses, (QStringList{u"10.0.0.1:6553"_s, u"[fd00::2]:6553"_s}));
+    QCOMPARE(saved[0].lastUsed.toString(Qt::ISODate), u"2026-11-24T21:13:33Z"_s);
+    QCOMPARE(saved[1], (Connection{{}, {u"127.0.0.1:6553"_s}}));
+}
+
+void ReleasesTest::credentialsAndMarksOfConnectionsAreKept()
+{
+    const QTemporaryDir folder;
+    QSettings settings(copySettings(u"bc0fe3e"_s, folder), QSettings::IniFormat);
+    const Connection connection = savedConnections(settings).value(0);
+    QCOMPARE(connection.colour, Connection::Colour::Red);
+    QVERIFY(connection.isReadOnly);
+
+    CredentialStore store(settings);
+    std::optional<Credentials> credentials;
+    store.read(connection, [&](const Credentials &read) { credentials = read; });
+    QVERIFY(waitFor([&] { return credentials.has_value(); }));
+    QCOMPARE(credentials->token, "token-of-a-test"_ba);
+    QVERIFY(credentials->certificates.contains(QByteArray(32, '\x5a')));
+}
+
+void ReleasesTest::lookAndLayoutAreKept()
+{
+    QFETCH(QString, release);
+    const QTemporaryDir folder;
+    QSettings settings(copySettings(release, folder), QSettings::IniFormat);
+    LanguageSwitch language(settings);
+    const SystemScheme system(QDBusConnection(u"none"_s), false);
+    Appearance appearance(settings, system);
+    Console console(settings, appearance, language);
+    QCOMPARE(language.language(), u"de"_s);
+    QCOMPARE(appearance.choice(), Appearance::Choice::Dark);
+    QCOMPARE(appearance.zoom(), 125);
+    QCOMPARE(console.window().currentPage(), u"services"_s);
+    // The other side has grown to its minimum width.
+    QCOMPARE(savedSizes(*console.window().findChild<QSplitter *>(u"servicesSplitter"_s)).value(1), 500);
+
+    const QHeaderView &header = *console.window().findChild<QTreeView *>(u"hostList"_s)->header();
+    QCOMPARE(header.sortIndicatorSection(), HostModel::Updated);
+    QCOMPARE(header.sortIndicatorOrder(), Qt::DescendingOrder);
+    QCOMPARE(header.sectionSize(HostModel::Name), 171);
+    QCOMPARE(header.sectionResizeMode(HostModel::Updated), QHeaderView::ResizeToContents);
+    QCOMPARE(header.visualIndex(HostModel::Service), 0);
+    QList<int> shown = shownColumns(header);
+    shown.removeAll(HostModel::Configuration); // The hosts decide whether it is shown.
+    QCOMPARE(
+        shown,
+        (QList<int>{HostModel::Name, HostModel::Master, HostModel::Status, HostModel::Endpoints, HostModel::Updated}));
+    appearance.setZoom(100);
+}
+
+void ReleasesTest::exportsAreImported()
+{
+    QFETCH(QString, release);
+    const auto file = readFile(folderOf(release).filePath(u"export.json"_s));
+    QVERIFY(file);
+    NodeProcess node;
+    QVERIFY(node.start());
+    // An export has no secrets, so this web-hook must exist.
+    const QByteArray hook
+        = "{\"name\": \"signed\", \"endpoint\": \"http://127.0.0.1:9/\", \"secret\": \"" + QByteArray(32, 's') + "\"}";
+    QCOMPARE(RestClient(node.port()).put("/app/shop/web-hooks/signed", hook).status, 201);
+    ClusterClient client;
+    client.connectTo({{u"127.0.0.1"_s, node.port()}});
+    QVERIFY(waitFor([&] { return client.isOnline(); }));
+
+    ImportJob job(client, *file);
+    connect(&job, &ImportJob::planned, &job, &ImportJob::apply);
+    const QSignalSpy imported(&job, &ImportJob::finished);
+    job.plan();
+    QVERIFY(waitFor([&] { return !imported.isEmpty(); }));
+    QCOMPARE(job.count(ImportJob::Result::Done), 5);
+
+    QList<ResourcePath> paths;
+    for (const ImportJob::Item &item : job.items())
+        paths.append(*ResourcePath::parse(item.path));
+    ExportJob again(client);
+    const QSignalSpy exported(&again, &ExportJob::finished);
+    again.start(paths);
+    QVERIFY(waitFor([&] { return !exported.isEmpty(); }));
+    const QByteArray printed = again.document().print();
+    QCOMPARE(printed.sliced(printed.indexOf("nesoi_export")), file->sliced(file->indexOf("nesoi_export")));
+}
+
+void ReleasesTest::aHugeFileIsNotReadUnlessItIsAnExport()
+{
+    constexpr qint64 size = (512 << 20) + 1;
+    QTemporaryFile file;
+    QVERIFY(file.open() && file.resize(size)); // It is sparse.
+    QVERIFY(!readFile(file.fileName()));
+
+    QVERIFY(file.write(ExportDocument{"nesoi", ""}.print()) > 0 && file.flush());
+    const auto content = readFile(file.fileName());
+    QVERIFY(content);
+    QCOMPARE(content->size(), size);
+}
+
+QTEST_MAIN(ReleasesTest)
+
+} // namespace tst_releases
+
+#include "tst_releases.moc"
