@@ -61,9 +61,9 @@ class Cluster:
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def add(self) -> Node:
-        """Adds a node without starting it. It knows the previous ones; the first one knows the second."""
+        """Adds a node without starting it. It knows the previous ones; the first one knows the second, if any."""
         number = len(self.nodes) + 1
-        seeds = [node.host.address for node in self.nodes] or [_address(2)]
+        seeds = [node.host.address for node in self.nodes] or ([_address(2)] if self._size > 1 else [])
         self.nodes.append(Node(self._program, self.network.add(_address(number)), self.folder, seeds))
         return self.nodes[-1]
 

@@ -24,6 +24,7 @@ LOOPBACK = "127.0.0.1"  # of the node's own host
 class Answer:
     status: int
     body: bytes
+    fields: http.client.HTTPMessage
 
 
 class Client:
@@ -34,17 +35,18 @@ class Client:
         self._connection = http.client.HTTPConnection(address, PORT, timeout=PATIENCE)
         self._fields = {"Authorization": f"Bearer {token}"} if token else {}
 
-    def ask(self, method: str, path: str, document: dict | None = None) -> Answer:
+    def ask(self, method: str, path: str, document: dict | bytes | None = None,
+            fields: Mapping[str, str] | None = None) -> Answer:
         """Raises OSError or http.client.HTTPException if there is no response."""
         try:
             if self._connection.sock is None:
                 with inside(self._host.namespace):
                     self._connection.connect()
-            body = None if document is None else json.dumps(document)
+            body = json.dumps(document) if isinstance(document, dict) else document
             type_of_body = {"Content-Type": "application/json"} if body else {}
-            self._connection.request(method, path, body, self._fields | type_of_body)
+            self._connection.request(method, path, body, {**self._fields, **type_of_body, **(fields or {})})
             answer = self._connection.getresponse()
-            return Answer(answer.status, answer.read())
+            return Answer(answer.status, answer.read(), answer.headers)
         except (OSError, http.client.HTTPException):
             self.close()
             raise
@@ -60,7 +62,7 @@ class Node:
         self.data_file = folder / f"{host.address}.db"
         self.process: subprocess.Popen | None = None
         self.token: str | None = None  # The administrator's, if the node has a cluster key.
-        self._program = program
+        self.program = program
         self._seeds = seeds
         self._log = folder / f"{host.address}.log"
 
@@ -81,12 +83,12 @@ class Node:
         """Starts it without waiting."""
         # Only in nesoid's environment: the programs that start it must not load the library.
         variables = [f"{name}={value}" for name, value in (environment or {}).items()]
-        command = self.host.command("env", *variables, str(self._program), "--address", "0.0.0.0", "--port", str(PORT),
+        command = self.host.command("env", *variables, str(self.program), "--address", "0.0.0.0", "--port", str(PORT),
                                     "--advertise", self.host.address, "--data-file", str(self.data_file),
                                     *(argument for seed in self._seeds for argument in ("--seed", f"{seed}:{PORT}")))
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("NESOI_")}
         keys = (environment or {}).get("NESOI_CLUSTER_KEY_FILE")
-        self.token = subprocess.run([self._program, "--cluster-key-file", keys, "--admin-token"], check=True, text=True,
+        self.token = subprocess.run([self.program, "--cluster-key-file", keys, "--admin-token"], check=True, text=True,
                                     stdout=subprocess.PIPE).stdout.strip() if keys else None
         # In a session of its own, so that Ctrl+C only reaches the test.
         with self._log.open("ab") as log:
@@ -125,8 +127,9 @@ class Node:
     def client(self) -> Client:
         return Client(self.host, LOOPBACK, self.token)
 
-    def ask(self, method: str, path: str, document: dict | None = None) -> Answer:
-        return ask_from(self.host, LOOPBACK, method, path, document, self.token)
+    def ask(self, method: str, path: str, document: dict | bytes | None = None,
+            fields: Mapping[str, str] | None = None) -> Answer:
+        return ask_from(self.host, LOOPBACK, method, path, document, self.token, fields)
 
     def get(self, path: str) -> bytes:
         """The body of a 200, or None if nothing is there."""
@@ -136,7 +139,7 @@ class Node:
         assert answer.status == 200, f"{self} answers GET {path} with {answer.status}: {answer.body[:500]!r}"
         return answer.body
 
-    def put(self, path: str, document: dict) -> bytes:
+    def put(self, path: str, document: dict | bytes) -> bytes:
         """The data that it has stored."""
         answer = self.ask("PUT", path, document)
         assert answer.status in (200, 201), f"{self} answers PUT {path} with {answer.status}: {answer.body[:500]!r}"
@@ -195,11 +198,11 @@ class Node:
         return self.process.poll() is not None
 
 
-def ask_from(host: Host, address: str, method: str, path: str, document: dict | None = None,
-             token: str | None = None) -> Answer:
+def ask_from(host: Host, address: str, method: str, path: str, document: dict | bytes | None = None,
+             token: str | None = None, fields: Mapping[str, str] | None = None) -> Answer:
     """Sends a request from any host to a server at an address."""
     client = Client(host, address, token)
     try:
-        return client.ask(method, path, document)
+        return client.ask(method, path, document, fields)
     finally:
         client.close()

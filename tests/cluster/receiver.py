@@ -3,6 +3,8 @@
 
 """A receiver of web-hooks on a host of its own."""
 
+import base64
+import hmac
 import json
 import re
 import select
@@ -23,6 +25,11 @@ class Notification:
     path: str
     id: str
     body: dict
+    signed: bytes  # what its signature covers
+    signature: bytes  # empty if it has none
+
+    def is_signed_with(self, secret: str) -> bool:
+        return self.signature == b"v1," + base64.b64encode(hmac.digest(secret.encode(), self.signed, "sha256"))
 
 
 class Receiver:
@@ -82,6 +89,11 @@ class Receiver:
 
     def _note(self, head: bytes, body: bytes, status: int) -> None:
         if 200 <= status <= 299:
-            name = re.search(rb"\r\nwebhook-id: *([^\r]*)", head, re.IGNORECASE)
-            self.notifications.append(Notification(time.monotonic(), head.split()[1].decode(), name[1].decode(),
-                                                   json.loads(body)))
+            name, sent, signature = (_field(head, b"webhook-" + one) for one in (b"id", b"timestamp", b"signature"))
+            self.notifications.append(Notification(time.monotonic(), head.split()[1].decode(), name.decode(),
+                                                   json.loads(body), b".".join((name, sent, body)), signature))
+
+
+def _field(head: bytes, name: bytes) -> bytes:
+    found = re.search(rb"\r\n" + name + rb": *([^\r]*)", head, re.IGNORECASE)
+    return found[1] if found else b""

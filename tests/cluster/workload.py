@@ -70,7 +70,8 @@ class Writer:
 
     def check(self, node: Node) -> None:
         """Checks that the node has the acknowledged writes, or later attempts without acknowledgement."""
-        held = {name: document["config"]["count"] for name, document in json.loads(node.get("/app")).items()}
+        held = {name: document["config"]["count"] for name, document in json.loads(node.get("/app")).items()
+                if name in self._attempted}
         for name, count in self._acknowledged.items():
             assert count <= held.get(name, -1) <= self._attempted[name], \
                 f"{node} has count {held.get(name)} of {name}; {count} was acknowledged, {self._attempted[name]} attempted."

@@ -1,0 +1,143 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Data files that the releases write open whole."""
+
+import json
+import shutil
+import sqlite3
+import time
+from contextlib import closing
+from pathlib import Path
+
+from contents import Contents, list_paths, without
+from node import Node
+from patience import PATIENCE
+from releases import Build, ReleaseTest, for_each_release, get_json
+from workload import application
+
+KILL_DELAYS = (0, 0.002, 0.005, 0.01, 0.02, 0.05)  # seconds after the first file of the migration has appeared
+
+
+def read_format(file: Path) -> int:
+    with closing(sqlite3.connect(f"{file.as_uri()}?immutable=1", uri=True)) as database:
+        return database.execute("PRAGMA user_version").fetchone()[0]
+
+
+def list_files(node: Node) -> set[Path]:
+    return set(node.data_file.parent.glob(f"{node.data_file.name}*"))
+
+
+def list_extra_files(node: Node) -> set[Path]:
+    """Returns the files beside the data file that a running node does not need."""
+    return list_files(node) - {Path(f"{node.data_file}{suffix}") for suffix in ("", "-wal", "-shm", ".lock")}
+
+
+def remove_files(node: Node) -> None:
+    for file in list_files(node):
+        file.unlink()
+
+
+class DataFiles(ReleaseTest):
+    @for_each_release()
+    def test_a_single_node_keeps_everything_and_can_go_back(self, release: Build):
+        with self.cluster(release, 1, release.has_keys) as cluster:
+            [node] = cluster.nodes
+            contents = Contents(self, cluster).fill()
+            old_id = node.id
+            node.kill()  # The data is still in the write-ahead log.
+
+            for _ in range(2):  # The second start reads the converted file.
+                self.restart(self.present, node)
+                self.assertEqual(node.id, old_id)
+                self.assertEqual(list_paths(node), contents.paths())
+                contents.check(node)
+                contents.check_history(node)
+
+            self.assertEqual(node.stop(), 0)
+            [copy] = list_extra_files(node)
+            self.assertIn(copy.name, node.log())
+            self.assertEqual(copy.stat().st_mode & 0o077, 0)
+            self.assertLess(read_format(copy), read_format(node.data_file))
+            node.replace_data_file(copy)
+            self.restart(release, node)
+            contents.check(node)
+
+    @for_each_release()
+    def test_a_node_that_is_killed_while_it_converts_loses_nothing(self, release: Build):
+        with self.cluster(release, 1) as cluster:
+            [node] = cluster.nodes
+            contents = Contents(self, cluster).fill()
+            node.kill()
+            old_files = {file: file.read_bytes() for file in list_files(node)}
+            node.program = self.present.nesoid
+            for delay in KILL_DELAYS:
+                remove_files(node)
+                for file, content in old_files.items():
+                    file.write_bytes(content)
+                node.launch(self.settings)
+                deadline = time.monotonic() + PATIENCE
+                while not list_extra_files(node):  # eventually() would sleep through the migration.
+                    self.assertTrue(node.is_running and time.monotonic() < deadline, "The node makes no copy.")
+                    time.sleep(0.0005)
+                time.sleep(delay)
+                node.kill()
+                self.restart(self.present, node)
+                contents.check(node)
+                contents.check_history(node)
+                node.kill()
+
+    @for_each_release()
+    def test_nodes_that_each_convert_their_file_agree(self, release: Build):
+        with self.cluster(release, 3) as cluster:
+            contents = Contents(self, cluster).fill()
+            self.assertEqual(cluster.nodes[2].stop(), 0)  # It misses a change, a deletion and a new resource.
+            contents.put("/app/shop", application("shop", 10))
+            contents.delete("/app/large")
+            contents.put("/app/late", application("late", 1))
+
+            self.restart(self.present, *cluster.nodes)
+            cluster.await_meeting()
+            for node in cluster.nodes:
+                contents.check(node)
+                contents.check_history(node)
+                self.assertEqual(list_paths(node), contents.paths())
+            self.await_end_of_comparisons(cluster)
+
+    @for_each_release()
+    def test_a_data_file_is_restored_into_a_new_cluster(self, release: Build):
+        with self.cluster(release, 1, release.has_keys) as cluster:
+            [node] = cluster.nodes
+            contents = Contents(self, cluster).fill()
+            self.assertEqual(node.stop(), 0)
+            backup = Path(shutil.copy(node.data_file, self.folder / f"{release}.db"))
+            remove_files(node)
+
+            self.restart(self.present, node)
+            answer = node.ask("POST", "/restore", backup.read_bytes())
+            self.assertEqual(json.loads(answer.body), dict.fromkeys(contents.paths(), "created"))
+            contents.check(node)
+            contents.check_history(node)
+
+    @for_each_release()
+    def test_the_largest_documents_can_be_put_back_exported_and_imported(self, release: Build):
+        documents = {"long": '"%s"' % ("x" * (2**20 - 30)),
+                     "deep": "[" * 63 + "]" * 63,
+                     "indented": "[" * 50 + "0," * 60_000 + "0" + "]" * 50}  # It grows to 6 MB.
+        with self.cluster(release, 1) as cluster:
+            [node] = cluster.nodes
+            texts = {name: node.put(f"/app/{name}", f'{{"name":"{name}","config":{config}}}'.encode())
+                     for name, config in documents.items()}
+
+            self.restart(self.present, node)
+            for name, text in texts.items():
+                self.assertTrue(node.get(f"/app/{name}") == text, name)
+                node.put(f"/app/{name}", text)
+            exported = node.get("/export")
+            for name in texts:
+                node.delete(f"/app/{name}")
+            answer = node.ask("POST", "/import", exported)
+            self.assertEqual(json.loads(answer.body), {f"/app/{name}": "created" for name in texts})
+            for name, text in texts.items():
+                self.assertTrue(without(get_json(node, f"/app/{name}"), {"updated_at"})
+                                == without(json.loads(text), {"updated_at"}), name)

@@ -1,0 +1,219 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Everything that a program could use in a release is still there. The programs of the release say what that is."""
+
+import http.client
+import json
+import re
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+
+from contents import Contents
+from network import inside
+from node import LOOPBACK, PORT, Answer, Node
+from patience import PATIENCE, eventually
+from releases import Build, ReleaseTest, for_each_release, get_json, run
+from workload import application, host
+
+LEAVE = "/cluster/leave"
+SEEN_ONLY_BY_CHANCE = {"status", "version"}  # labels of metrics whose values are not compared
+FRAMING = {"content-length", "transfer-encoding", "connection"}  # HTTP lets a server choose among these fields.
+# Values for the placeholders of the manual: for paths, and for parameters.
+PLACEHOLDERS = {"/app/NAME": "/app/shop", "/srv/NAME": "/srv/web", "HOST": "timed", "HOOK": "signed", "PATH": "/app",
+                "TEXT": "count", "TIME": "2100-01-01T00:00:00Z"}
+FAULTY_REQUESTS = [
+    ("GET", "/nothing"), ("GET", "/app/nothing"), ("GET", "/app/a%20b"), ("GET", "/app?limit=x"), ("PATCH", "/app/a"),
+    ("PUT", "/app/a", b"{"), ("PUT", "/app/a", b"[]"), ("PUT", "/app/a", {"name": "a"}),
+    ("PUT", "/app/a", application("b", 1)), ("PUT", "/srv/a/b", {"name": "b", "endpoints": 1}),
+    ("PUT", "/app/a/web-hooks/b", {"name": "b", "endpoint": "b"}),
+    ("PUT", "/app/shop", application("shop", 1), {"If-None-Match": "*"}),
+    ("GET", "/app/shop", None, {"If-Match": "x"}), ("GET", "/app/nothing", None, {"Prefer": "wait=1"})]
+
+
+class Settings(ReleaseTest):
+    @for_each_release()
+    def test_each_setting_is_accepted_as_an_option_a_variable_and_a_key(self, release: Build):
+        settings = self._make_settings(release)
+        self.assertGreater(len(settings), 25)
+        file = self.folder / "settings.conf"
+        file.write_text("".join(f"{name} = {value}\n" for name, value in settings.items()))
+        for build in release, self.present:
+            for result in (
+                run(build.nesoid, "--check", *(f"--{name}={value}" for name, value in settings.items())),
+                run(build.nesoid, "--check", variables={f"NESOI_{name.upper().replace('-', '_')}": value
+                                                        for name, value in settings.items()}),
+                run(build.nesoid, "--check", "--config", file),
+            ):
+                self.assertEqual(result.returncode, 0, f"{build}: {result.stderr}")
+
+    @for_each_release()
+    def test_each_option_without_a_value_is_accepted(self, release: Build):
+        settings = [f"--{name}={value}" for name, value in self._make_settings(release).items()]
+        options = re.findall(r"^  (--[\w-]+)  ", release.help, re.MULTILINE)
+        self.assertIn("--version", options)
+        for option in options:
+            arguments = {"--check"} if option == "--open" else set()  # All others end the program.
+            old, new = (run(build.nesoid, *settings, *arguments, option) for build in (release, self.present))
+            self.assertEqual(new.returncode, old.returncode, f"{option}: {new.stderr}")
+
+    @for_each_release()
+    def test_the_settings_file_of_the_package_is_accepted(self, release: Build):
+        result = run(self.present.nesoid, "--config", release.sources / "packaging/nesoid.conf", "--check",
+                     "--data-file", self.folder / "nesoi.db")
+        self.assertEqual(result.returncode, 0, result.stderr)
+
+    @for_each_release()
+    def test_the_version_differs(self, release: Build):
+        self.assertNotEqual(*(run(build.nesoid, "--version").stdout for build in (release, self.present)))
+
+    def _make_settings(self, release: Build) -> dict[str, str]:
+        """Returns a valid value for each setting in the help."""
+        samples = {"IP": LOOPBACK, "PORT": "6553", "HOST:PORT": "127.0.0.1:6554", "ADDRESS": LOOPBACK,
+                   "NETWORK": "10.0.0.0/8", "URL": "https://nesoi.example", "ORIGIN": "https://page.example"}
+        settings = {}
+        for name, kind, text in re.findall(r"^  --([\w-]+) ([A-Z:]+)(.*\n(?:   .*\n)*)", release.help, re.MULTILINE):
+            if default := re.search(r"Default: (\S+)\.$", text, re.MULTILINE):
+                settings[name] = default[1]
+            elif name not in ("config", "new-cluster-key"):  # These are no settings.
+                settings[name] = str(self.folder / name) if kind == "FILE" else samples[kind]
+        if release.has_keys and not Path(settings["cluster-key-file"]).exists():
+            run(self.present.nesoid, "--new-cluster-key", settings["cluster-key-file"]).check_returncode()
+            run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
+                "-subj", "/CN=nesoi", "-keyout", settings["tls-key"], "-out", settings["tls-cert"]).check_returncode()
+        return settings
+
+
+class Api(ReleaseTest):
+    @for_each_release()
+    def test_each_route_member_field_and_metric_is_still_there(self, release: Build):
+        with self.cluster(release, 2, release.has_keys) as cluster:
+            node = cluster.nodes[0]
+            contents = Contents(self, cluster).fill()
+            contents.check_secrets(node)  # Now there are deliveries.
+            routes = find_routes(release, node)
+            self.assertGreater(len(routes), 20)
+            missing = set(self._observe(node, routes))
+            self.assertGreater(len(missing), 500)
+
+            self.restart(self.present, *cluster.nodes)
+            cluster.await_meeting()
+            contents.check_secrets(node)
+
+            def update_missing() -> list[tuple]:  # Some facts take a moment, such as the offset of a clock.
+                missing.difference_update(self._observe(node, routes))
+                return sorted(missing, key=str)
+
+            self.await_equal("nothing is missing", update_missing, [])
+            if LEAVE in routes:
+                answer = node.ask("POST", LEAVE)
+                self.assertEqual((answer.status, json.loads(answer.body)), (202, {"status": "leaving"}))
+                self.assertEqual(node.exit_code(), 0)
+
+    def _observe(self, node: Node, routes: dict[str, list[str]]) -> Iterator[tuple]:
+        """Uses each route, and yields facts about the responses. Afterwards the same resources exist as before."""
+        for target, methods in routes.items():
+            yield from ((target, "allows", method) for method in read_methods(node, target))
+            for method in methods:
+                if target != LEAVE and (method, target) != ("GET", "/events"):
+                    yield from self._use(node, method, target)
+        for number, request in enumerate(FAULTY_REQUESTS):
+            answer = node.ask(*request)
+            yield from describe(f"{request[:2]} {number}", answer)
+            yield request[:2], number, json.loads(answer.body)["type"]
+        yield from describe_event(node)
+        yield from describe_metrics(node.get("/metrics").decode())
+
+    def _use(self, node: Node, method: str, target: str) -> Iterator[tuple]:
+        what = f"{method} {target}"
+        if method in ("PUT", "DELETE"):  # Both use a neighbour, because the resource itself must stay.
+            target = target.rsplit("/", 1)[0] + "/scratch"
+            created = node.ask("PUT", target, self._make_document(target))
+            deleted = node.ask("DELETE", target)
+            yield from describe(what, created if method == "PUT" else deleted)
+        elif method == "POST" and target.endswith("/web-hooks"):
+            yield from describe(what, node.ask(method, target, self._make_document(f"{target}/scratch")))
+            node.delete(f"{target}/scratch")
+        elif method == "POST" and target.startswith("/import"):
+            file = {"nesoi_export": 1, "resources": {"/app/scratch": application("scratch", 1)}}
+            yield from describe(what, node.ask(method, target, file))
+            node.ask("DELETE", "/app/scratch")
+        else:
+            answer = None
+
+            def is_answered() -> bool:  # A web-hook may have a delivery in flight, or no leader for a moment.
+                nonlocal answer
+                answer = node.ask(method, target, b"" if method == "POST" else None)
+                return answer.status not in (409, 503)
+
+            eventually(what, is_answered)
+            yield from describe(what, answer)
+
+    def _make_document(self, path: str) -> dict:
+        if "/web-hooks/" in path:
+            return {"name": "scratch", "endpoint": self.receiver.url("scratch"), "secret": "s" * 32}
+        if path.startswith("/tokens/"):
+            return {"name": "scratch", "allow": {"/srv": "read"}, "expires": "2100-01-01 00:00:00"}
+        return application("scratch", 1) if path.startswith("/app/") else host("scratch", 1)
+
+
+def find_routes(release: Build, node: Node) -> dict[str, list[str]]:
+    """Returns the methods of each target. The manual of the release names targets; its node says what they allow."""
+    manual = (release.sources / "docs/rest-api.md").read_text("utf-8")
+    targets = set(get_json(node, "/")["resources"])
+    for target in re.findall(r"`(?:GET|HEAD|PUT|POST|DELETE) ([/…][^` ]*)`", manual):
+        target = target.replace("/tokens/NAME", "/tokens/reader")
+        if "ETAG" in target:
+            target = target.replace("ETAG", get_json(node, "/app/shop/history")[1]["etag"].strip('"'))
+        for subject in ("/app/NAME", "/srv/NAME/HOST" if "/history" in target else "/srv/NAME"):
+            targets.add(re.sub("|".join(PLACEHOLDERS), lambda found: PLACEHOLDERS[found[0]],
+                               target.replace("…", subject)))
+    return {target: methods for target in sorted(targets) if (methods := read_methods(node, target))}
+
+
+def read_methods(node: Node, target: str) -> list[str]:
+    return re.findall(r"\w+", node.ask("OPTIONS", target).fields.get("Allow", ""))
+
+
+def describe(what: str, answer: Answer) -> Iterator[tuple]:
+    yield what, answer.status, answer.fields.get_content_type()
+    yield from ((what, "field", name.lower()) for name in answer.fields if name.lower() not in FRAMING)
+    if answer.body and answer.fields.get_content_type().endswith("json"):
+        yield from ((what, *member) for member in describe_json(json.loads(answer.body)))
+
+
+def describe_json(value, pointer: str = "") -> Iterator[tuple[str, str]]:
+    """Yields the place and the type of each value. All elements of an array have the same place."""
+    yield pointer, "exists"
+    if value is not None:
+        yield pointer, "number" if type(value) in (int, float) else type(value).__name__
+    if isinstance(value, dict):
+        for key, member in value.items():
+            yield from describe_json(member, f"{pointer}/{key}")
+    elif isinstance(value, list):
+        for element in value:
+            yield from describe_json(element, f"{pointer}/*")
+
+
+def describe_event(node: Node) -> Iterator[tuple]:
+    with closing(http.client.HTTPConnection(LOOPBACK, PORT, timeout=PATIENCE)) as connection:
+        with inside(node.host.namespace):
+            connection.connect()
+        connection.request("GET", "/events?path=/app/event",
+                           headers={"Authorization": f"Bearer {node.token}"} if node.token else {})
+        with connection.getresponse() as stream:
+            node.put("/app/event", application("event", 1))
+            node.delete("/app/event")
+            for event in ("created", "deleted"):
+                assert f"event: {event}\n".encode() in iter(stream.readline, b""), f"There is no event {event}."
+                data = json.loads(stream.readline().removeprefix(b"data:"))
+                yield from ((event, *member) for member in describe_json(data))
+
+
+def describe_metrics(page: str) -> Iterator[tuple]:
+    yield from re.findall(r"^# TYPE (\S+) (\S+)", page, re.MULTILINE)
+    for name, labels in re.findall(r"^(\w+)(\{.*\})? \S+$", page, re.MULTILINE):
+        yield (name,)
+        for label, value in re.findall(r'(\w+)="([^"]*)"', labels):
+            yield (name, label) if label in SEEN_ONLY_BY_CHANCE else (name, label, value)

@@ -1,0 +1,164 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""The programs of the releases, and clusters of them."""
+
+import json
+import os
+import subprocess
+import tempfile
+import time
+import unittest
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import cached_property, wraps
+from pathlib import Path
+
+from cluster import Cluster
+from node import Node
+from patience import PATIENCE, eventually
+from receiver import Receiver
+
+OLDEST_SPOKEN_WIRE_FORMAT = 2
+QUIET_ROUNDS = 25  # of gossip: longer than the two seconds between the comparisons of a node
+# Nodes meet five times as fast as usual, and a busy machine fails no delivery.
+SETTINGS = {"NESOI_GOSSIP_INTERVAL": "100", "NESOI_HOOK_TIMEOUT": "30", "NESOI_HOOK_CONNECT_TIMEOUT": "30"}
+
+
+@dataclass(frozen=True)
+class Build:
+    sources: Path
+    folder: Path
+    wire_format: int | None = None  # of a release
+
+    @property
+    def nesoid(self) -> Path:
+        return self.folder / "daemon/nesoid"
+
+    @property
+    def nesoi(self) -> Path:
+        return self.folder / "client/nesoi"
+
+    @cached_property
+    def help(self) -> str:
+        return run(self.nesoid, "--help").stdout
+
+    @property
+    def has_keys(self) -> bool:
+        return "--cluster-key-file" in self.help
+
+    @property
+    def has_client(self) -> bool:
+        return (self.sources / "client").is_dir()
+
+    @property
+    def can_join_present_nodes(self) -> bool:
+        return self.wire_format >= OLDEST_SPOKEN_WIRE_FORMAT
+
+    def __str__(self) -> str:
+        return self.sources.name if self.wire_format else "the present code"
+
+
+class ReleaseTest(unittest.TestCase):
+    """`run` sets the attributes."""
+
+    present: Build
+    releases: list[Build]
+    maxDiff = 4000
+
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="nesoi-compatibility-")))
+        self._begin = time.monotonic()
+
+    def tearDown(self):
+        print(f"{time.monotonic() - self._begin:.1f} s", end=" ", flush=True)
+
+    @contextmanager
+    def cluster(self, build: Build, size: int, has_key: bool = False) -> Iterator[Cluster]:
+        """Runs nodes of a build. Sets self.settings, their variables, and self.receiver, for their web-hooks."""
+        self.settings = dict(SETTINGS)
+        if has_key:
+            key = self.folder / f"{build}.key"
+            if not key.exists():
+                run(build.nesoid, "--new-cluster-key", key).check_returncode()
+            self.settings["NESOI_CLUSTER_KEY_FILE"] = str(key)
+        with Cluster(build.nesoid, size, self.settings) as cluster:
+            with Receiver(cluster.network.add("10.66.0.200")) as self.receiver:
+                yield cluster
+
+    def restart(self, build: Build, *nodes: Node, **settings: str) -> None:
+        """Stops those of the nodes that run, and then starts all with the program of a build."""
+        for node in nodes:
+            if node.is_running:
+                self.assertEqual(node.stop(), 0)
+        for node in nodes:
+            node.program = build.nesoid
+            node.launch(self.settings | settings)
+        for node in nodes:
+            node.await_readiness()
+
+    def client_command(self, build: Build, node: Node, *arguments: str | Path) -> list[str]:
+        """Returns the command that runs nesoi on the host of a node, as an administrator."""
+        options = []
+        if node.token:
+            file = self.folder / "admin.token"
+            file.write_text(node.token)
+            options = ["--token-file", file]
+        return node.host.command(*map(str, [build.nesoi, *options, *arguments]))
+
+    def nesoi(self, build: Build, node: Node, *arguments: str | Path, text: str = "", exit_code: int = 0) -> str:
+        """Runs nesoi, and returns its output."""
+        result = run(*self.client_command(build, node, *arguments), text=text)
+        self.assertEqual(result.returncode, exit_code, f"nesoi {arguments} of {build}: {result.stderr}")
+        return result.stdout
+
+    def await_equal(self, what: str, read: Callable[[], object], expected: object) -> None:
+        """Like eventually(), but shows the difference."""
+        try:
+            eventually(what, lambda: read() == expected)
+        except AssertionError:
+            self.assertEqual(read(), expected, what)
+
+    def await_end_of_comparisons(self, cluster: Cluster) -> None:
+        """Waits for a quiet time without a comparison. Nodes whose fingerprints differ never have one."""
+        def count() -> list[float]:
+            return [node.metric(f'nesoi_comparisons_total{{result="{result}"}}')
+                    for node in cluster.running() for result in ("ok", "failed")]
+
+        def is_quiet() -> bool:
+            before = count()
+            cluster.await_rounds(QUIET_ROUNDS)
+            return count() == before
+
+        eventually("the nodes stop comparing their data", is_quiet)
+
+
+def for_each_release(condition: Callable[[Build], bool] = lambda release: True):
+    """Lets a test run once for each release that meets the condition. The release is its argument."""
+    def decorate(test):
+        @wraps(test)
+        def run_for_each(self: ReleaseTest):
+            releases = list(filter(condition, self.releases))
+            self.assertTrue(releases, "No release meets the condition of this test.")
+            for release in releases:
+                with self.subTest(str(release)):
+                    test(self, release)
+        return run_for_each
+    return decorate
+
+
+def plain_environment() -> dict[str, str]:
+    """Returns variables without the user's settings of Nesoi and of proxies."""
+    return {"PATH": os.environ["PATH"], "LANG": "C.UTF-8"}
+
+
+def run(*command: str | Path, text: str = "", variables: dict[str, str] | None = None) -> subprocess.CompletedProcess:
+    return subprocess.run(command, input=text, capture_output=True, encoding="utf-8", timeout=PATIENCE, check=False,
+                          env=plain_environment() | (variables or {}))
+
+
+def get_json(node: Node, path: str):
+    """Returns None if nothing is there. Decimals stay texts, so that a changed spelling is a difference."""
+    body = node.get(path)
+    return None if body is None else json.loads(body, parse_float=str)

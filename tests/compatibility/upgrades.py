@@ -1,0 +1,139 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Nodes of a release and present nodes in one cluster."""
+
+import json
+import random
+
+from cluster import Cluster
+from contents import SECRETS, Contents
+from data_files import list_extra_files
+from node import Node
+from patience import eventually
+from releases import Build, ReleaseTest, for_each_release
+from workload import Writer, application
+
+HOOK = "/app/shop/web-hooks/signed"
+
+
+class FailingOverWriter(Writer):
+    """Goes to the next node if one refuses a write or is down. `failures` has the writes that all nodes refused."""
+
+    def __init__(self, name: str, nodes: list[Node], names: int):
+        super().__init__(name, lambda: random.choice(nodes), names)
+        self.failures: list[list] = []
+        self._nodes = nodes
+
+    def _write(self, node: Node, name: str, count: int) -> None:
+        first = self._nodes.index(node)
+        writes = self.writes
+        for other in self._nodes[first:] + self._nodes[:first]:
+            super()._write(other, name.replace(node.host.address, other.host.address), count)
+            if self.writes > writes:
+                return
+        self.failures.append(self.refusals[-len(self._nodes):])
+
+
+class Upgrades(ReleaseTest):
+    @for_each_release(lambda release: release.can_join_present_nodes)
+    def test_a_rolling_upgrade_of_open_nodes_fails_no_write(self, release: Build):
+        self._upgrade_under_load(release, has_key=False)
+
+    @for_each_release(lambda release: release.can_join_present_nodes)
+    def test_a_rolling_upgrade_of_nodes_with_a_key_fails_no_write(self, release: Build):
+        self._upgrade_under_load(release, has_key=True)
+
+    @for_each_release(lambda release: release.can_join_present_nodes)
+    def test_an_old_member_that_returns_late_gets_everything(self, release: Build):
+        with self.cluster(release, 3, has_key=True) as cluster:
+            *upgraded, late = cluster.nodes
+            contents = Contents(self, cluster).fill()
+            self.assertEqual(late.stop(), 0)
+            for node in upgraded:
+                self.restart(self.present, node)
+            self._change_everything(contents, upgraded[0])
+
+            self.restart(release, late)
+            cluster.await_meeting()
+            contents.check(late)
+            for count in range(len(cluster.nodes)):  # Each node writes once.
+                contents.put("/app/late", application("late", count))
+            self.await_end_of_comparisons(cluster)
+            self.assertEqual(len({member["version"] for member in late.members().values()}), 2)
+            self._check_that_nothing_was_dropped(cluster)
+
+            self.restart(self.present, late)
+            contents.check(late)
+            contents.check_files(late)
+
+    @for_each_release(lambda release: release.can_join_present_nodes)
+    def test_a_node_goes_back_with_its_copy_and_fetches_the_changes(self, release: Build):
+        with self.cluster(release, 2, has_key=True) as cluster:
+            contents = Contents(self, cluster).fill()
+            for node in cluster.nodes:
+                self.restart(self.present, node)
+            self._change_everything(contents, cluster.nodes[0])
+
+            for node in cluster.nodes:
+                self.assertEqual(node.stop(), 0)
+                [copy] = list_extra_files(node)
+                node.replace_data_file(copy)
+                self.restart(release, node)
+                contents.check(node)
+
+    @for_each_release(lambda release: not release.can_join_present_nodes)
+    def test_a_node_says_that_it_meets_an_old_wire_format(self, release: Build):
+        with self.cluster(release, 2) as cluster:
+            node = cluster.nodes[0]
+            self.assertEqual(node.stop(), 0)
+            node.program = self.present.nesoid
+            node.launch(self.settings)
+            eventually("the log names the format", lambda: f"wire format {release.wire_format}" in node.log())
+
+    def _upgrade_under_load(self, release: Build, has_key: bool) -> None:
+        with self.cluster(release, 3, has_key) as cluster:
+            contents = Contents(self, cluster).fill()
+            # One writer changes a few applications again and again. The other one writes each only once.
+            few, once = FailingOverWriter("few", cluster.nodes, 20), FailingOverWriter("once", cluster.nodes, 10**9)
+            with few, once:
+                # First an old node leads the mixed cluster, then a new one.
+                for node, priority in zip(cluster.nodes, (-1, 1, 0)):
+                    once.await_writes(30)
+                    self.restart(self.present, node, NESOI_PRIORITY=str(priority))
+                    cluster.await_meeting()
+                    eventually("the priorities count", lambda: (node.leader() == node.id) == (priority > 0))
+                    self._check_notifications(cluster, contents)
+                    for other in cluster.nodes:
+                        once.await_arrival(other)
+                once.await_writes(30)
+
+            self.assertEqual(few.failures + once.failures, [])
+            cluster.await_equality()
+            for node in cluster.nodes:
+                few.check(node)
+                once.check(node)
+                contents.check(node)
+            contents.check_history(cluster.nodes[0])
+
+    def _change_everything(self, contents: Contents, present_node: Node) -> None:
+        contents.add_files(present_node)
+        contents.put("/app/large", {"name": "large", "config": "still larger than a datagram " * 5000})
+        contents.delete("/app/numbers")
+        contents.delete("/srv/web/master")
+        contents.put("/tokens/new", {"name": "new", "allow": {"/srv": "write"}})
+        contents.delete("/tokens/reader")
+
+    def _check_notifications(self, cluster: Cluster, contents: Contents) -> None:
+        """Checks that a change through each node is delivered with a signature."""
+        for count in range(len(cluster.nodes)):
+            contents.put("/app/shop", application("shop", count))
+            written = json.loads(contents.current["/app/shop"].text)["updated_at"]
+            eventually("the web-hook is notified", lambda: any(
+                one.body.get("updated_at", "") >= written for one in self.receiver.of(HOOK[1:])))
+        self.assertTrue(all(one.is_signed_with(SECRETS[HOOK]) for one in self.receiver.of(HOOK[1:])))
+
+    def _check_that_nothing_was_dropped(self, cluster: Cluster) -> None:
+        for node in cluster.nodes:
+            for reason in ("malformed", "version"):
+                self.assertEqual(node.metric(f'nesoi_gossip_refused_total{{reason="{reason}"}}'), 0, reason)
