@@ -70,7 +70,7 @@ struct HookRow {
     bool isRead = false; ///< If false, only the path is known yet.
 
     [[nodiscard]] QByteArrayView key() const { return path; }
-    [[nodiscard]] ResourcePath resourcePath() const { return *ResourcePath::fromRecordText(path); }
+    [[nodiscard]] ResourcePath resourcePath() const { return *ResourcePath::fromKnownRecordText(path); }
     /// Returns whether the user has to do something: nodes have given up, or the last three attempts have failed.
     [[nodiscard]] bool needsAttention() const { return isFailing || failures >= 3; }
     bool operator==(const HookRow &) const = default;

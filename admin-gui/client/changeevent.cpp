@@ -48,7 +48,7 @@ std::optional<ChangeEvent> parseChangeEvent(QByteArrayView event, const QJsonObj
     const auto kind = kindOf(event);
     if (!kind)
         return std::nullopt;
-    auto path = ResourcePath::fromRecordText(object.value("path"_L1).toString().toUtf8());
+    auto path = ResourcePath::fromKnownRecordText(object.value("path"_L1).toString().toUtf8());
     const auto updatedAt = parseTime(object.value("updated_at"_L1).toString().toLatin1());
     if (!path || !updatedAt)
         return std::nullopt;

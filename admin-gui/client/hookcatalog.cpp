@@ -104,7 +104,7 @@ void HookCatalog::readHook(const QByteArray &path)
         m_readTimer.start(followedInterval); // Reads all web-hooks again. An active reader starts from the beginning.
         return;
     }
-    m_requests[path] = m_client.send(ApiRequest::get(*ResourcePath::fromRecordText(path)), this,
+    m_requests[path] = m_client.send(ApiRequest::get(*ResourcePath::fromKnownRecordText(path)), this,
                                      [this, path](const ApiResponse &response) { hookRead(path, response); });
 }
 

@@ -48,7 +48,7 @@ std::optional<HookRow> parseHookRow(const QByteArray &path, QByteArrayView json)
 {
     const QJsonObject object = objectOf(json);
     HookRow row{.path = path, .endpoint = object.value("endpoint"_L1).toString().toUtf8()};
-    if (row.endpoint.isEmpty() || !ResourcePath::fromRecordText(path))
+    if (row.endpoint.isEmpty() || !ResourcePath::fromKnownRecordText(path))
         return std::nullopt;
     row.failures = object.value("failures"_L1).toInt();
     const QJsonValue status = object.value("last_status"_L1);

@@ -24,7 +24,7 @@ constexpr RequestLimits limits{.timeout = 60s, .maxResponseBytes = 512 << 20};
 /// Returns the text without members that nodes add. A file that was edited may have them.
 QByteArray comparableText(const std::pair<const QByteArray, QByteArray> &resource)
 {
-    const auto path = ResourcePath::fromRecordText(resource.first);
+    const auto path = ResourcePath::fromKnownRecordText(resource.first);
     const auto text = path ? storedText(path->kind(), resource.second) : std::nullopt;
     return text.value_or(resource.second);
 }

@@ -33,7 +33,7 @@ Result<ExportDocument, QString> parseExportFile(QByteArrayView file)
     if (!document)
         return exportErrorText(document.error());
     for (auto &[key, text] : document->resources) {
-        const auto path = ResourcePath::fromRecordText(key);
+        const auto path = ResourcePath::fromKnownRecordText(key);
         const auto resource
             = parseCanonicalObject(text, maxResourceDepth, path ? path->traits().keyOrder : KeyOrder::Sorted);
         // The import reports values that are no objects, like other invalid resources.

@@ -60,7 +60,7 @@ ImportJob::Content ImportJob::parse(const QByteArray &file)
     Content content;
     for (const auto &[path, written] : document->resources) {
         Item item{path};
-        Detail detail{ResourcePath::fromRecordText(path), written};
+        Detail detail{ResourcePath::fromKnownRecordText(path), written};
         item.reason = detail.path ? refusalReason(*detail.path, written)
                                   : tr("This is the path of no application, host or web-hook.");
         if (!item.reason.isEmpty())

@@ -46,7 +46,7 @@ QList<TextMatch> parseMatches(const QJsonArray &array)
     QList<TextMatch> matches;
     for (const auto &value : array) {
         const QJsonObject object = value.toObject();
-        if (const auto path = ResourcePath::fromRecordText(object["path"_L1].toString().toLatin1()))
+        if (const auto path = ResourcePath::fromKnownRecordText(object["path"_L1].toString().toLatin1()))
             matches.append({*path, object["matches"_L1].toInt(), parseLines(object["lines"_L1].toArray())});
     }
     return matches;

@@ -352,7 +352,7 @@ QByteArray replaceInPlainText(const QByteArray &content, const QByteArray &text,
 
 QByteArray canonicalJson(const QByteArray &json, const QByteArray &path)
 {
-    const auto resource = ResourcePath::fromRecordText(path);
+    const auto resource = ResourcePath::fromKnownRecordText(path);
     const KeyOrder order = resource ? resource->traits().keyOrder : KeyOrder::Sorted;
     const Result<CanonicalObject, Problem> object = parseCanonicalObject(json, maxDepth, order);
     return object ? object->print() : json;

@@ -73,7 +73,7 @@ ApplicationsPage::~ApplicationsPage()
 
 void ApplicationsPage::select(const QString &selection)
 {
-    const std::optional<ResourcePath> path = ResourcePath::fromRecordText(selection.toLatin1());
+    const std::optional<ResourcePath> path = ResourcePath::fromKnownRecordText(selection.toLatin1());
     if (path && path->kind() == ResourcePath::Kind::Application)
         m_browser->show(*path);
 }

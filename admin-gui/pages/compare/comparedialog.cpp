@@ -161,7 +161,7 @@ void CompareDialog::read()
 
 void CompareDialog::filter(const QString &path)
 {
-    const auto record = ResourcePath::fromRecordText(path.toLatin1());
+    const auto record = ResourcePath::fromKnownRecordText(path.toLatin1());
     if (record && record->kind() == ResourcePath::Kind::Host)
         m_hosts->setChecked(true);
     m_filter->setText(path);
@@ -179,7 +179,7 @@ bool CompareDialog::isShown(const Difference &difference) const
     const auto kind = static_cast<Kind>(m_kinds->currentIndex());
     if (kind != Kind::All && kind != kindOf(difference))
         return false;
-    const auto path = ResourcePath::fromRecordText(difference.path);
+    const auto path = ResourcePath::fromKnownRecordText(difference.path);
     if (path && path->kind() == ResourcePath::Kind::Host && !m_hosts->isChecked())
         return false;
     return QString::fromUtf8(difference.path).contains(m_filter->text(), Qt::CaseInsensitive);
@@ -231,7 +231,7 @@ void CompareDialog::showSelection()
         const QList<Difference> selected = selectedFor(i);
         m_copy.at(i)->setEnabled(target && !selected.isEmpty()
                                  && std::ranges::all_of(selected, [target](const Difference &one) {
-                                        const auto path = ResourcePath::fromRecordText(one.path);
+                                        const auto path = ResourcePath::fromKnownRecordText(one.path);
                                         return !path || target->mayWrite(*path);
                                     }));
     }

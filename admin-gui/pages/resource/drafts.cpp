@@ -37,7 +37,7 @@ QList<ResourcePath> Drafts::paths() const
 {
     QList<ResourcePath> list;
     for (const auto &[text, draft] : m_drafts)
-        list << *ResourcePath::fromRecordText(text);
+        list << *ResourcePath::fromKnownRecordText(text);
     std::ranges::sort(list);
     return list;
 }

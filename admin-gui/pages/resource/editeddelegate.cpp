@@ -37,7 +37,7 @@ bool EditedDelegate::isEdited(const QModelIndex &index) const
             return path.text().startsWith(text) && path.text().indexOf('/', text.size()) < 0;
         });
     }
-    const auto path = ResourcePath::fromRecordText(text);
+    const auto path = ResourcePath::fromKnownRecordText(text);
     return path && m_drafts.contains(*path);
 }
 

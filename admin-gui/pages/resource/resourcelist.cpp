@@ -36,7 +36,7 @@ namespace
 /// Returns nothing if there is no such row. row: must not be a group.
 std::optional<ResourcePath> pathOf(const QModelIndex &row)
 {
-    // Not fromRecordText(), because a service is not a record.
+    // Not fromKnownRecordText(), because a service is not a record.
     const auto path = ResourcePath::parse(row.data(TableModel::PathRole).toByteArray());
     return path ? std::optional(*path) : std::nullopt;
 }
