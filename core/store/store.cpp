@@ -166,7 +166,7 @@ std::pair<RecordQueue, QByteArray> Store::allMembers(const ResourcePath &path) c
     return collection ? all(*collection) : all(NamedCollection());
 }
 
-std::array<RecordQueue, 3> Store::snapshot() const
+std::array<RecordQueue, 3> Store::snapshot(RecordQueue *tombstones) const
 {
     std::array<RecordQueue, 3> queues;
     auto &[applications, hosts, hooks] = queues;
@@ -174,6 +174,8 @@ std::array<RecordQueue, 3> Store::snapshot() const
     if (const NamedCollection *collection = collectionOf(ResourcePath::applications()))
         collection->members.appendTo(applications);
     m_allHooks.members.appendTo(hooks);
+    if (tombstones)
+        m_tombstones.appendTo(*tombstones);
     std::vector<const NamedCollection *> services;
     for (const auto &[text, service] : collectionsOf(Kind::Host))
         services.push_back(&service);

@@ -126,8 +126,8 @@ public:
     /// Returns all members of a collection and membersTag(), without a look at each member.
     [[nodiscard]] std::pair<RecordQueue, QByteArray> allMembers(const ResourcePath &path) const;
     /// Returns all applications, all hosts and all web-hooks at one moment. Each queue is ordered by the bytes of the
-    /// paths.
-    [[nodiscard]] std::array<RecordQueue, 3> snapshot() const;
+    /// paths. tombstones: receives those of the same moment, also of unknown kinds.
+    [[nodiscard]] std::array<RecordQueue, 3> snapshot(RecordQueue *tombstones = nullptr) const;
 
     /// Returns the services that have hosts.
     [[nodiscard]] Services services(const Selection &selection) const;
