@@ -45,7 +45,8 @@ sqlite3_io_methods immutableMethods()
 {
     sqlite3_io_methods methods = {};
     methods.iVersion = 1;
-    methods.xClose = [](sqlite3_file *file) { return close(ImmutableFile::of(file)) == 0 ? SQLITE_OK : SQLITE_IOERR; };
+    methods.xClose
+        = [](sqlite3_file *file) { return ::close(ImmutableFile::of(file)) == 0 ? SQLITE_OK : SQLITE_IOERR; };
     methods.xRead = readImmutable;
     methods.xWrite = [](sqlite3_file *, const void *, int, sqlite3_int64) { return SQLITE_READONLY; };
     methods.xTruncate = [](sqlite3_file *, sqlite3_int64) { return SQLITE_READONLY; };
@@ -73,7 +74,7 @@ int openImmutable(sqlite3_vfs *, const char *name, sqlite3_file *file, int flags
         return real->xOpen(real, name, file, flags, resultFlags);
     }
     file->pMethods = nullptr;
-    const int descriptor = (flags & SQLITE_OPEN_MAIN_DB) != 0 ? open(name, O_RDONLY | O_NONBLOCK | O_CLOEXEC) : -1;
+    const int descriptor = (flags & SQLITE_OPEN_MAIN_DB) != 0 ? ::open(name, O_RDONLY | O_NONBLOCK | O_CLOEXEC) : -1;
     if (descriptor < 0)
         return SQLITE_CANTOPEN;
     static const sqlite3_io_methods methods = immutableMethods();
