@@ -12,10 +12,17 @@ add_executable(nesoi
     edit.cpp
     eventloop.cpp
     hosts.cpp
+    membersplitter.cpp
     nodes.cpp
     output.cpp
     proxy.cpp
     watch.cpp
+
+    # nesoi import and restore
+    progress.cpp
+    restore.cpp
+    upload.cpp
+    uploadfile.cpp
 
     # nesoi run
     applicationwatch.cpp
@@ -36,5 +43,5 @@ add_executable(nesoi
 set_target_properties(nesoi PROPERTIES AUTOMOC OFF)
 nesoi_options(nesoi)
 target_include_directories(nesoi PRIVATE ${PROJECT_SOURCE_DIR}/core)
-target_link_libraries(nesoi PRIVATE nesoi-config CURL::libcurl nlohmann_json::nlohmann_json CLI11::CLI11)
+target_link_libraries(nesoi PRIVATE nesoi-build-version nesoi-config CURL::libcurl nlohmann_json::nlohmann_json CLI11::CLI11)
 install(TARGETS nesoi COMPONENT nesoi-client)

@@ -5,11 +5,15 @@
 #include "apipath.h"
 #include "config/configfile.h"
 #include "hosts.h"
+#include "membersplitter.h"
 #include "output.h"
+#include "upload.h"
+#include "uploadfile.h"
 
 #include <algorithm>
 #include <cstdio>
 #include <set>
+#include <string_view>
 #include <utility>
 
 namespace nesoi
@@ -17,6 +21,16 @@ namespace nesoi
 
 namespace
 {
+
+constexpr std::size_t heldBytes = 1U << 20U; ///< Of a large response, this much is collected before it is used.
+
+/// Returns the offset of the UTF-8 character that contains this byte.
+std::size_t characterBegin(std::string_view text, std::size_t offset)
+{
+    for (int step = 0; step < 3 && offset > 0 && (static_cast<unsigned char>(text[offset]) & 0xc0U) == 0x80; ++step)
+        --offset;
+    return offset;
+}
 
 /// Returns what is left of a path without its query.
 std::string withoutQuery(const std::string &path)
@@ -73,78 +87,157 @@ bool hasValues(EventLoop &loop, Nodes &nodes, const std::string &name)
 
 } // namespace
 
+HttpRequest commandRequest(std::string method, std::string path)
+{
+    HttpRequest request;
+    request.method = std::move(method);
+    request.url = std::move(path);
+    request.timeout = commandTimeout;
+    request.progressRestartsTimeout = true;
+    request.maxResponse = maxBodyBytes;
+    return request;
+}
+
 Commands::Commands(Nodes nodes, bool printsJson)
     : m_nodes(std::move(nodes))
     , m_printsJson(printsJson)
 {
 }
 
-/// Returns the body of the response, or prints why there is none.
 std::optional<std::string> Commands::request(const std::string &method, const std::string &path, std::string body)
 {
-    HttpRequest request;
-    request.method = method;
-    request.url = path;
+    HttpRequest request = commandRequest(method, path);
     request.body = std::move(body);
-    request.timeout = commandTimeout;
-    request.maxResponse = maxBodyBytes;
+    return send(std::move(request));
+}
+
+/// Returns the body of the response, or prints why there is none.
+std::optional<std::string> Commands::send(HttpRequest request)
+{
     HttpResponse response = sendAndWait(m_loop, m_nodes, std::move(request));
     m_status = response.status;
+    if (std::ferror(stdout) != 0) // main() reports this.
+        return std::nullopt;
     if (!response.warning.empty())
         log("Warning: " + response.warning);
     if (response.status / 100 == 2)
         return std::move(response.body);
-    if (m_printsJson)
+    if (m_printsJson && response.status != 0)
         printBody(response.body);
-    log(problemOf(response));
+    log(problemOf(response) + (response.isFinal ? " Do not use the output; repeat the command." : ""));
     return std::nullopt;
+}
+
+/// Prints a response of any size. Up to maxHeld bytes are printed only when all have arrived, so that another node can
+/// take over. Larger ones are printed while they arrive, and as they are.
+int Commands::printResponse(const std::string &path, std::size_t maxHeld, bool indents)
+{
+    constexpr std::string_view objectEnd = "\n}\n";
+    bool hasPrinted = false;
+    bool isIndentedObject = false;
+    HttpRequest request = commandRequest("GET", path);
+    request.consume = [&](HttpResponse &response) {
+        if (response.contentType.starts_with("text/event-stream")) {
+            response.error = "An event stream has no end; use nesoi watch";
+            return false;
+        }
+        std::string &body = response.body;
+        if (body.size() <= (hasPrinted ? heldBytes : maxHeld))
+            return true;
+        isIndentedObject |= !hasPrinted && body.starts_with("{\n  \"");
+        hasPrinted = response.isFinal = true;
+        const std::size_t end = characterBegin(body, body.size() - objectEnd.size());
+        printBody(std::string_view(body).substr(0, end));
+        body.erase(0, end);
+        return std::ferror(stdout) == 0;
+    };
+    const std::optional<std::string> rest = send(std::move(request));
+    if (!rest)
+        return failure();
+    // A proxy that speaks HTTP/1.0 with the node cannot tell a broken connection from the end of the response.
+    isIndentedObject |= !hasPrinted && rest->starts_with("{\n  \"");
+    if (isIndentedObject && !isConfigPath(path) && !rest->ends_with(objectEnd)) {
+        log("The response has broken off. Do not use the output; repeat the command.");
+        return NoNode;
+    }
+    const ConfigValue json = indents && !hasPrinted ? parseResponse(*rest) : ConfigValue();
+    printBody(json.type == ConfigValue::Type::Object ? printIndented(json) : *rest);
+    return Success;
+}
+
+/// Calls the function with each member of a collection of any size. Returns the exit code if there is no table to
+/// print: after an error, or after it has printed a response that is no object.
+std::optional<int> Commands::forEachMember(const std::string &path, std::function<void(const ConfigValue &)> function)
+{
+    bool isObject = false;
+    MemberSplitter splitter(std::move(function));
+    HttpRequest request = commandRequest("GET", path);
+    request.consume = [&](HttpResponse &response) {
+        isObject = response.isFinal || response.body.starts_with('{');
+        if (!isObject || response.body.size() <= heldBytes)
+            return true;
+        response.isFinal = true;
+        return splitter.add(std::exchange(response.body, {}));
+    };
+    const std::optional<std::string> rest = send(std::move(request));
+    if (!rest)
+        return failure();
+    if (!isObject) {
+        printBody(*rest);
+        return Success;
+    }
+    if (splitter.add(*rest) && splitter.isComplete())
+        return std::nullopt;
+    log("The response is not a complete JSON object. Repeat the command.");
+    return NoNode;
 }
 
 int Commands::get(const std::string &path)
 {
-    const std::optional<std::string> text = request("GET", path);
-    if (!text)
-        return failure();
-    const ConfigValue json = m_printsJson || isConfigPath(path) ? ConfigValue() : parseResponse(*text);
     const std::string resource = withoutQuery(path);
-    if (json.type != ConfigValue::Type::Object) {
-        printBody(*text);
-        return Success;
-    }
-    if (matchesPath(path, {"/srv/*"}) && !resource.ends_with('/'))
-        return printHosts(path, json);
-    if (resource != "/app" && resource != "/srv") {
-        printBody(printIndented(json));
-        return Success;
-    }
-    std::vector<std::vector<std::string>> rows{resource == "/app"
-                                                   ? std::vector<std::string>{"APPLICATION", "UPDATED (UTC)"}
-                                                   : std::vector<std::string>{"SERVICE", "HOSTS"}};
-    for (const ConfigValue &value : json.children)
-        rows.push_back({value.key,
-                        resource == "/app" ? shortTime(memberOf(value, "updated_at").text)
-                                           : joinedArray(memberOf(value, "hosts"))});
+    if (isConfigPath(path))
+        return printResponse(path, maxBodyBytes, false);
+    if (!m_printsJson && matchesPath(path, {"/srv/*"}) && !resource.ends_with('/'))
+        return printHosts(path);
+    if (!m_printsJson && (resource == "/app" || resource == "/srv"))
+        return printCollection(path);
+    return printResponse(path, HttpRequest().maxResponse, !m_printsJson);
+}
+
+/// Prints /app or /srv as a table.
+int Commands::printCollection(const std::string &path)
+{
+    const bool isApp = withoutQuery(path) == "/app";
+    std::vector<std::vector<std::string>> rows{isApp ? std::vector<std::string>{"APPLICATION", "UPDATED (UTC)"}
+                                                     : std::vector<std::string>{"SERVICE", "HOSTS"}};
+    const auto addRow = [&](const ConfigValue &value) {
+        rows.push_back(
+            {value.key, isApp ? shortTime(memberOf(value, "updated_at").text) : joinedArray(memberOf(value, "hosts"))});
+    };
+    if (const std::optional<int> exitCode = forEachMember(path, addRow))
+        return *exitCode;
     printTable(rows);
     return Success;
 }
 
-int Commands::printHosts(const std::string &path, const ConfigValue &hosts)
+int Commands::printHosts(const std::string &path)
 {
-    const std::optional<std::string> text = request("GET", withParameter(path, "alive=true"));
-    const ConfigValue aliveHosts = parseResponse(text.value_or(""));
-    if (aliveHosts.type != ConfigValue::Type::Object)
-        return failure();
-    std::set<std::string> alive;
-    for (const ConfigValue &host : aliveHosts.children)
-        alive.insert(host.key);
     std::vector<std::vector<std::string>> rows{{"HOST", "STATE", "ENDPOINTS", "LABELS", "USING"}};
-    for (const ConfigValue &host : hosts.children) {
+    const auto addRow = [&](const ConfigValue &host) {
         std::string versions;
         for (const auto &[application, version] : usedApplications(host))
             versions += (versions.empty() ? "" : ", ") + application + " of " + shortTime(version);
-        rows.push_back({host.key, alive.contains(host.key) ? "alive" : "expired", joined(memberOf(host, "endpoints")),
-                        joinedArray(memberOf(host, "labels")), versions});
-    }
+        rows.push_back(
+            {host.key, {}, joined(memberOf(host, "endpoints")), joinedArray(memberOf(host, "labels")), versions});
+    };
+    if (const std::optional<int> exitCode = forEachMember(path, addRow))
+        return *exitCode;
+    std::set<std::string> alive;
+    const auto addAlive = [&](const ConfigValue &host) { alive.insert(host.key); };
+    if (const std::optional<int> exitCode = forEachMember(withParameter(path, "alive=true"), addAlive))
+        return *exitCode;
+    for (auto row = rows.begin() + 1; row != rows.end(); ++row)
+        (*row)[1] = alive.contains(row->front()) ? "alive" : "expired";
     for (const std::size_t column : {4U, 3U}) { // Most services do not have them.
         if (std::all_of(rows.begin() + 1, rows.end(), [&](const auto &row) { return row[column].empty(); })) {
             for (std::vector<std::string> &row : rows)
@@ -254,34 +347,21 @@ int Commands::exportResources(const std::vector<std::string> &paths)
     std::string target = "/export";
     for (const std::string &path : paths)
         target += (target == "/export" ? "?path=" : "&path=") + path;
-    const std::optional<std::string> text = request("GET", target);
-    if (!text)
-        return failure();
-    printBody(*text);
-    return Success;
+    return printResponse(target, heldBytes, false);
 }
 
-int Commands::importResources(const std::string &file, bool isDryRun)
+int Commands::importResources(const std::string &path, bool isDryRun)
 {
-    Result<std::string, Problem> body = readFile(file, maxBodyBytes);
-    if (!body) {
-        log(body.error().text);
+    UploadFile file;
+    std::optional<Problem> problem = file.open(path);
+    if (!problem && file.isDataFile())
+        problem = {(path == "-" ? "The input" : path) + " is a backup, not an export. Use: nesoi restore " + path};
+    if (problem) {
+        log(problem->text);
         return WrongUsage;
     }
-    const std::optional<std::string> text
-        = request("POST", isDryRun ? "/import?dry_run=true" : "/import", *std::move(body));
-    if (!text)
-        return failure();
-    const ConfigValue changes = parseResponse(*text);
-    if (m_printsJson || changes.type != ConfigValue::Type::Object) {
-        printBody(*text);
-        return Success;
-    }
-    for (const ConfigValue &change : changes.children)
-        std::printf("%s %s\n", printable(change.text).c_str(), printable(change.key).c_str());
-    if (changes.children.empty())
-        std::puts("Nothing differs.");
-    return Success;
+    return sendAndPrintChanges(m_nodes, file,
+                               {.target = "/import", .isDryRun = isDryRun, .printsJson = m_printsJson, .changed = {}});
 }
 
 } // namespace nesoi

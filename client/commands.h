@@ -8,6 +8,9 @@
 #include "document.h"
 #include "nodes.h"
 
+#include <chrono>
+#include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,8 +25,11 @@ enum ExitCode {
     NoNode = 3, ///< No node has responded.
 };
 
-inline constexpr std::size_t maxBodyBytes = 256U << 20U; ///< Upper limit for files and responses
+inline constexpr std::size_t maxBodyBytes = 256U << 20U; ///< Upper limit for what is in memory at once
 inline constexpr std::chrono::seconds commandTimeout{60}; ///< For one request to one node
+
+/// Returns a request that may take any time, and fails after commandTimeout without progress.
+HttpRequest commandRequest(std::string method, std::string path);
 
 /// The commands that send a request and print the response. Each function returns the exit code.
 class Commands
@@ -40,11 +46,15 @@ public:
     int remove(const std::string &path);
     int showMembers();
     int exportResources(const std::vector<std::string> &paths);
-    int importResources(const std::string &file, bool isDryRun);
+    int importResources(const std::string &path, bool isDryRun);
 
 private:
     std::optional<std::string> request(const std::string &method, const std::string &path, std::string body = {});
-    int printHosts(const std::string &path, const ConfigValue &hosts);
+    std::optional<std::string> send(HttpRequest request);
+    int printResponse(const std::string &path, std::size_t maxHeld, bool indents);
+    std::optional<int> forEachMember(const std::string &path, std::function<void(const ConfigValue &)> function);
+    int printCollection(const std::string &path);
+    int printHosts(const std::string &path);
     /// Returns the exit code after a request that has failed.
     [[nodiscard]] int failure() const { return m_status == 0 ? NoNode : Failure; }
 

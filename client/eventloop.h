@@ -9,6 +9,7 @@
 #include <chrono>
 #include <csignal>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -22,6 +23,8 @@ namespace nesoi
 using Clock = std::chrono::steady_clock;
 
 class Timer;
+class UploadFile;
+struct HttpResponse;
 
 /// Waits for HTTP responses, times and signals, and calls the functions that handle them. Everything runs on one
 /// thread.
@@ -88,7 +91,13 @@ struct HttpRequest {
     std::vector<std::string> fields; ///< Such as "Prefer: wait=30"
     std::string body;
     std::string contentType = "application/json";
+    const UploadFile *file = nullptr; ///< If it is set, it is sent in place of `body`.
+    std::function<void(std::uint64_t bytes)> sent; ///< Optional; gets how much of the body has been sent
+    /// Optional; called whenever the body of a response with a status of 2xx has grown. It may remove the beginning of
+    /// the body, and returns false to end the transfer, perhaps with an error.
+    std::function<bool(HttpResponse &)> consume;
     std::chrono::milliseconds timeout = std::chrono::seconds(10);
+    bool progressRestartsTimeout = false; ///< The request times out only if no byte is sent or received.
     /// Upper limit for the body of the response in bytes: a document of 16 MiB, and what the node adds to it
     std::size_t maxResponse = (16U << 20U) + 4096;
     std::optional<std::string> certificates; ///< PEM text of the trusted authorities; nothing: those of the system
@@ -99,10 +108,13 @@ struct HttpResponse {
     long status = 0; ///< 0 if there was no response
     std::string error; ///< Why there was no usable response; otherwise empty
     std::string body;
+    std::string contentType;
     std::string etag;
     std::string warning; ///< The field Nesoi-Warning
     std::string hint; ///< A sentence that the client adds to a refusal
     std::string localAddress; ///< The address of this machine on the connection
+    bool isFinal = false; ///< The request must not go to another node, as when a part of the body has been used.
+    bool hasUnreadableFile = false; ///< The error is that of HttpRequest::file.
 };
 
 /// Sends a request, and calls a function with the response.
@@ -125,7 +137,12 @@ private:
     friend class EventLoop;
 
     static std::size_t receive(const char *data, std::size_t size, std::size_t count, void *transfer);
+    static std::size_t readUpload(char *buffer, std::size_t size, std::size_t count, void *transfer);
+    static int seekUpload(void *transfer, curl_off_t offset, int origin);
+    static int noteProgress(void *transfer, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent);
     void setOptions();
+    void setBodyOptions();
+    void readHead();
     void finish(CURLcode result);
 
     EventLoop &m_loop;
@@ -135,6 +152,10 @@ private:
     HttpRequest m_request;
     HttpResponse m_response;
     Done m_done;
+    Timer m_idleTimer;
+    std::uint64_t m_uploadOffset = 0; ///< Of the next byte of the request's file
+    curl_off_t m_sent = 0;
+    curl_off_t m_received = 0;
 };
 
 } // namespace nesoi

@@ -4,10 +4,12 @@
 // The options of `nesoi`.
 
 #include "apipath.h"
+#include "buildversion.h"
 #include "commands.h"
 #include "edit.h"
 #include "output.h"
 #include "proxy.h"
+#include "restore.h"
 #include "runarguments.h"
 #include "watch.h"
 
@@ -43,6 +45,8 @@ struct Arguments {
     std::string format;
     std::string keptFile;
     bool isDryRun = false;
+    bool prunes = false;
+    bool isConfirmed = false;
 
     std::vector<std::string> labels;
     std::string host;
@@ -93,6 +97,7 @@ private:
             {"watch", "PATH [-- COMMAND [ARGUMENT]...]"},
             {"export", "[PATH]..."},
             {"import", "[OPTION]... FILE"},
+            {"restore", "[OPTION]... BACKUP [PATH]..."},
         };
         const auto found = arguments.find(app->get_name());
         return found != arguments.end() ? found->second : "[OPTION]... COMMAND [ARGUMENT]...";
@@ -103,7 +108,7 @@ void addGeneralOptions(CLI::App &app, Arguments &arguments)
 {
     app.set_help_flag("-h,--help", "Shows this help; after a command, that of the command");
     app.set_help_all_flag("--help-all", "Shows the help of all commands");
-    app.set_version_flag("--version", "nesoi " NESOI_VERSION, "Shows the version");
+    app.set_version_flag("--version", std::string("nesoi ") + buildVersion(), "Shows the version");
     addList(&app, "--node", arguments.nodes.urls, "URL",
             "A node of the cluster. If there are several, they\nare tried in turn. Default: http://127.0.0.1:6553")
         ->delimiter(',')
@@ -162,6 +167,16 @@ void addCommands(CLI::App &app, Arguments &arguments)
     importing->add_option("FILE", arguments.file, "The file; - is the standard input")->required()->option_text(" ");
     importing->add_flag("--dry-run", arguments.isDryRun, "Only shows what would change");
 
+    CLI::App *restore = app.add_subcommand("restore", "Restores a backup into the running cluster");
+    restore
+        ->add_option("BACKUP", arguments.file, "A backup, a folder for its newest backup, or - for\nthe standard input")
+        ->required()
+        ->option_text(" ");
+    restore->add_option("PATH", arguments.paths, "Only resources below these paths. Default: all")->option_text(" ");
+    restore->add_flag("--dry-run", arguments.isDryRun, "Only shows what would change");
+    restore->add_flag("--prune", arguments.prunes, "Also deletes what is not in the backup");
+    restore->add_flag("--yes", arguments.isConfirmed, "Does not show a preview and ask on a terminal");
+
     for (CLI::App *command : app.get_subcommands({}))
         command->group("Commands");
     app.footer("Instead of --node, --token-file and --ca, you can set the variables NESOI_NODE (with\n"
@@ -205,7 +220,7 @@ std::optional<Problem> readPaths(const Arguments &arguments)
     return std::nullopt;
 }
 
-/// Checks the arguments of put and edit.
+/// Checks the arguments of put, edit and restore.
 std::optional<Problem> checkFileArguments(const std::string &command, const Arguments &arguments)
 {
     const std::string &path = arguments.path;
@@ -214,6 +229,8 @@ std::optional<Problem> checkFileArguments(const std::string &command, const Argu
         return Problem{"edit needs an application, such as /app/shop, not \"" + path + "\"."};
     if (command == "put" && arguments.file == "-" && (arguments.tokenFile == "-" || arguments.certificates == "-"))
         return Problem{"The standard input can be read only once: name a FILE."};
+    if (command == "restore" && arguments.file == "-" && (arguments.tokenFile == "-" || arguments.certificates == "-"))
+        return Problem{"The standard input can be read only once: name a BACKUP."};
     if (arguments.format.empty())
         return std::nullopt;
     if (!parseFormat(arguments.format))
@@ -249,6 +266,14 @@ int execute(const std::string &command, const Arguments &arguments)
         return editApplication(
             arguments.nodes,
             {nameInPath(arguments.path), parseFormat(arguments.format), arguments.keptFile, arguments.printsJson});
+    if (command == "restore")
+        return restoreBackup(arguments.nodes,
+                             {.backup = arguments.file,
+                              .paths = arguments.paths,
+                              .isDryRun = arguments.isDryRun,
+                              .prunes = arguments.prunes,
+                              .isConfirmed = arguments.isConfirmed,
+                              .printsJson = arguments.printsJson});
     Commands commands(arguments.nodes, arguments.printsJson);
     if (command == "get" && arguments.labels.empty() && arguments.host.empty())
         return commands.get(arguments.path);

@@ -20,14 +20,18 @@ namespace
 
 constexpr std::chrono::seconds longPoll = 15s; ///< Short, because only its end shows that a machine was switched off
 
-/// Returns whether a node of version 0.1.0 says that it does not know the path of a configuration file.
-bool isFromOldNode(const std::string &path, const HttpResponse &response)
+} // namespace
+
+bool isUnavailable(const HttpResponse &response)
 {
-    return response.status == 404 && isConfigPath(path)
-        && memberOf(parseResponse(response.body), "detail").text.starts_with("Nothing is here");
+    return response.status >= 502 && response.status <= 504;
 }
 
-} // namespace
+bool isUnknownRoute(const HttpResponse &response)
+{
+    return response.status == 404
+        && memberOf(parseResponse(response.body), "detail").text.starts_with("Nothing is here");
+}
 
 std::string problemOf(const HttpResponse &response)
 {
@@ -76,10 +80,14 @@ void NodeRequest::sendToNode()
 
 void NodeRequest::receive(HttpResponse response)
 {
-    const bool hasFailed = response.status == 0 || (response.status >= 502 && response.status <= 504);
-    const bool isOld = isFromOldNode(m_request.url, response);
+    const bool hasFailed = response.status == 0 || isUnavailable(response);
+    const bool isOld = isConfigPath(m_request.url) && isUnknownRoute(response);
     const std::string proxy = describeProxy(m_nodes.urls[m_node]);
-    if (hasFailed || isOld) {
+    if (hasFailed && response.isFinal) {
+        if (!response.hasUnreadableFile)
+            response.error = "The response of " + withoutPassword(m_nodes.urls[m_node]) + proxy
+                + " has broken off: " + response.error + '.';
+    } else if (hasFailed || isOld) {
         m_hasMetOldNode |= isOld;
         m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(m_nodes.urls[m_node]) + proxy + ": "
             + (isOld ? "too old" : problemOf(response));

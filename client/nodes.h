@@ -26,6 +26,12 @@ struct Nodes {
 /// Returns a sentence that says why a request failed.
 std::string problemOf(const HttpResponse &response);
 
+/// Returns whether a node or its proxy says that it cannot work at the moment, so that another node may be better.
+bool isUnavailable(const HttpResponse &response);
+
+/// Returns whether a node says that it does not know the path of the request.
+bool isUnknownRoute(const HttpResponse &response);
+
 /// Sends a request to one of several nodes. They are tried in turn until one responds.
 class NodeRequest
 {
