@@ -13,8 +13,6 @@ namespace nesoi
 namespace
 {
 
-constexpr int maxStoredDepth = 1000; ///< The highest value of --max-depth.
-
 /// Returns the member `config_file` if it is Nesoi's.
 std::optional<ConfigValue> markedFile(const CanonicalObject &object)
 {

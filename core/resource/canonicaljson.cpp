@@ -3,7 +3,6 @@
 
 #include "resource/canonicaljson.h"
 
-#include "config/encoding.h"
 #include "config/jsonscanner.h"
 #include "config/jsonsyntax.h"
 
@@ -492,21 +491,6 @@ Result<CanonicalObject, Problem> parseCanonicalObject(QByteArrayView json, int m
     if (std::optional<Problem> problem = refuseBeforeParsing(json, origin))
         return *std::move(problem);
     return Reader(json, maxDepth, order, origin).read();
-}
-
-QByteArray normalizeJsonFile(QByteArrayView file)
-{
-    QByteArray json = toByteArray(normalizeUnicode(asStd(file)));
-    bool isLineBlank = true;
-    bool isComment = false;
-    for (char &c : json) { // No string of JSON has a line end in it.
-        const bool isLineEnd = c == '\n' || c == '\r';
-        isComment = !isLineEnd && (isComment || (isLineBlank && c == '#'));
-        isLineBlank = isLineEnd || (isLineBlank && (c == ' ' || c == '\t'));
-        if (isComment)
-            c = ' ';
-    }
-    return json;
 }
 
 QByteArrayView topLevelMember(QByteArrayView canonicalText, QByteArrayView key)

@@ -82,9 +82,6 @@ struct TextPosition {
 [[nodiscard]] Result<CanonicalObject, Problem>
 parseCanonicalObject(QByteArrayView json, int maxDepth, KeyOrder order = KeyOrder::Sorted, TextPosition origin = {});
 
-/// Returns a JSON file as UTF-8 without a byte order mark. Lines that begin with # become blank lines.
-[[nodiscard]] QByteArray normalizeJsonFile(QByteArrayView file);
-
 /// Returns the value of a scalar top-level member in a canonical text, without parsing all of it; null if there is
 /// none. Of an array or object it returns the first line. key: plain ASCII that needs no escaping.
 [[nodiscard]] QByteArrayView topLevelMember(QByteArrayView canonicalText, QByteArrayView key);

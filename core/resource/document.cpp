@@ -3,6 +3,7 @@
 
 #include "resource/document.h"
 
+#include "config/jsonsyntax.h"
 #include "resource/hookregistration.h"
 
 #include <QUrl>
@@ -171,7 +172,13 @@ void Document::stamp(QByteArrayView updatedAt)
 Result<Document, Problem> parseDocument(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,
                                         const DocumentContext &context)
 {
-    if (path.isRecord() && !(path.traits().hasIssuedSecret && context.newSecret.isEmpty()))
+    const bool isTooLarge = body.size() > limits.maxJsonBytes && path.kind() != ResourceKind::Application
+        && qint64(compactJsonSize(asStd(body))) > limits.maxJsonBytes; // An application may have a file besides.
+    if (isTooLarge)
+        return Problem{413, "body-too-large",
+                       "As compact JSON, a document may hold at most " + QByteArray::number(limits.maxJsonBytes)
+                           + " bytes: send less, or raise --max-body."};
+    if (path.traits().parse && !(path.traits().hasIssuedSecret && context.newSecret.isEmpty()))
         return path.traits().parse(path, body, limits, context);
     if (const auto object = parseNamed(path, body, limits); !object)
         return object.error();

@@ -32,10 +32,14 @@ struct Document {
 struct DocumentLimits {
     int maxDepth = 64; ///< Of a request's JSON.
     qint64 maxFileBytes = std::numeric_limits<qint64>::max(); ///< Of an application's file.
-    qint64 maxJsonBytes = std::numeric_limits<qint64>::max(); ///< Of the rest of an application, as compact JSON.
+    qint64 maxJsonBytes = std::numeric_limits<qint64>::max(); ///< Of a document as compact JSON, without a file.
     /// Stores `config` and `config_file` unchecked if there are both. This restores whatever a node has stored.
     bool acceptsMismatch = false;
 };
+
+inline constexpr int maxStoredDepth = 1000; ///< The highest value of --max-depth.
+/// Admits all that a node can have stored, whatever its release and settings.
+inline constexpr DocumentLimits storedLimits{.maxDepth = maxStoredDepth, .acceptsMismatch = true};
 
 /// Parts of a document that do not come from its client.
 struct DocumentContext {

@@ -4,20 +4,20 @@
 #include "store/exportdocument.h"
 
 #include "resource/canonicaljson.h"
+#include "resource/document.h"
 #include "resource/hookregistration.h"
 #include "resource/pathfilter.h"
+#include "store/exportreader.h"
 #include "store/store.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace nesoi
 {
 
 namespace
 {
-
-constexpr QByteArrayView exportVersion("1");
-constexpr int deepestHook = 1000; ///< Texts were accepted with this depth at most (--max-depth).
 
 /// Returns the text without `updated_at`. It is a line of its own, and never the first member.
 QByteArray withoutUpdatedAt(const QByteArray &text)
@@ -72,10 +72,18 @@ void ExportPrinter::finish(QByteArray &out, QByteArrayView members)
     out.append(m_head).append(m_head.isEmpty() ? "\n  }" : "}").append(members).append("\n}\n");
 }
 
-ExportRecords::ExportRecords(const Store &store, std::vector<QByteArray> paths)
-    : m_queues(store.snapshot())
-    , m_paths(std::move(paths))
+bool anySelects(std::span<const QByteArray> paths, const Record &record)
 {
+    const auto isAbove
+        = [&record](const QByteArray &path) { return path.endsWith('/') && record.pathText().startsWith(path); };
+    return std::ranges::any_of(paths, isAbove) || anySelects(paths, record.path());
+}
+
+ExportRecords::ExportRecords(const Store &store, std::vector<QByteArray> paths, Tombstones tombstones)
+    : m_paths(std::move(paths))
+{
+    std::ranges::move(store.snapshot(tombstones == Tombstones::Included ? &m_queues.back() : nullptr),
+                      m_queues.begin());
 }
 
 bool ExportRecords::isEmpty() const
@@ -89,36 +97,28 @@ RecordPointer ExportRecords::takeFirst()
         return !left.isEmpty() && (right.isEmpty() || left.first()->pathText() < right.first()->pathText());
     };
     RecordPointer record = std::ranges::min_element(m_queues, isBefore)->takeFirst();
-    const auto isAbove
-        = [&record](const QByteArray &path) { return path.endsWith('/') && record->pathText().startsWith(path); };
-    return std::ranges::any_of(m_paths, isAbove) || anySelects(m_paths, record->path()) ? record : RecordPointer();
+    return anySelects(m_paths, *record) ? record : RecordPointer();
 }
 
 Result<ExportDocument, ExportError> ExportDocument::parse(QByteArrayView file, int maxDepth)
 {
-    const auto object = parseCanonicalObject(normalizeJsonFile(file), maxDepth + 2, KeyOrder::Kept);
-    if (!object) {
-        ExportError error{object.error(), object.error().detail};
-        if (error.problem.type == "not-an-object")
-            error.problem.detail = "Send what GET /export has returned: a JSON object. Exports of other programs, such "
-                                   "as the list of `consul kv export`, cannot be imported.";
-        return error;
-    }
-    const JsonMember *format = object->find("nesoi_export");
-    const JsonMember *resources = object->find("resources");
-    const bool isExport = format && resources && resources->type == JsonMember::Type::Object;
-    if (!isExport || format->text != exportVersion)
-        return ExportError{.problem
-                           = {400, "bad-export",
-                              "Send what GET /export has returned: an object with `nesoi_export`: 1 and `resources`."},
-                           .version = isExport ? format->text : QByteArray()};
-    const auto list = parseCanonicalObject(resources->text, maxDepth + 1, KeyOrder::Kept);
-    if (!list)
-        return ExportError{list.error(), list.error().detail};
-    const auto string = [](const JsonMember *member) { return member ? member->string : QByteArray(); };
-    ExportDocument document{string(object->find("cluster")), string(object->find("exported_at"))};
-    for (const JsonMember &member : list->members)
-        document.resources.emplace_hint(document.resources.end(), member.key, member.text);
+    static constexpr qsizetype partSize = 1024 * 1024;
+    QByteArrayView rest = file;
+    const auto input = [&rest] {
+        const QByteArrayView part = rest.first(std::min(rest.size(), partSize));
+        rest = rest.sliced(part.size());
+        return part.toByteArray();
+    };
+    ExportReader reader(input, std::numeric_limits<qint64>::max());
+    ExportDocument document;
+    auto error = reader.read([&](const QByteArray &path, QByteArrayView text) {
+        document.resources.emplace_hint(document.resources.end(), path, text.toByteArray());
+        return reader.checkSyntax(maxDepth);
+    });
+    if (error)
+        return *std::move(error);
+    document.cluster = reader.member("cluster").string;
+    document.exportedAt = reader.member("exported_at").string;
     return document;
 }
 
@@ -129,7 +129,7 @@ QByteArray writableText(const Store &store, const ResourcePath &path, const QByt
     const RecordPointer current = store.find(path);
     if (current && !parseHook(current->body()).secret.isEmpty())
         return text;
-    auto object = parseCanonicalObject(text, deepestHook);
+    auto object = parseCanonicalObject(text, maxStoredDepth);
     const JsonMember *secret = object ? object->find("secret") : nullptr;
     if (!secret || secret->text != "true")
         return text;

@@ -20,6 +20,8 @@ namespace nesoi
 
 class Store;
 
+inline constexpr QByteArrayView exportVersion("1");
+
 /// The reason why a file is no ExportDocument.
 struct ExportError {
     Problem problem; ///< The response to POST /import.
@@ -65,20 +67,26 @@ private:
     QByteArray m_head; ///< Empty once it is printed.
 };
 
+/// Returns whether any of these filter paths (pathfilter.h) selects a record, also one of an unknown kind. paths:
+/// sorted.
+[[nodiscard]] bool anySelects(std::span<const QByteArray> paths, const Record &record);
+
 /// The applications, hosts and web-hooks that a Store has at one moment, in the order of their paths. It needs almost
 /// no memory, and can be read on any thread.
 class ExportRecords
 {
 public:
+    enum class Tombstones : quint8 { Excluded, Included }; ///< They may be of any kind.
+
     /// paths: filter paths (pathfilter.h), sorted.
-    ExportRecords(const Store &store, std::vector<QByteArray> paths);
+    ExportRecords(const Store &store, std::vector<QByteArray> paths, Tombstones tombstones = Tombstones::Excluded);
 
     [[nodiscard]] bool isEmpty() const;
     /// Removes the first record. Returns null in its place if the paths do not select it, so that the caller can pause.
     [[nodiscard]] RecordPointer takeFirst();
 
 private:
-    std::array<RecordQueue, 3> m_queues;
+    std::array<RecordQueue, 4> m_queues;
     std::vector<QByteArray> m_paths;
 };
 

@@ -30,6 +30,7 @@ constexpr qsizetype outputFree = 4096; ///< Responses up to this size are sent e
 constexpr qint64 sourceCharge = 4 * 1024 * 1024;
 /// Maximum time for one client's pipelined requests before other clients come.
 constexpr auto maxTurn = std::chrono::milliseconds(5);
+constexpr qint64 uploadStep = 256 * 1024; ///< An Upload has the time of a request for each this many bytes.
 constexpr int lingerMs = 2000;
 constexpr qsizetype lingerBytes = 4 * 1024 * 1024;
 
@@ -216,7 +217,7 @@ qsizetype HttpConnection::consume(QByteArrayView input)
 /// Passes a request to QHttpServer, and calls a function with the Request that it has routed.
 template <typename Receive>
 std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &head, const Target &target,
-                                                             QByteArrayView body, Receive receive)
+                                                             QByteArrayView body, Receive receive, Upload upload)
 {
     const auto handler = [&](const QHttpServerRequest &message, std::optional<size_t> rule) {
         receive(Request{.message = message,
@@ -224,6 +225,7 @@ std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &
                         .head = head,
                         .target = target,
                         .body = body,
+                        .upload = std::move(upload),
                         .client = m_client,
                         .mailbox = m_worker.m_mailbox,
                         .token = m_id,
@@ -282,17 +284,14 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
             return false;
         }
     }
-    if (head->isChunked) {
-        position += head->size;
-        if (head->expectsContinue && position == input.size())
-            sendContinue();
-        m_chunked = std::make_unique<ChunkedRequest>(rest.first(head->size).toByteArray(),
-                                                     ChunkedBody(allowance(*head).maxBody, limits.maxHead));
-        return advanceChunked(input, position);
-    }
-    if (head->contentLength > limits.maxBody && head->contentLength > allowance(*head).maxBody) {
-        refuse(bodyTooLarge(allowance(*head).maxBody), Refusal::BodyTooLarge, rest);
-        return false;
+    if (head->isChunked || head->isGzip || head->contentLength > limits.maxBody) {
+        const Allowance allowed = allowance(*head);
+        if (head->contentLength > allowed.maxBody) {
+            refuse(bodyTooLarge(allowed.maxBody), Refusal::BodyTooLarge, rest);
+            return false;
+        }
+        if (head->isChunked || !allowed.spoolBeside.isEmpty())
+            return beginChunked(*head, allowed, input, position);
     }
     m_needed = head->size + head->contentLength;
     if (rest.size() < m_needed) {
@@ -306,20 +305,53 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
     return handleRequest(std::move(*head), rest.sliced(head->size, head->contentLength));
 }
 
+/// Begins a request at the position whose body is taken piece by piece.
+bool HttpConnection::beginChunked(const RequestHead &head, const Allowance &allowed, QByteArrayView input,
+                                  qsizetype &position)
+{
+    const QByteArrayView text = input.sliced(position, head.size);
+    auto spool = allowed.spoolBeside.isEmpty() ? nullptr : std::make_shared<Spool>(allowed.spoolBeside);
+    if (const auto problem
+        = spool && head.contentLength > Spool::memoryBytes ? spool->checkSpace(head.contentLength) : std::nullopt) {
+        refuse(*problem, Refusal::InputBudget, text);
+        return false;
+    }
+    position += head.size;
+    if (head.expectsContinue && position == input.size())
+        sendContinue();
+    m_chunked = std::make_unique<ChunkedRequest>(text.toByteArray(),
+                                                 head.isChunked
+                                                     ? ChunkedBody(allowed.maxBody, m_worker.m_budget.limits.maxHead)
+                                                     : ChunkedBody::ofLength(head.contentLength),
+                                                 std::move(spool));
+    return advanceChunked(input, position);
+}
+
 /// Decodes more of a chunked request and handles it once it is complete.
 bool HttpConnection::advanceChunked(QByteArrayView input, qsizetype &position)
 {
     QByteArrayView rest = input.sliced(position);
     const auto isComplete = m_chunked->body.decode(rest);
     position = input.size() - rest.size();
-    if (!isComplete)
+    if (!isComplete) {
         refuse(isComplete.error(), refusalOf(isComplete.error()), m_chunked->head);
-    if (!isComplete || !*isComplete)
+        return false;
+    }
+    if (Spool *spool = m_chunked->spool.get()) {
+        const qint64 steps = spool->size() / uploadStep;
+        if (const auto problem = spool->append(m_chunked->body.takeBytes())) {
+            refuse(*problem, Refusal::InputBudget, m_chunked->head);
+            return false;
+        }
+        if (spool->size() / uploadStep > steps)
+            setDeadline(m_worker.m_budget.limits.requestTimeoutMs);
+    }
+    if (!*isComplete)
         return false;
     const auto request = std::exchange(m_chunked, nullptr);
     // It was parsed before, but its views are no longer valid.
     ParsedHead head = parseRequestHead(request->head, m_worker.m_budget.limits.maxHead);
-    return handleRequest(std::move(std::get<RequestHead>(head)), request->body.bytes());
+    return handleRequest(std::move(std::get<RequestHead>(head)), request->body.bytes(), std::move(request->spool));
 }
 
 /// Tells the client to send the body. Nothing else is being sent at this time, so the kernel's buffer has room.
@@ -330,9 +362,10 @@ void HttpConnection::sendContinue()
     std::ignore = m_channel.send({&part, 1});
 }
 
-bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body)
+bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std::shared_ptr<Spool> spool)
 {
     m_unfinished = false;
+    Upload upload{std::move(spool), head.isGzip};
     if (std::exchange(head.isGzip, false) && !body.isEmpty()) {
         const auto decompressed = decompressGzip(body, allowance(head).maxBody);
         if (decompressed)
@@ -350,11 +383,15 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body)
     m_state = State::Handling;
     std::optional<Response> response;
     if (const auto target = Target::parse(head.target)) {
-        m_responder = route(head, *target, body, [&](const Request &request) {
-            m_worker.m_lentSince.store(request.isAlone ? m_startedAt : Clock::time_point(), std::memory_order_relaxed);
-            response = m_worker.m_handler->handle(request, m_handling);
-            m_worker.m_lentSince.store({}, std::memory_order_relaxed);
-        });
+        m_responder = route(
+            head, *target, body,
+            [&](const Request &request) {
+                m_worker.m_lentSince.store(request.isAlone ? m_startedAt : Clock::time_point(),
+                                           std::memory_order_relaxed);
+                response = m_worker.m_handler->handle(request, m_handling);
+                m_worker.m_lentSince.store({}, std::memory_order_relaxed);
+            },
+            std::move(upload));
         if (!m_responder) {
             refuse({431, "head-too-large", "A header field may hold at most 100 KiB, and all together 256 KiB."},
                    Refusal::Parser, head.forwarded);
@@ -403,7 +440,10 @@ QByteArrayView HttpConnection::unfinishedRequest() const
 
 void HttpConnection::chargeInput()
 {
-    const qint64 size = m_input.size() + (m_chunked ? m_chunked->head.size() + m_chunked->body.buffered() : 0);
+    qint64 size = m_input.size() + (m_chunked ? m_chunked->head.size() + m_chunked->body.buffered() : 0);
+    if (m_chunked && m_chunked->spool)
+        size += std::min(
+            {m_chunked->spool->size(), qint64(Spool::memoryBytes), m_worker.m_budget.limits.maxInputBuffered / 2});
     const qint64 charge = qMax<qint64>(0, size - inputFree);
     const qint64 more = charge - m_charged;
     m_charged = charge;

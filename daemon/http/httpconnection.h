@@ -32,7 +32,8 @@ class HttpWorker;
 ///  1. Requests are handled one at a time: the next one is not parsed before the response to the previous one is being
 ///     sent (RFC 9112, 9.3.2: requests that change state must not be reordered). Pipelined requests wait in the kernel,
 ///     so TCP slows the client down.
-///  2. A connection holds at most one unfinished request (bounded by maxBody and twice maxHead) and one response, or
+///  2. A connection holds at most one unfinished request (bounded by maxBody and twice maxHead, or in a Spool) and one
+///  response, or
 ///     the unsent rest of one part of a stream or a BodySource.
 ///  3. When a client disconnects, its connection is removed at once, and a later response finds no connection with its
 ///     token. The RequestHandler is informed if it has not finished the response or the stream.
@@ -93,15 +94,17 @@ private:
     [[nodiscard]] qsizetype consume(QByteArrayView input);
     void forgetInput(qsizetype used);
     [[nodiscard]] bool advance(QByteArrayView input, qsizetype &position);
+    [[nodiscard]] bool beginChunked(const RequestHead &head, const Allowance &allowed, QByteArrayView input,
+                                    qsizetype &position);
     [[nodiscard]] bool advanceChunked(QByteArrayView input, qsizetype &position);
     void sendContinue();
     void updateInputState();
     template <typename Receive>
     std::unique_ptr<HttpServer::Responder> route(const RequestHead &head, const Target &target, QByteArrayView body,
-                                                 Receive receive);
+                                                 Receive receive, Upload upload = {});
     [[nodiscard]] Allowance allowance(const RequestHead &head);
     [[nodiscard]] std::optional<Problem> refusal(const RequestHead &head);
-    [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body);
+    [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body, std::shared_ptr<Spool> spool = {});
     void send(Response &&response);
     void beginSource(Response &response);
     void continueSource();
@@ -134,10 +137,11 @@ private:
     struct ChunkedRequest {
         QByteArray head; ///< As received.
         ChunkedBody body;
+        std::shared_ptr<Spool> spool; ///< If not null, it takes the body while it arrives.
     };
 
     QByteArray m_input; ///< Input of an unfinished request, or pipelined requests.
-    /// An unfinished request with a chunked body, decoded as it arrives. m_input is empty meanwhile.
+    /// An unfinished request with a chunked body or an Upload, decoded as it arrives. m_input is empty meanwhile.
     std::unique_ptr<ChunkedRequest> m_chunked;
     qint64 m_charged = 0; ///< How much these two use of the shared budget.
     qsizetype m_needed = 0; ///< Number of bytes that are needed before parsing again makes sense.

@@ -23,6 +23,13 @@ Problem malformedBody(QByteArray detail)
     return {400, "bad-request", std::move(detail)};
 }
 
+Problem badGzip()
+{
+    return {400, "bad-gzip",
+            "Content-Encoding is gzip, but the body is not exactly one complete gzip stream: "
+            "compress it, or leave the field out."};
+}
+
 /// Removes the first `count` bytes from the input and returns them. If the input is shorter, takes all of it.
 QByteArrayView takeFirst(QByteArrayView &input, qint64 count)
 {
@@ -39,6 +46,15 @@ ChunkedBody::ChunkedBody(qint64 maxBody, qint64 maxExtra)
 {
 }
 
+ChunkedBody ChunkedBody::ofLength(qint64 length)
+{
+    ChunkedBody body(length, 0);
+    body.m_isFramed = false;
+    body.m_chunkLeft = length;
+    body.m_isComplete = length == 0;
+    return body;
+}
+
 Result<bool, Problem> ChunkedBody::decode(QByteArrayView &input)
 {
     while (!input.isEmpty() && !m_isComplete) {
@@ -46,6 +62,7 @@ Result<bool, Problem> ChunkedBody::decode(QByteArrayView &input)
             const QByteArrayView data = takeFirst(input, m_chunkLeft);
             m_bytes.append(data);
             m_chunkLeft -= data.size();
+            m_isComplete = !m_isFramed && m_chunkLeft == 0;
             continue;
         }
         const qsizetype lineFeed = input.indexOf('\n');
@@ -87,35 +104,63 @@ std::optional<Problem> ChunkedBody::parseChunkSize(QByteArrayView line)
     const auto [end, error] = std::from_chars(line.begin(), line.end(), size, 16);
     if (error == std::errc::invalid_argument || (end != line.end() && *end != ';') || !isFieldText(line))
         return malformedBody("A chunk must begin with its size in hexadecimal digits and CRLF.");
-    if (error != std::errc() || size > static_cast<quint64>(m_maxBody - m_bytes.size()))
+    if (error != std::errc() || size > static_cast<quint64>(m_maxBody - m_announced))
         return bodyTooLarge(m_maxBody);
     m_chunkLeft = static_cast<qint64>(size);
+    m_announced += m_chunkLeft;
     m_next = size == 0 ? Line::Trailer : Line::ChunkEnd;
     return std::nullopt;
 }
 
-Result<QByteArray, Problem> decompressGzip(QByteArrayView compressed, qint64 maxBody)
+GzipBody::GzipBody(qint64 maxBody, Output output)
+    : m_maxBody(maxBody)
+    , m_output(std::move(output))
+    , m_stream(std::make_unique<z_stream>())
+    , m_outcome(inflateInit2(m_stream.get(), 16 + MAX_WBITS)) // Accepts only gzip, neither zlib nor raw deflate.
 {
-    constexpr int gzipOnly = 16 + MAX_WBITS; // Accepts only gzip, neither zlib nor raw deflate.
-    z_stream stream{};
+}
+
+GzipBody::~GzipBody()
+{
+    inflateEnd(m_stream.get());
+}
+
+std::optional<Problem> GzipBody::decode(QByteArrayView compressed)
+{
+    z_stream &stream = *m_stream;
     stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(compressed.data())); // zlib only reads it.
     stream.avail_in = static_cast<uInt>(compressed.size());
-    QByteArray body;
     std::array<char, 16 * 1024> part;
-    int outcome = inflateInit2(&stream, gzipOnly);
-    while (outcome == Z_OK && body.size() <= maxBody) {
+    while (m_outcome == Z_OK) {
         stream.next_out = reinterpret_cast<Bytef *>(part.data());
         stream.avail_out = part.size();
-        outcome = inflate(&stream, Z_NO_FLUSH);
-        body.append(part.data(), static_cast<qsizetype>(part.size() - stream.avail_out));
+        const int outcome = inflate(&stream, Z_NO_FLUSH);
+        if (outcome == Z_BUF_ERROR) // It needs more input.
+            return std::nullopt;
+        m_outcome = outcome;
+        if (stream.total_out > static_cast<quint64>(m_maxBody))
+            return bodyTooLarge(m_maxBody);
+        if (auto problem = m_output({part.data(), static_cast<qsizetype>(part.size() - stream.avail_out)}))
+            return problem;
     }
-    inflateEnd(&stream);
-    if (body.size() > maxBody)
-        return bodyTooLarge(maxBody);
-    if (outcome != Z_STREAM_END || stream.avail_in > 0)
-        return Problem{400, "bad-gzip",
-                       "Content-Encoding is gzip, but the body is not exactly one complete gzip stream: "
-                       "compress it, or leave the field out."};
+    return stream.avail_in > 0 ? badGzip() : finish();
+}
+
+std::optional<Problem> GzipBody::finish() const
+{
+    return m_outcome == Z_STREAM_END ? std::nullopt : std::optional(badGzip());
+}
+
+Result<QByteArray, Problem> decompressGzip(QByteArrayView compressed, qint64 maxBody)
+{
+    QByteArray body;
+    GzipBody gzip(maxBody, [&body](QByteArrayView bytes) {
+        body.append(bytes);
+        return std::nullopt;
+    });
+    const auto problem = gzip.decode(compressed);
+    if (const auto fault = problem ? problem : gzip.finish())
+        return *fault;
     return body;
 }
 

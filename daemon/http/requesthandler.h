@@ -7,6 +7,7 @@
 #include "http/reply.h"
 #include "http/requesthead.h"
 #include "http/response.h"
+#include "http/spool.h"
 #include "http/target.h"
 
 #include <QByteArray>
@@ -19,6 +20,12 @@
 namespace nesoi
 {
 
+/// A body that may be too large for memory.
+struct Upload {
+    std::shared_ptr<Spool> bytes;
+    bool isGzip = false; ///< The handler must decompress it, which may take too long for the worker's thread.
+};
+
 /// A request for the API. It is valid only during handle(): copy what is needed later.
 struct Request {
     const QHttpServerRequest &message; ///< RequestHead::forwarded. Its body() is empty.
@@ -26,6 +33,7 @@ struct Request {
     const RequestHead &head;
     const Target &target;
     QByteArrayView body; ///< Decoded by the guard. QHttpServer would copy it twice and keep it.
+    Upload upload; ///< Has the body instead, if its bytes are not null (Allowance::spoolBeside).
     const QByteArray &client; ///< Its IP address; empty if it had disconnected at once.
     const std::shared_ptr<Mailbox> &mailbox; ///< The worker's.
     quint64 token = 0; ///< Identifies the exchange in HttpWorker::answer().
@@ -47,6 +55,7 @@ struct Handling {
 struct Allowance {
     qint64 maxBody = 0; ///< Holds if it is more than HttpLimits::maxBody.
     bool isPlainHttp = false; ///< Allowed even if the node has a certificate.
+    QString spoolBeside{}; ///< If not empty, the guard may put the body into a Spool beside this file.
 };
 
 /// Handles the requests of one HttpWorker, on its thread.

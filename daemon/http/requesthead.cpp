@@ -211,6 +211,8 @@ std::optional<Problem> parseEncodings(const Fields &fields, RequestHead &head)
         head.isChunked = true;
     }
     if (!fields.contentEncoding || isSameToken(*fields.contentEncoding, "identity")
+        || isSameToken(*fields.contentEncoding, "utf-8")
+        || isSameToken(*fields.contentEncoding, "utf8") // A common mistake.
         || (!head.isChunked && head.contentLength == 0))
         return std::nullopt;
     head.isGzip = isSameToken(*fields.contentEncoding, "gzip") || isSameToken(*fields.contentEncoding, "x-gzip");

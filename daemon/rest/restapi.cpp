@@ -17,6 +17,7 @@ namespace
 
 /// How long a client may still receive changes after its token has changed.
 constexpr auto accessCheckInterval = std::chrono::milliseconds(500);
+constexpr qint64 addedToResponses = 1024; ///< Bytes of a web-hook's delivery state, at most.
 
 /// Returns whether the request is a notification that would change something. Such a web-hook would cause another
 /// change with each change.
@@ -38,6 +39,7 @@ RestApi::RestApi(const NodeContext &node, HttpWorker &worker)
     , m_worker(worker)
     , m_access(node)
     , m_crossOrigin(node.corsOrigins)
+    , m_transfers(node)
     , m_searches(node.store)
     , m_waiting(node.events, *node.live.at(&worker), longPollCallbacks())
     , m_streams(node.events, *node.live.at(&worker), streamCallbacks())
@@ -69,7 +71,15 @@ Allowance RestApi::allowance(const Request &request) const
     if (!request.rule)
         return {};
     const Route &route = routes()[*request.rule];
-    return {route.maxBody, route.access == Access::Members || route.access == Access::EverybodyWithoutTls};
+    if (route.maxBody == Route::upload)
+        return {.maxBody = maxTransferBytes(m_node), .spoolBeside = m_node.dataFile};
+    Allowance allowed{route.maxBody, route.access == Access::Members || route.access == Access::EverybodyWithoutTls};
+    // What a GET returns can be sent back, also if it came from an import or from a node with higher limits.
+    const auto path
+        = route.method == Route::Method::Put ? matchRoute(request.rule, request.target.path).resource : std::nullopt;
+    if (const RecordPointer current = path ? m_node.store.find(*path) : RecordPointer())
+        allowed.maxBody = std::max(allowed.maxBody, current->body().size() + addedToResponses);
+    return allowed;
 }
 
 std::optional<Problem> RestApi::refuse(const Request &request)
@@ -123,10 +133,8 @@ Response RestApi::respondWithoutRoute(const Request &request, const RouteMatch &
 void RestApi::written(std::vector<WriteOutcome> &&outcomes)
 {
     m_worker.mailbox()->post([this, outcomes = std::move(outcomes)] {
-        for (const WriteOutcome &outcome : outcomes) {
-            if (!m_imports.count(outcome))
-                m_worker.answer(outcome.token, responseTo(outcome));
-        }
+        for (const WriteOutcome &outcome : outcomes)
+            m_worker.answer(outcome.token, responseTo(outcome));
     });
 }
 
@@ -141,6 +149,7 @@ void RestApi::clientDisconnected(quint64 token)
 {
     m_waiting.clientDisconnected(token);
     m_streams.clientDisconnected(token);
+    m_transfers.clientDisconnected(token);
 }
 
 void RestApi::clientHalfClosed(quint64 token)

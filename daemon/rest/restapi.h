@@ -6,12 +6,12 @@
 #include "http/requesthandler.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/access/crossorigin.h"
-#include "rest/handlers/importhandler.h"
 #include "rest/handlers/searchhandler.h"
 #include "rest/nodecontext.h"
 #include "rest/routes.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
+#include "rest/transfer/transfers.h"
 #include "storage/writer.h"
 
 #include <vector>
@@ -52,11 +52,11 @@ private:
     AccessControl m_access;
     Clock::time_point m_nextAccessCheck{}; ///< When to look for clients whose tokens have changed.
     CrossOrigin m_crossOrigin;
-    Imports m_imports;
+    Transfers m_transfers;
     Searches m_searches;
     LongPolls m_waiting;
     EventStreams m_streams;
-    const WorkerContext m_context{*this, m_imports, m_searches, m_waiting, m_streams};
+    const WorkerContext m_context{*this, m_transfers, m_searches, m_waiting, m_streams};
 };
 
 } // namespace nesoi

@@ -3,6 +3,8 @@
 
 #include "rest/routes.h"
 
+#include "rest/handlers/clusterhandler.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -18,15 +20,15 @@ namespace
 
 constexpr auto routeTable = [] {
     using enum Route::Method;
-    constexpr qint64 large = 16 * 1024 * 1024;
+    constexpr qint64 large = 16 * 1024 * 1024; // For a PUT, the handler applies --max-body to the compact JSON.
     // QHttpServer tries the rows of a method in this order, so the frequent ones come first.
     return std::to_array<Route>({
         {Get, "/app/{name}", Access::Resource, getResource},
-        {Put, "/app/{name}", Access::Resource, putApplication, large}, // The handler applies --max-body.
-        {Put, "/srv/{name}/{host}", Access::Resource, putRecord},
+        {Put, "/app/{name}", Access::Resource, putRecord, large},
+        {Put, "/srv/{name}/{host}", Access::Resource, putRecord, large},
         {Get, "/srv/{name}", Access::Resource, getResource},
         {Get, "/app/{name}/config", Access::Resource, getResource},
-        {Put, "/app/{name}/config", Access::Resource, putFile},
+        {Put, "/app/{name}/config", Access::Resource, putFile, large},
         {Get, "/srv/{name}/{host}", Access::Resource, getResource},
         {Delete, "/srv/{name}/{host}", Access::Resource, deleteRecord},
         {Delete, "/app/{name}", Access::Resource, deleteRecord},
@@ -36,7 +38,7 @@ constexpr auto routeTable = [] {
         {Get, "/{subject}/web-hooks", Access::Registration, getResource},
         {Post, "/{subject}/web-hooks", Access::Registration, postHook},
         {Get, "/{subject}/web-hooks/{hook}", Access::Registration, getResource},
-        {Put, "/{subject}/web-hooks/{hook}", Access::Registration, putRecord},
+        {Put, "/{subject}/web-hooks/{hook}", Access::Registration, putRecord, large},
         {Delete, "/{subject}/web-hooks/{hook}", Access::Resource, deleteRecord},
         {Get, "/{subject}/web-hooks/{hook}/deliveries", Access::Resource, getDeliveries},
         {Post, "/{subject}/web-hooks/{hook}/test", Access::Resource, testHook},
@@ -44,9 +46,12 @@ constexpr auto routeTable = [] {
         {Get, "/{resource}/history/{version}", Access::Resource, getVersion, 0, "/{resource}/history"},
         {Get, "/history", Access::History, getHistory},
         {Get, "/export", Access::WholeSelection, getExportFile},
-        {Post, "/import", Access::SomeWrite, postImport, large},
+        {Post, "/import", Access::SomeWrite, postImport, Route::upload},
+        {Post, "/restore", Access::Administrator, postRestore, Route::upload},
         {Get, "/search", Access::Selection, getSearch},
         {Get, "/cluster", Access::AnyToken, getCluster},
+        {Post, "/cluster/leave", Access::Administrator, postLeave},
+        {Post, "/cluster/catch-up", Access::Members, postCatchUp},
         {Post, "/cluster/compare", Access::Members, postComparison, 1024 * 1024},
         {Post, "/cluster/hooks", Access::Members, postHookRequest, large},
         {Post, "/cluster/history", Access::Members, postHistoryRequest, large},
@@ -58,7 +63,7 @@ constexpr auto routeTable = [] {
         {Get, "/openapi.json", Access::AnyToken, getOpenApi},
         {Get, "/tokens", Access::Resource, getResource},
         {Get, "/tokens/{name}", Access::Resource, getResource},
-        {Put, "/tokens/{name}", Access::Resource, putRecord},
+        {Put, "/tokens/{name}", Access::Resource, putRecord, large},
         {Delete, "/tokens/{name}", Access::Resource, deleteRecord},
         {Get, "/", Access::AnyToken, getIndex},
     });

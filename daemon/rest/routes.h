@@ -19,6 +19,8 @@ struct Route {
     using Method = QHttpServerRequest::Method;
     using Handler = std::optional<Response> (*)(const ApiCall &);
 
+    static constexpr qint64 upload = -1; ///< For maxBody: an Upload, which may be as large as all data.
+
     /// A constructor and not an aggregate, so that a row without its Access does not compile.
     constexpr Route(Method ofRequest, const char *path, Access needed, Handler function, qint64 largestBody = 0,
                     const char *nameInMetrics = nullptr)

@@ -114,6 +114,9 @@ std::optional<RawResponse> RawClient::readResponse(bool toHead)
             return std::nullopt;
         response = takeHead();
     }
+    const bool isChunked = response->field("Transfer-Encoding") == "chunked";
+    if (isChunked && response->field("Content-Type") == "application/json") // Tests read other streams themselves.
+        return readChunks(response->body) ? response : std::nullopt;
     const qsizetype length = toHead ? 0 : response->field("Content-Length").toLongLong();
     while (m_input.size() < length) {
         if (!receiveMore())
@@ -122,6 +125,17 @@ std::optional<RawResponse> RawClient::readResponse(bool toHead)
     response->body = m_input.first(length);
     m_input.remove(0, length);
     return response;
+}
+
+bool RawClient::readChunks(QByteArray &body)
+{
+    while (const auto line = readLine()) {
+        const auto chunk = readBytes(line->toLongLong(nullptr, 16) + 2);
+        if (!chunk || chunk->size() == 2)
+            return chunk.has_value();
+        body += chunk->chopped(2);
+    }
+    return false;
 }
 
 std::optional<QByteArray> RawClient::readLine()

@@ -75,6 +75,7 @@ private:
     [[nodiscard]] bool waitFor(short events, int timeoutMs) const;
     [[nodiscard]] bool receive(int timeoutMs); ///< Appends to m_input; false at the end, see m_end.
     [[nodiscard]] std::optional<RawResponse> takeHead();
+    [[nodiscard]] bool readChunks(QByteArray &body);
     void close();
 
     int m_descriptor = -1;

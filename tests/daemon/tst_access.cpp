@@ -167,6 +167,8 @@ std::map<QByteArray, Expectation> expectations()
     hookTest.methods["GET"] = readers(405);
     Expectation noVersion = resource("/app/there/history/none", 405, 405, 405);
     noVersion.methods["GET"] = readers(404);
+    // The administrator's request is left out (0), because it would end the node.
+    const Expectation leave = fixed("/cluster/leave", administrators(405), administrators(405), administrators(0));
     Expectation nothing = fixed("/nothing", anyToken(404), anyToken(404), anyToken(404));
     nothing.methods["OPTIONS"] = all(404);
     return {
@@ -191,6 +193,9 @@ std::map<QByteArray, Expectation> expectations()
         {"/history", fixed("/history", readers(200), readers(405), readers(405))},
         {"/export", fixed("/export", readers(200), readers(405), readers(405))},
         {"/import", fixed("/import", writers(405), writers(405), writers(400))},
+        {"/restore", fixed("/restore", administrators(405), administrators(405), administrators(400))},
+        {"/cluster/leave", leave},
+        {"/cluster/catch-up", fixed("/cluster/catch-up", all(405), all(405), all(400))},
         {"/search", fixed("/search", readers(400), readers(405), readers(405))},
         {"/cluster", fixed("/cluster", anyToken(200), anyToken(405), anyToken(405))},
         {"/cluster/compare", fixed("/cluster/compare", all(405), all(405), all(403))},
@@ -320,7 +325,7 @@ void TestAccess::everyRequestNeedsItsRight()
                                                         admin};
     for (const QByteArray &method : {"GET"_ba, "HEAD"_ba, "OPTIONS"_ba, "PUT"_ba, "POST"_ba, "DELETE"_ba, "PATCH"_ba}) {
         const Statuses &expected = expectation.methods.at(method == "HEAD" ? "GET"_ba : method);
-        for (size_t i = 0; i < clients.size(); ++i) {
+        for (size_t i = 0; i < clients.size() && expected[i] != 0; ++i) {
             if (i == 0 || method == "POST" || method == "DELETE")
                 prepare();
             const QByteArray &path = expectation.path;

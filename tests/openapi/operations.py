@@ -10,6 +10,7 @@ import http.server
 import json
 import queue
 import re
+import sqlite3
 import subprocess
 import threading
 from collections.abc import Iterator
@@ -24,6 +25,7 @@ TOKEN = {"name": "ci", "allow": {"/app/shop": "read", "/srv": "none"}, "expires"
 SECRET = "correct horse battery staple"
 SUBJECTS = {"/app/shop": ("/app/shop", APPLICATION), "/srv/shop": ("/srv/shop/web1", HOST)}
 PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history")
+CATCH_UP = "/cluster/catch-up"
 OTHER_TAG = '"0000000000000001-0000000000000001"'
 
 
@@ -244,9 +246,23 @@ class OpenNode(ApiTest):
         newest = self.send(200, "GET", "/history?path=/&limit=1").json()[0]["etag"].strip('"')
         self.assertEqual(len(self.send(200, "GET", f"/history?before={newest}").json()), 4)
         self.assertEqual(len(self.send(200, "GET", f"/history?at={time}Z").json()["resources"]), 2)
+        self.assertEqual(self.send(200, "GET", f"/history?at={time}Z&partial=true").json()["gaps"], [])
         after = self.send(200, "GET", "/search?q=name&limit=1&case=true&path=/").json()["next"]
         self.assertEqual(len(self.send(200, "GET", f"/search?q=name&after={after}").json()["resources"]), 2)
         self.send(400, "GET", "/search")
+
+    def test_restore(self) -> None:
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        backup = self.folder / "backup.db"
+        with contextlib.closing(sqlite3.connect(self.folder / f"{self.node.port}.db")) as data_file:
+            data_file.execute("VACUUM INTO ?", [str(backup)])
+        self.send(204, "DELETE", "/app/shop")
+        changes = self.send(200, "POST", "/restore?path=/app&dry_run=true&prune=true", backup.read_bytes())
+        self.assertEqual(changes.json(), {"/app/shop": "created"})
+        self.send(400, "POST", "/restore", b"no backup")
+
+    def test_leave(self) -> None:
+        self.send(202, "POST", "/cluster/leave")
 
     def test_events(self) -> None:
         target, fields = "/events?path=/srv/&refreshes=true", {"Last-Event-ID": "of-another-node"}
@@ -337,13 +353,14 @@ class NodeWithKey(ApiTest):
         self.node.token = None
         for method, template, operation in self.description.operations():
             is_public = operation.get("security") == []
-            self.send(401 if not is_public else 403 if template in PEER_PATHS else 200, method, example_of(template))
+            status = 403 if template in PEER_PATHS else 400 if template == CATCH_UP else 200
+            self.send(status if is_public else 401, method, example_of(template))
 
     def test_token_without_rights_reads_only_about_the_node(self) -> None:
         self.node.token = self.send(201, "PUT", "/tokens/ci", {"name": "ci", "allow": {}}).json()["token"]
         for method, template, _ in self.description.operations():
             is_allowed = template in ("/", "/openapi.json", "/cluster", "/livez", "/readyz")
-            self.send(200 if is_allowed else 403, method, example_of(template))
+            self.send(200 if is_allowed else 400 if template == CATCH_UP else 403, method, example_of(template))
 
     def test_message_with_another_key_gets_a_refusal(self) -> None:
         for path in PEER_PATHS:

@@ -1,20 +1,17 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "history/historyservice.h"
+#include "config/jsonsyntax.h"
+#include "http/requestbody.h"
 #include "resource/application.h"
 #include "rest/handlers/handlers.h"
 #include "rest/handlers/recordhandler.h"
-
-#include <algorithm>
 
 namespace nesoi
 {
 
 namespace
 {
-
-constexpr quint64 maxSearchedVersions = 1000;
 
 /// current: the application; null if it does not exist.
 Result<ConfigFormat, Problem> chooseFormat(const Request &request, const RecordPointer &current)
@@ -34,37 +31,18 @@ Result<ConfigFormat, Problem> chooseFormat(const Request &request, const RecordP
     return isJson ? ConfigFormat::Json : stored->storedFormat;
 }
 
-void submitIfInHistory(const ApiCall &call, const WriteRequest &write, const Problem &otherwise)
+/// Returns whether a file is within --max-body. JSON counts in its compact form, and a file that does not grow always
+/// fits: so what a GET returns can be sent back.
+bool fileFits(QByteArrayView file, ConfigFormat format, const RecordPointer &current, qint64 maxBytes)
 {
-    const auto decide = [&writer = call.node.writer, write, otherwise](const HistoryService::Found &page) {
-        const quint64 hash = textHashOf(write.document.path, write.document.text);
-        const bool isKnown = page && std::ranges::count(page->versions, hash, &Version::textHash) > 0;
-        return isKnown ? submitWrite(writer, write, false) : Response::refusal(page ? otherwise : page.error());
-    };
-    call.node.history.find({.paths = {write.document.path.text()}, .limit = maxSearchedVersions},
-                           call.request.reply().then(decide));
+    if (file.size() <= maxBytes || (format == ConfigFormat::Json && qint64(compactJsonSize(asStd(file))) <= maxBytes))
+        return true;
+    const bool mayFit = current && file.size() <= 2 * current->body().size(); // UTF-16 doubles it at most.
+    const auto stored = mayFit ? storedFile(current->body()) : std::nullopt;
+    return stored && file.size() <= std::ssize(stored->file.bytes());
 }
 
 } // namespace
-
-std::optional<Response> putApplication(const ApiCall &call)
-{
-    constexpr auto operation = WriteRequest::Operation::Put;
-    const QByteArrayView body = call.request.body;
-    DocumentLimits limits = documentLimits(call.node);
-    limits.acceptsMismatch = call.target.value("restore") == "true";
-    auto document = parseBody(call.node, *call.resource, body, limits);
-    if (document || !body.contains("nesoi_file"))
-        return submitWrite(call.node.writer, prepareWrite(call, operation, std::move(document)), call.request.isAlone);
-
-    // An undo sends an old version as it is. A node of version 0.1.0 may have stored it without checking its file.
-    limits.acceptsMismatch = true;
-    const auto undo = prepareWrite(call, operation, parseBody(call.node, *call.resource, body, limits));
-    if (!undo)
-        return Response::of(document.error());
-    submitIfInHistory(call, *undo, document.error());
-    return std::nullopt;
-}
 
 std::optional<Response> putFile(const ApiCall &call)
 {
@@ -73,6 +51,9 @@ std::optional<Response> putFile(const ApiCall &call)
     const auto format = chooseFormat(call.request, current);
     if (!format)
         return Response::of(format.error());
+    const qint64 maxBytes = call.node.budget.limits.maxBody;
+    if (!fileFits(call.request.body, *format, current, maxBytes))
+        return Response::of(bodyTooLarge(maxBytes));
     const auto members = parseFileMembers(*format, call.request.body, documentLimits(call.node));
     if (!members)
         return Response::of(members.error());

@@ -7,6 +7,9 @@
 #include "rest/handlers/recordhandler.h"
 
 #include <algorithm>
+#include <limits>
+#include <tuple>
+#include <utility>
 
 namespace nesoi
 {
@@ -16,10 +19,49 @@ namespace
 
 using Kind = ResourcePath::Kind;
 
-/// The response for a collection: its text, its tag, and where the next page begins.
+/// A response up to about this size is made at once. So it can be cached, and clients can share it.
+constexpr qsizetype maxWholeBytes = 4 * 1024 * 1024;
+
+/// Prints {"NAME": {the resource}, …}.
+class MembersSource : public BodySource
+{
+public:
+    MembersSource(ResourcePath collection, RecordQueue members, ShowMember show)
+        : m_collection(std::move(collection))
+        , m_members(std::move(members))
+        , m_show(std::move(show))
+    {
+    }
+
+    State read(QByteArray &part) override { return print(part, partSize); }
+
+    State print(QByteArray &out, qsizetype enough)
+    {
+        while (!m_members.isEmpty()) {
+            if (out.size() >= enough)
+                return State::More;
+            const RecordPointer record = m_members.takeFirst();
+            out.append(std::exchange(m_isFirst, false) ? '{' : ',').append("\n  \"");
+            out.append(m_collection.keyOf(record->pathText())).append("\": ");
+            if (m_show)
+                appendIndented(out, m_show(*record));
+            else
+                appendIndented(out, record->traits().show ? record->shownBody() : record->body());
+        }
+        out.append(m_isFirst ? "{}\n" : "\n}\n");
+        return State::Complete;
+    }
+
+private:
+    const ResourcePath m_collection;
+    RecordQueue m_members;
+    const ShowMember m_show;
+    bool m_isFirst = true;
+};
+
+/// The response for a collection, and where the next page begins.
 struct Representation {
-    QByteArray body;
-    QByteArray entityTag;
+    Response response;
     QByteArray lastName{}; ///< The last name of a page if another one follows; otherwise empty.
 };
 
@@ -43,10 +85,10 @@ QByteArray printServices(std::span<const ServiceSummary> services)
     return out.append("\n}\n");
 }
 
-Representation represent(const ResourcePath &collection, std::span<const RecordPointer> records, QByteArray entityTag,
-                         bool more)
+Representation represent(const ResourcePath &collection, const std::vector<RecordPointer> &records,
+                         QByteArray entityTag, bool more)
 {
-    return {printRecords(collection, records), std::move(entityTag),
+    return {membersResponse(collection, RecordQueue(records), std::move(entityTag)),
             more ? records.back()->name().toByteArray() : QByteArray()};
 }
 
@@ -72,7 +114,8 @@ Representation representAll(const Store &store, const Read &read)
 {
     if (read.path.kind() == Kind::Services) {
         const Services found = servicesFor(store, read);
-        return {printServices(found.services), found.entityTag, found.more ? found.services.back().name : QByteArray()};
+        return {{.body = printServices(found.services), .entityTag = found.entityTag},
+                found.more ? found.services.back().name : QByteArray()};
     }
     const Members found = read.members(store);
     return represent(read.path, found.records, found.entityTag, found.more);
@@ -111,29 +154,28 @@ QByteArray nextQuery(const Read &read, QByteArrayView lastName)
 Response wholeCollection(const Store &store, RepresentationCache &cache, const Read &read)
 {
     const ResourcePath &path = read.path;
-    QByteArray tag = path.kind() == Kind::Services ? store.servicesTag() : store.membersTag(path);
+    const bool isOfServices = path.kind() == Kind::Services;
+    QByteArray tag = isOfServices ? store.servicesTag() : store.membersTag(path);
     if (auto answer = answerConditions(read.conditions, tag))
         return *std::move(answer);
-    QByteArray body = cache.find(path.text(), tag);
-    if (body.isNull()) {
-        // The text may be newer than the previous tag, so it has its own.
-        Representation fresh = representAll(store, read);
-        body = std::move(fresh.body);
-        tag = std::move(fresh.entityTag);
-        cache.insert(path.text(), tag, body);
-    }
-    return {.body = std::move(body), .entityTag = std::move(tag)};
+    if (QByteArray body = cache.find(path.text(), tag); !body.isNull())
+        return {.body = std::move(body), .entityTag = std::move(tag)};
+    // The text may be newer than the previous tag, so it has its own.
+    auto [members, membersTag] = store.allMembers(path);
+    Response fresh
+        = isOfServices ? representAll(store, read).response : membersResponse(path, members, std::move(membersTag));
+    if (!fresh.source)
+        cache.insert(path.text(), fresh.entityTag, fresh.body);
+    return fresh;
 }
 
 Response partOfCollection(const Store &store, const Liveness &liveness, const Read &read)
 {
     const bool isOfHosts = read.path.kind() == Kind::Service && (read.onlyMaster || read.onlyAlive);
     Representation page = isOfHosts ? representHosts(store, liveness, read) : representAll(store, read);
-    Response response;
-    if (auto answer = answerConditions(read.conditions, page.entityTag))
+    Response response = std::move(page.response);
+    if (auto answer = answerConditions(read.conditions, response.entityTag))
         response = *std::move(answer);
-    else
-        response = {.body = std::move(page.body), .entityTag = std::move(page.entityTag)};
     if (!page.lastName.isEmpty())
         addNextLink(response, read, page.lastName);
     return response;
@@ -160,23 +202,23 @@ void RepresentationCache::insert(const QByteArray &key, const QByteArray &entity
     m_entries.insert(key, new Entry{entityTag, body}, body.size());
 }
 
-QByteArray printRecords(const ResourcePath &collection, std::span<const RecordPointer> records)
+Response membersResponse(const ResourcePath &collection, const RecordQueue &members, QByteArray entityTag,
+                         const ShowMember &show)
 {
-    if (records.empty())
-        return "{}\n";
-    qsizetype size = 4;
-    for (const RecordPointer &record : records)
-        size += record->body().size() * 5 / 4 + collection.keyOf(record->pathText()).size() + 8;
-    QByteArray out;
-    out.reserve(size);
-    const bool isShown = collection.isOfHooks(); // getHooks() passes copies with their delivery states.
-    char separator = '{';
-    for (const RecordPointer &record : records) {
-        out.append(separator).append("\n  \"").append(collection.keyOf(record->pathText())).append("\": ");
-        appendIndented(out, isShown || !record->traits().show ? record->body() : record->shownBody());
-        separator = ',';
+    Response response{.entityTag = std::move(entityTag)};
+    qsizetype size = 0;
+    for (RecordQueue rest = members; !rest.isEmpty() && size <= maxWholeBytes;) {
+        const RecordPointer record = rest.takeFirst();
+        size += record->body().size() * 5 / 4 + record->pathText().size();
     }
-    return out.append("\n}\n");
+    MembersSource source(collection, members, show);
+    if (size > maxWholeBytes) {
+        response.source = [source] { return std::make_unique<MembersSource>(source); };
+    } else {
+        response.body.reserve(size);
+        std::ignore = source.print(response.body, std::numeric_limits<qsizetype>::max());
+    }
+    return response;
 }
 
 void addNextLink(Response &response, const Read &read, QByteArrayView lastName)

@@ -11,8 +11,8 @@
 #include <QByteArray>
 #include <QCache>
 
+#include <functional>
 #include <mutex>
-#include <span>
 
 namespace nesoi
 {
@@ -45,10 +45,15 @@ private:
 [[nodiscard]] Response getCollection(const Store &store, const Liveness &liveness, RepresentationCache &cache,
                                      const Read &read);
 
-/// Returns {"NAME": {the resource}, …} with the names of ResourcePath::keyOf().
-[[nodiscard]] QByteArray printRecords(const ResourcePath &collection, std::span<const RecordPointer> records);
+/// Returns the text that clients see of a member.
+using ShowMember = std::function<QByteArray(const Record &)>;
 
-/// Adds the Link to the next page (rel="next"). lastName: of this page's members, as in printRecords().
+/// Returns the response {"NAME": {the resource}, …} with the names of ResourcePath::keyOf(). A large one is made while
+/// it is sent. show: null for Record::shownBody().
+[[nodiscard]] Response membersResponse(const ResourcePath &collection, const RecordQueue &members, QByteArray entityTag,
+                                       const ShowMember &show = {});
+
+/// Adds the Link to the next page (rel="next"). lastName: of this page's members, as in membersResponse().
 void addNextLink(Response &response, const Read &read, QByteArrayView lastName);
 
 } // namespace nesoi

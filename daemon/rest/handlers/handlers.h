@@ -16,14 +16,14 @@ namespace nesoi
 {
 
 class EventStreams;
-class Imports;
 class LongPolls;
 class Searches;
+class Transfers;
 
 /// What the handlers of one worker share.
 struct WorkerContext {
     WriteListener &writes; ///< Responds to the writes of clients when they are on disk.
-    Imports &imports;
+    Transfers &transfers;
     Searches &searches;
     LongPolls &longPolls;
     EventStreams &streams;
@@ -66,7 +66,6 @@ std::optional<Response> putRecord(const ApiCall &call);
 std::optional<Response> deleteRecord(const ApiCall &call);
 std::optional<Response> postHook(const ApiCall &call);
 // applicationhandler.cpp
-std::optional<Response> putApplication(const ApiCall &call);
 std::optional<Response> putFile(const ApiCall &call);
 // hookhandler.cpp
 std::optional<Response> getDeliveries(const ApiCall &call);
@@ -88,6 +87,7 @@ std::optional<Response> getReadiness(const ApiCall &call);
 // Each in a file of its own
 std::optional<Response> getExportFile(const ApiCall &call);
 std::optional<Response> postImport(const ApiCall &call);
+std::optional<Response> postRestore(const ApiCall &call);
 std::optional<Response> getSearch(const ApiCall &call);
 std::optional<Response> getCluster(const ApiCall &call);
 std::optional<Response> getMetrics(const ApiCall &call);

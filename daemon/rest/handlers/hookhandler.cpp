@@ -27,7 +27,6 @@ namespace
 
 using Kind = ResourcePath::Kind;
 
-constexpr int deepest = 1000; ///< Stored texts were accepted with this depth at most (--max-depth).
 constexpr qsizetype hashDigits = 16;
 
 bool isHttpStatus(QByteArrayView status)
@@ -77,7 +76,7 @@ QJsonObject shownAttempt(const HookAttempt &attempt)
 QByteArray withState(QByteArrayView hook, const ShownHookState &state)
 {
     QByteArray shown = shownHook(hook);
-    auto object = parseCanonicalObject(shown, deepest);
+    auto object = parseCanonicalObject(shown, maxStoredDepth);
     if (!object)
         return shown;
     object->set({"failures", JsonMember::Type::Number, QByteArray::number(state.failures)});
@@ -130,28 +129,20 @@ ShownHookStates statesOf(const std::vector<RecordPointer> &records, const ShownH
     return found;
 }
 
-/// Returns the records of a collection with the texts that clients see.
-std::vector<RecordPointer> shown(const std::vector<RecordPointer> &records, const ShownHookStates &states)
-{
-    std::vector<RecordPointer> result;
-    result.reserve(records.size());
-    for (const RecordPointer &record : records) {
-        const auto state = states.find(record->path());
-        result.emplace_back(
-            record->copy(state != states.end() ? withState(record->body(), state->second) : shownHook(record->body())));
-    }
-    return result;
-}
-
 Response answerAll(const Store &store, const Read &read, const ShownHookStates &states)
 {
     const Members found = read.members(store);
-    QByteArray tag = entityTagWith(found.entityTag, statesOf(found.records, states));
+    const auto own = std::make_shared<const ShownHookStates>(statesOf(found.records, states));
+    const auto show = [own](const Record &hook) {
+        const auto state = own->find(hook.path());
+        return state != own->end() ? withState(hook.body(), state->second) : shownHook(hook.body());
+    };
+    QByteArray tag = entityTagWith(found.entityTag, *own);
     Response response;
     if (auto answer = answerConditions(read.conditions, tag))
         response = *std::move(answer);
     else
-        response = {.body = printRecords(read.path, shown(found.records, states)), .entityTag = std::move(tag)};
+        response = membersResponse(read.path, RecordQueue(found.records), std::move(tag), show);
     if (found.more)
         addNextLink(response, read, read.path.keyOf(found.records.back()->pathText()));
     return response;

@@ -3,6 +3,9 @@
 
 #include "rest/handlers/recordhandler.h"
 
+#include "gossip/gossipservice.h"
+#include "gossip/level.h"
+#include "history/historyservice.h"
 #include "hooks/checkpoint.h"
 #include "hooks/endpointpolicy.h"
 #include "resource/application.h"
@@ -12,6 +15,7 @@
 #include <QStringBuilder>
 #include <QUrl>
 
+#include <algorithm>
 #include <array>
 
 namespace nesoi
@@ -63,6 +67,22 @@ std::optional<Response> writeDocument(const ApiCall &call, WriteRequest::Operati
                                       Result<Document, Problem> &&document)
 {
     return submitWrite(call.node.writer, prepareWrite(call, operation, std::move(document)), call.request.isAlone);
+}
+
+/// Submits a write if its text is one of the resource's versions, and otherwise responds with a Problem.
+std::optional<Response> submitIfKnown(const ApiCall &call, const WriteRequest &write, const Problem &otherwise)
+{
+    constexpr quint64 maxSearchedVersions = 1000;
+    const ResourcePath &path = write.document.path;
+    const quint64 hash = textHashOf(path, write.document.text);
+    if (const RecordPointer current = call.node.store.find(path); current && textHashOf(path, current->body()) == hash)
+        return submitWrite(call.node.writer, write, false);
+    const auto decide = [&writer = call.node.writer, write, hash, otherwise](const HistoryService::Found &page) {
+        const bool isKnown = page && std::ranges::count(page->versions, hash, &Version::textHash) > 0;
+        return isKnown ? submitWrite(writer, write, false) : Response::refusal(page ? otherwise : page.error());
+    };
+    call.node.history.find({.paths = {path.text()}, .limit = maxSearchedVersions}, call.request.reply().then(decide));
+    return std::nullopt;
 }
 
 } // namespace
@@ -127,8 +147,22 @@ Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath 
 
 std::optional<Response> putRecord(const ApiCall &call)
 {
-    return writeDocument(call, WriteRequest::Operation::Put,
-                         parseBody(call.node, *call.resource, call.request.body, documentLimits(call.node)));
+    constexpr auto operation = WriteRequest::Operation::Put;
+    const ResourcePath &path = *call.resource;
+    const QByteArrayView body = call.request.body;
+    DocumentLimits limits = documentLimits(call.node);
+    limits.acceptsMismatch = call.target.value("restore") == "true";
+    auto document = parseBody(call.node, path, body, limits);
+    const bool mayBeOwnText = !document
+        && (document.error().status == 413 || document.error().type == "too-deep" || body.contains("nesoi_file"))
+        && call.node.store.findIncludingTombstone(path);
+    if (!mayBeOwnText)
+        return writeDocument(call, operation, std::move(document));
+
+    // What a GET returns can be sent back, also an old version. It may have been stored with other limits, or by a node
+    // of version 0.1.0, which did not check files.
+    const auto write = prepareWrite(call, operation, parseBody(call.node, path, body, storedLimits));
+    return write ? submitIfKnown(call, *write, document.error()) : Response::of(document.error());
 }
 
 std::optional<Response> deleteRecord(const ApiCall &call)
@@ -149,6 +183,10 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
 {
     if (!document)
         return document.error();
+    if (const int level = document->path.traits().level; level > 0) {
+        if (auto problem = checkLevel(call.node.gossip.view()->members, level, document->path.text()))
+            return *std::move(problem);
+    }
     auto conditions = parseConditions(call.request);
     if (!conditions)
         return conditions.error();

@@ -64,7 +64,7 @@ std::optional<Response> getSearch(const ApiCall &call)
                             .end = Searches::Clock::now() + maxDuration,
                             .collection = ResourcePath::applications()};
     if (!selection->after.isEmpty()) {
-        const auto after = ResourcePath::fromRecordText(selection->after);
+        const auto after = ResourcePath::fromKnownRecordText(selection->after);
         if (!after)
             return Response::of({400, "bad-query", "?after must be the path of a resource: the value of `next`."});
         search.collection = after->kind() == Kind::Hook ? ResourcePath::allHooks() : after->collection();

@@ -21,7 +21,8 @@ std::optional<Response> getIndex(const ApiCall &call)
     QJsonArray resources;
     for (const Route &route : routes()) {
         const QString path = QString::fromLatin1(route.pattern);
-        const bool isForClient = route.access != Access::Members && (call.access || path != u"/tokens");
+        const bool isForClient = route.access != Access::Members && route.access != Access::Administrator
+            && (call.access || path != u"/tokens");
         if (isForClient && path != u"/" && !path.contains(u'{') && !resources.contains(path))
             resources.append(path);
     }

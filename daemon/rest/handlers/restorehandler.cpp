@@ -1,0 +1,209 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "gossip/gossipservice.h"
+#include "resource/pathfilter.h"
+#include "resource/token.h"
+#include "rest/streams/eventfilter.h"
+#include "rest/transfer/transfers.h"
+#include "storage/backupfile.h"
+#include "store/expiryindex.h"
+#include "store/exportdocument.h"
+#include "store/version.h"
+
+#include <QSet>
+
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// What a client has asked for.
+struct RestoreOptions {
+    std::vector<QByteArray> paths; ///< Filter paths, sorted.
+    bool prunes = false;
+};
+
+/// One pass over a backup.
+///
+/// If the cluster knows nothing newer than a record of the backup, the record returns as it is, with its time and its
+/// entity tag. Otherwise its text is written again, so that it wins against later changes and deletions.
+class Restore
+{
+public:
+    Restore(const NodeContext &node, const RestoreOptions &options, Pass &pass)
+        : m_node(node)
+        , m_options(options)
+        , m_pass(pass)
+    {
+    }
+
+    [[nodiscard]] std::optional<Problem> read(Spool &file);
+
+private:
+    [[nodiscard]] std::optional<Problem> visit(const RecordPointer &record);
+    [[nodiscard]] std::optional<Problem> restoreDeletion(const RecordPointer &record, const RecordPointer &current);
+    [[nodiscard]] std::optional<Problem> restoreValue(const RecordPointer &record, const RecordPointer &current);
+    [[nodiscard]] std::optional<Problem> handleOthers();
+
+    const NodeContext &m_node;
+    const RestoreOptions &m_options;
+    Pass &m_pass;
+    qint64 m_rows = 0;
+    QByteArray m_lastPath;
+    QSet<size_t> m_present; ///< Hashes of the selected paths that exist in the backup.
+    bool m_hasSelected = false;
+    bool m_hasSkippedTokens = false;
+};
+
+std::optional<qint64> ttlOf(const Record &record)
+{
+    return record.pathKind() == ResourceKind::Host ? lifetimeOf(record.body()).ttl : std::nullopt;
+}
+
+/// Returns whether the cluster has deleted the secret of a token. current: later than the record.
+bool isRevoked(const Record &token, const Record &current)
+{
+    const auto then = parseToken(token.body());
+    const auto now = current.isTombstone() ? std::nullopt : parseToken(current.body());
+    return !then || !now || then->hash != now->hash;
+}
+
+/// Returns the write of a record's text with a new time.
+WriteRequest writeAgain(const Record &record, const Record &current)
+{
+    constexpr qsizetype quotedTimeSize = 28;
+    Document document{record.path(), record.body().toByteArray()};
+    if (const QByteArrayView time = topLevelMember(document.text, "updated_at"); time.size() == quotedTimeSize)
+        document.updatedAtOffset = time.data() - document.text.constData() + 1;
+    WriteRequest request{.document = std::move(document)};
+    if (record.traits().hasIssuedSecret) // It must not return if it is deleted meanwhile.
+        request.precondition.ifMatch = EntityTagList::parse(entityTag(current));
+    return request;
+}
+
+std::optional<Problem> Restore::read(Spool &file)
+{
+    const auto beginning = file.read(0);
+    if (beginning && !beginning->startsWith("SQLite format 3"))
+        return Problem{400, "bad-backup",
+                       "Send a backup, which is an SQLite file. For an export, use `nesoi import` or POST /import."};
+    const auto name = file.fileName();
+    if (!name)
+        return name.error();
+    std::optional<Problem> problem;
+    const auto error = readBackup(*name, [&](const RecordPointer &record) {
+        problem = m_pass.advance(++m_rows);
+        if (!problem && anySelects(m_options.paths, *record))
+            problem = visit(record);
+        return !problem;
+    });
+    if (problem || error)
+        return problem ? *problem : Problem{400, "bad-backup", error->sentence.toUtf8()};
+    if (!m_hasSelected && (m_options.prunes || m_options.paths.front() != "/"))
+        return Problem{404, "not-found",
+                       "The backup has nothing at this path: check the path, or take another backup."};
+    if (m_hasSkippedTokens)
+        m_pass.warn("Tokens are left out, because this node has no cluster key.");
+    return handleOthers();
+}
+
+/// Takes the records of a path, the newest first.
+std::optional<Problem> Restore::visit(const RecordPointer &record)
+{
+    m_hasSelected = true;
+    if (record->traits().needsClusterKey && m_node.tokens.isOpen()) {
+        m_hasSkippedTokens = m_hasSkippedTokens || !record->isTombstone();
+        return std::nullopt;
+    }
+    if (record->pathText() != m_lastPath) {
+        m_lastPath = record->pathText().toByteArray();
+        const RecordPointer current = m_node.store.findIncludingTombstone(record->path());
+        if (!record->traits().isKnown) // Only its own version can tell what writing it again would mean.
+            return !current || supersedes(*record, *current) ? m_pass.merge(record) : std::nullopt;
+        const auto problem = record->isTombstone() ? restoreDeletion(record, current) : restoreValue(record, current);
+        if (problem || !current || !supersedes(*current, *record))
+            return problem;
+    }
+    return record->isRefresh() ? std::nullopt : m_pass.addHistory(record);
+}
+
+std::optional<Problem> Restore::restoreDeletion(const RecordPointer &record, const RecordPointer &current)
+{
+    if (current && !supersedes(*record, *current))
+        return std::nullopt;
+    if (!current || current->isTombstone())
+        return m_pass.merge(record);
+    if (!record->traits().hasIssuedSecret)
+        return std::nullopt; // handleOthers() decides.
+    const auto problem = m_pass.list(record->pathText(), "deleted");
+    return problem ? problem : m_pass.merge(record);
+}
+
+std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const RecordPointer &current)
+{
+    const ResourcePath path = record->path();
+    m_present.insert(qHash(record->pathText()));
+    const bool exists = current && !current->isTombstone();
+    if (exists && textHashOf(path, current->body()) == textHashOf(path, record->body()))
+        return supersedes(*record, *current) ? m_pass.merge(record) : std::nullopt;
+
+    if (!parseCanonicalObject(record->body(), maxStoredDepth))
+        return Problem{400, "bad-backup",
+                       "The text of " + path.text() + " in the backup is damaged: take another one."};
+    const std::optional<qint64> ttl = ttlOf(*record);
+    const bool isExpired = ttl && record->time.toMicroseconds() + *ttl < m_node.liveness.now();
+    const QByteArrayView change = isExpired ? "expired" : exists ? "replaced" : "created";
+    if (!current || supersedes(*record, *current)) {
+        const auto problem = m_pass.list(path.text(), change);
+        return problem ? problem : m_pass.merge(record);
+    }
+    if (record->traits().hasIssuedSecret && isRevoked(*record, *current))
+        return m_pass.list(path.text(), "revoked");
+    if (exists && ttlOf(*current) && m_node.liveness.isAlive(path)) // Its instance knows better.
+        return m_pass.list(path.text(), "kept");
+    const auto problem = m_pass.list(path.text(), change);
+    return problem || isExpired ? problem : m_pass.write(writeAgain(*record, *current));
+}
+
+/// Lists or deletes the resources that the backup lacks.
+std::optional<Problem> Restore::handleOthers()
+{
+    for (ExportRecords all(m_node.store, m_options.paths); !all.isEmpty();) {
+        const RecordPointer record = all.takeFirst();
+        auto problem = m_pass.advance(m_rows);
+        if (!problem && record && !m_present.contains(qHash(record->pathText()))) {
+            const bool isDeleted = m_options.prunes && !(ttlOf(*record) && m_node.liveness.isAlive(record->path()));
+            problem = m_pass.list(record->pathText(), isDeleted ? "deleted" : "kept");
+            if (!problem && isDeleted)
+                problem
+                    = m_pass.write({.operation = WriteRequest::Operation::Delete, .document = {record->path(), {}}});
+        }
+        if (problem)
+            return problem;
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+std::optional<Response> postRestore(const ApiCall &call)
+{
+    auto filter = EventFilter::of(call.target);
+    const auto prunes = call.target.flag("prune");
+    if (!filter || !prunes)
+        return Response::of(filter ? prunes.error() : filter.error());
+    if (!call.node.gossip.view()->isReady) // It may not know yet what was deleted.
+        return Response::refusal({503, "starting",
+                                  "This node has not compared its data with another member yet: ask another one, or "
+                                  "try again in a second."});
+    const RestoreOptions options{withAllBelow(std::move(filter->paths)), *prunes};
+    return call.worker.transfers.begin(call, [&node = call.node, options](Spool &file, Pass &pass) {
+        return Restore(node, options, pass).read(file);
+    });
+}
+
+} // namespace nesoi

@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/transfer/bulkwriter.h"
+
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr size_t bulkBatchWrites = 1000;
+constexpr qint64 bulkBatchBytes = 2 * 1024 * 1024;
+
+} // namespace
+
+BulkWriter::BulkWriter(Writer &writer, QByteArray client)
+    : m_writer(writer)
+    , m_client(std::move(client))
+{
+}
+
+std::optional<Problem> BulkWriter::write(WriteRequest &&request)
+{
+    request.listener = this;
+    request.client = m_client;
+    return added(m_requests.emplace_back(std::move(request)).document.text.size());
+}
+
+std::optional<Problem> BulkWriter::merge(const RecordPointer &record)
+{
+    return added(m_merges.emplace_back(record)->body().size());
+}
+
+std::optional<Problem> BulkWriter::addHistory(const RecordPointer &record)
+{
+    return added(m_history.emplace_back(record)->body().size());
+}
+
+std::optional<Problem> BulkWriter::added(qint64 bytes)
+{
+    m_bytes += bytes;
+    const size_t count = m_requests.size() + m_merges.size() + m_history.size();
+    return count >= bulkBatchWrites || m_bytes >= bulkBatchBytes ? flush() : std::nullopt;
+}
+
+std::optional<Problem> BulkWriter::flush()
+{
+    m_bytes = 0;
+    if (m_writer.isStopping()) // The Writer would still accept merges, but no other node would get them.
+        return Problem{503, "stopping", "This node is stopping: ask another one, or try again when it is back."};
+    {
+        const std::lock_guard lock(m_mutex);
+        m_outstanding = m_requests.size();
+    }
+    for (WriteRequest &request : std::exchange(m_requests, {})) {
+        if (auto refusal = m_writer.submit(std::move(request)))
+            end(1, std::move(refusal->problem));
+    }
+    if (!m_merges.empty())
+        m_writer.merge(std::exchange(m_merges, {}), begin());
+    if (auto problem = wait(); problem || m_history.empty())
+        return problem;
+    m_writer.addHistory(std::exchange(m_history, {}), begin());
+    return wait();
+}
+
+void BulkWriter::written(std::vector<WriteOutcome> &&outcomes)
+{
+    std::optional<Problem> problem;
+    for (WriteOutcome &outcome : outcomes) {
+        if (outcome.problem && outcome.problem->status != 404) // What should be deleted is already gone.
+            problem = std::move(outcome.problem);
+    }
+    end(outcomes.size(), std::move(problem));
+}
+
+/// Returns the callback for an operation of the Writer.
+std::function<void(bool isOnDisk)> BulkWriter::begin()
+{
+    const std::lock_guard lock(m_mutex);
+    ++m_outstanding;
+    return [this](bool isOnDisk) {
+        if (isOnDisk)
+            return end(1, std::nullopt);
+        const QString reason = m_writer.storageError().value_or(QStringLiteral("The node has not stored them."));
+        end(1, Problem{503, "storage", reason.toUtf8()});
+    };
+}
+
+void BulkWriter::end(size_t count, std::optional<Problem> problem)
+{
+    const std::lock_guard lock(m_mutex); // Locked also while notifying, because this may be destroyed soon.
+    m_outstanding -= count;
+    if (problem)
+        m_problem = std::move(problem);
+    m_done.notify_one();
+}
+
+std::optional<Problem> BulkWriter::wait()
+{
+    std::unique_lock lock(m_mutex);
+    m_done.wait(lock, [this] { return m_outstanding == 0; });
+    return m_problem;
+}
+
+} // namespace nesoi

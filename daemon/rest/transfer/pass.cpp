@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/transfer/pass.h"
+
+namespace nesoi
+{
+
+namespace
+{
+
+Problem doesNotFit(qint64 maxStorage)
+{
+    return {507, "storage-full",
+            "With this file, the stored data would exceed --max-storage, which is " + QByteArray::number(maxStorage)
+                + " bytes. Nothing was changed: delete what is not needed, or allow more on every node."};
+}
+
+} // namespace
+
+Pass::Pass(const NodeContext &node, const Progress &progress)
+    : m_node(node)
+    , m_progress(progress)
+    , m_report{std::make_shared<Spool>(node.dataFile)}
+{
+}
+
+Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteArray &client, bool isDryRun, Spool &file,
+                                          const Read &read, const Progress &progress)
+{
+    Pass checking(node, progress);
+    if (auto problem = read(file, checking))
+        return *std::move(problem);
+    if (checking.m_growth > 0 && node.store.size().stored + checking.m_growth > node.writer.maxStorage())
+        return doesNotFit(node.writer.maxStorage());
+    if (isDryRun || !checking.m_hasWrites)
+        return checking.m_report;
+    checking.m_report = {};
+
+    BulkWriter writer(node.writer, client);
+    Pass writing(node, progress);
+    writing.m_writer = &writer;
+    writing.m_total = checking.m_done;
+    auto problem = read(file, writing);
+    if (!problem)
+        problem = writer.flush();
+    if (!problem)
+        return writing.m_report;
+    problem->detail.prepend("Not all changes were written. Send the file again to write the rest. ");
+    return *std::move(problem);
+}
+
+std::optional<Problem> Pass::advance(qint64 done, qint64 total)
+{
+    m_done = done;
+    if (m_progress(m_writer != nullptr, done, total > 0 ? total : m_total))
+        return std::nullopt;
+    return Problem{503, "stopping", "The work was stopped, because the client has left or the node is stopping."};
+}
+
+std::optional<Problem> Pass::list(QByteArrayView path, QByteArrayView change)
+{
+    return m_report.changes->append(path.toByteArray().append(' ').append(change).append('\n'));
+}
+
+void Pass::warn(const QByteArray &sentence)
+{
+    m_report.warning += (m_report.warning.isEmpty() ? "" : " ") + sentence;
+}
+
+std::optional<Problem> Pass::write(WriteRequest &&request)
+{
+    return m_writer ? m_writer->write(std::move(request)) : count(request.document.path, request.document.text);
+}
+
+std::optional<Problem> Pass::merge(const RecordPointer &record)
+{
+    return m_writer ? m_writer->merge(record) : count(record->path(), record->body());
+}
+
+std::optional<Problem> Pass::addHistory(const RecordPointer &record)
+{
+    m_hasWrites = true;
+    return m_writer ? m_writer->addHistory(record) : std::nullopt;
+}
+
+std::optional<Problem> Pass::count(const ResourcePath &path, QByteArrayView body)
+{
+    m_hasWrites = true;
+    const RecordPointer current = m_node.store.findIncludingTombstone(path);
+    const qint64 size = storedSize(path.text(), body);
+    m_growth += size - (current ? storedSize(current->pathText(), current->body()) : 0);
+    m_size += size;
+    // The rest of the file need not be read if this much alone is too much.
+    const bool isTooMuch = m_growth > 0 && m_size > m_node.writer.maxStorage();
+    return isTooMuch ? std::optional(doesNotFit(m_node.writer.maxStorage())) : std::nullopt;
+}
+
+} // namespace nesoi

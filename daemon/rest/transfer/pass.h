@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "http/spool.h"
+#include "rest/nodecontext.h"
+#include "rest/transfer/bulkwriter.h"
+
+#include <functional>
+#include <memory>
+#include <optional>
+
+namespace nesoi
+{
+
+/// What an import or a restore has done, or would do.
+struct TransferReport {
+    std::shared_ptr<Spool> changes; ///< One line for each resource: its path, a space, and a word such as "created".
+    QByteArray warning{};
+};
+
+/// One reading of the file of an import or a restore. The first pass only checks the file and counts; if that finds no
+/// fault, the second one writes. Both run the same code, so nothing but the file has to be kept in between.
+///
+/// Threads: one that may block.
+class Pass
+{
+public:
+    /// Takes the progress. Returns whether the work should go on.
+    using Progress = std::function<bool(bool isWriting, qint64 done, qint64 total)>;
+    /// Reads a file, and tells the pass what to do. It stops at the first Problem, also at one of the pass.
+    using Read = std::function<std::optional<Problem>(Spool &file, Pass &pass)>;
+
+    /// Runs both passes, or for a dry run the first. client: Record::client.
+    [[nodiscard]] static Result<TransferReport, Problem> run(const NodeContext &node, const QByteArray &client,
+                                                             bool isDryRun, Spool &file, const Read &read,
+                                                             const Progress &progress);
+
+    /// Reports the progress. total: 0 if it is not known; the second pass then takes that of the first.
+    [[nodiscard]] std::optional<Problem> advance(qint64 done, qint64 total = 0);
+    /// Adds a resource to the report.
+    [[nodiscard]] std::optional<Problem> list(QByteArrayView path, QByteArrayView change);
+    void warn(const QByteArray &sentence);
+
+    // As in BulkWriter:
+    [[nodiscard]] std::optional<Problem> write(WriteRequest &&request);
+    [[nodiscard]] std::optional<Problem> merge(const RecordPointer &record);
+    [[nodiscard]] std::optional<Problem> addHistory(const RecordPointer &record);
+
+private:
+    Pass(const NodeContext &node, const Progress &progress);
+    [[nodiscard]] std::optional<Problem> count(const ResourcePath &path, QByteArrayView body);
+
+    const NodeContext &m_node;
+    const Progress &m_progress;
+    TransferReport m_report;
+    BulkWriter *m_writer = nullptr; ///< Null in the first pass.
+    qint64 m_done = 0;
+    qint64 m_total = 0;
+    bool m_hasWrites = false;
+    qint64 m_growth = 0; ///< Of the stored data.
+    qint64 m_size = 0; ///< Of what is written.
+};
+
+} // namespace nesoi

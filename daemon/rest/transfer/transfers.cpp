@@ -1,0 +1,231 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/transfer/transfers.h"
+
+#include "http/requestbody.h"
+#include "resource/canonicaljson.h"
+
+#include <QElapsedTimer>
+
+#include <atomic>
+#include <mutex>
+#include <utility>
+
+namespace nesoi
+{
+
+/// What the thread of a transfer shares with the worker.
+struct Transfer {
+    std::atomic<bool> isCancelled{false};
+    std::mutex mutex; ///< Guards what follows.
+    QByteArray progress; ///< The newest line that was not sent yet.
+    std::optional<Result<TransferReport, Problem>> result;
+};
+
+namespace
+{
+
+constexpr QByteArrayView jsonLines("application/x-ndjson");
+constexpr int transferThreads = 2;
+constexpr size_t maxTransfers = 64; ///< Of a worker, also those that wait for a thread.
+constexpr int progressIntervalMs = 500;
+
+/// Prints the changes of a report as one object, or as lines of JSON.
+class ChangesSource : public BodySource
+{
+public:
+    ChangesSource(std::shared_ptr<Spool> changes, bool isLines)
+        : m_changes(std::move(changes))
+        , m_isLines(isLines)
+    {
+    }
+
+    State read(QByteArray &part) override
+    {
+        const auto bytes = m_changes->read(m_position);
+        if (!bytes)
+            return State::Failed;
+        m_position += bytes->size();
+        QByteArrayList lines = (m_rest + *bytes).split('\n');
+        m_rest = lines.takeLast();
+        for (const QByteArray &line : std::as_const(lines)) {
+            const qsizetype space = line.lastIndexOf(' ');
+            const QByteArray path = jsonString(line.first(space));
+            const QByteArray change = jsonString(line.sliced(space + 1));
+            if (m_isLines)
+                part += R"({"path":)" + path + R"(,"change":)" + change + "}\n";
+            else
+                part += (std::exchange(m_isFirst, false) ? "{\n  " : ",\n  ") + path + ": " + change;
+        }
+        if (m_position < m_changes->size())
+            return State::More;
+        part += m_isLines ? "{\"status\":200}\n" : m_isFirst ? "{}\n" : "\n}\n";
+        return State::Complete;
+    }
+
+private:
+    const std::shared_ptr<Spool> m_changes;
+    const bool m_isLines;
+    qint64 m_position = 0;
+    QByteArray m_rest; ///< The beginning of a line.
+    bool m_isFirst = true;
+};
+
+/// Prints the progress of a transfer, and then its result, as lines of JSON.
+class ProgressSource : public BodySource
+{
+public:
+    explicit ProgressSource(std::shared_ptr<Transfer> transfer)
+        : m_transfer(std::move(transfer))
+    {
+    }
+    ~ProgressSource() override { m_transfer->isCancelled = true; }
+    Q_DISABLE_COPY_MOVE(ProgressSource)
+
+    State read(QByteArray &part) override
+    {
+        if (m_changes)
+            return m_changes->read(part);
+        const std::lock_guard lock(m_transfer->mutex);
+        part += std::exchange(m_transfer->progress, {});
+        if (!m_transfer->result)
+            return State::Waiting;
+        const Result<TransferReport, Problem> &result = *m_transfer->result;
+        if (!result) {
+            part += result.error().toJson().replace("\n  ", "").replace("\n}", "}");
+            return State::Complete;
+        }
+        if (!result->warning.isEmpty())
+            part += R"({"warning":)" + jsonString(result->warning) + "}\n";
+        m_changes = std::make_unique<ChangesSource>(result->changes, true);
+        return State::More;
+    }
+
+private:
+    const std::shared_ptr<Transfer> m_transfer;
+    std::unique_ptr<ChangesSource> m_changes;
+};
+
+Response reportResponse(const Result<TransferReport, Problem> &result)
+{
+    if (!result)
+        return Response::refusal(result.error());
+    Response response{.source
+                      = [changes = result->changes] { return std::make_unique<ChangesSource>(changes, false); }};
+    if (!result->warning.isEmpty())
+        response.addField("Nesoi-Warning", result->warning);
+    return response;
+}
+
+/// What a transfer needs of its request.
+struct TransferRequest {
+    Upload upload;
+    QByteArray client;
+    bool isDryRun = false;
+    bool wantsProgress = false;
+    Pass::Read read;
+    Reply reply;
+};
+
+std::optional<Problem> decompressUpload(const NodeContext &node, Upload &upload, const Pass::Progress &progress)
+{
+    const auto compressed = std::exchange(upload.bytes, std::make_shared<Spool>(node.dataFile));
+    GzipBody gzip(maxTransferBytes(node), [&](QByteArrayView bytes) { return upload.bytes->append(bytes); });
+    for (qint64 position = 0; position < compressed->size() && progress(false, 0, 0);) {
+        const auto bytes = compressed->read(position);
+        if (auto problem = bytes ? gzip.decode(*bytes) : bytes.error())
+            return problem;
+        position += bytes->size();
+    }
+    return gzip.finish();
+}
+
+void runTransfer(const NodeContext &node, TransferRequest &request, Transfer &transfer)
+{
+    QElapsedTimer sinceProgress;
+    sinceProgress.start();
+    const Pass::Progress progress = [&](bool isWriting, qint64 done, qint64 total) {
+        if (request.wantsProgress && sinceProgress.hasExpired(progressIntervalMs)) {
+            sinceProgress.start();
+            const std::lock_guard lock(transfer.mutex);
+            transfer.progress = R"({"phase":)" + jsonString(isWriting ? "writing" : "checking") + R"(,"done":)"
+                + QByteArray::number(done) + R"(,"total":)" + QByteArray::number(total) + "}\n";
+            request.reply.resume();
+        }
+        return !transfer.isCancelled;
+    };
+    const auto problem = request.upload.isGzip ? decompressUpload(node, request.upload, progress) : std::nullopt;
+    auto result = problem
+        ? *problem
+        : Pass::run(node, request.client, request.isDryRun, *request.upload.bytes, request.read, progress);
+    request.upload = {}; // The file is gone when the client gets the response.
+    if (!request.wantsProgress)
+        return request.reply.then(reportResponse)(std::move(result));
+    const std::lock_guard lock(transfer.mutex);
+    transfer.result = std::move(result);
+    request.reply.resume();
+}
+
+} // namespace
+
+qint64 maxTransferBytes(const NodeContext &node)
+{
+    constexpr qint64 growth = 4; // An export is indented further, and may have been saved as UTF-16.
+    constexpr qint64 beside = qint64(1) << 30; // A backup also has the history.
+    return std::min(node.writer.maxStorage(), qint64(1) << 50) * growth + beside;
+}
+
+Transfers::Transfers(const NodeContext &node)
+    : m_node(node)
+{
+    m_pool.setObjectName(QStringLiteral("transfer"));
+    m_pool.setMaxThreadCount(transferThreads);
+    Spool::removeLeftovers(node.dataFile); // No client is served before all workers have started.
+}
+
+Transfers::~Transfers()
+{
+    while (!m_transfers.empty())
+        clientDisconnected(m_transfers.begin()->first);
+    m_pool.waitForDone();
+}
+
+std::optional<Response> Transfers::begin(const ApiCall &call, Pass::Read read)
+{
+    const auto isDryRun = call.target.flag("dry_run");
+    if (!isDryRun)
+        return Response::of(isDryRun.error());
+    std::erase_if(m_transfers, [](const auto &entry) { return entry.second.expired(); });
+    if (m_transfers.size() >= maxTransfers)
+        return Response::refusal({503, "overloaded", "Too many imports and restores are running: try again later."});
+    Upload upload = call.request.upload;
+    if (!upload.bytes) {
+        upload.bytes = std::make_shared<Spool>(m_node.dataFile);
+        if (const auto problem = upload.bytes->append(call.request.body))
+            return Response::refusal(*problem);
+    }
+    const bool wantsProgress = call.request.field("Accept").value_or(QByteArray()).contains(jsonLines);
+    TransferRequest request{std::move(upload), call.client(),   *isDryRun,
+                            wantsProgress,     std::move(read), call.request.reply()};
+    const auto transfer = std::make_shared<Transfer>();
+    m_transfers.emplace(call.request.token, transfer);
+    m_pool.start(
+        [&node = m_node, request = std::move(request), transfer]() mutable { runTransfer(node, request, *transfer); });
+    if (!wantsProgress)
+        return std::nullopt;
+    Response response{.contentType = jsonLines.toByteArray(),
+                      .source = [transfer] { return std::make_unique<ProgressSource>(transfer); }};
+    response.addField("X-Accel-Buffering", "no"); // Otherwise nginx would hold the lines back.
+    return response;
+}
+
+void Transfers::clientDisconnected(quint64 token)
+{
+    while (auto entry = m_transfers.extract(token)) {
+        if (const auto transfer = entry.mapped().lock())
+            transfer->isCancelled = true;
+    }
+}
+
+} // namespace nesoi
