@@ -3,8 +3,8 @@
 
 #include "client/jobs/exportparser.h"
 
-#include "client/jobs/resourcetexts.h"
 #include "resource/canonicaljson.h"
+#include "resource/document.h"
 
 #include <QCoreApplication>
 
@@ -29,13 +29,13 @@ QString exportErrorText(const ExportError &error)
 
 Result<ExportDocument, QString> parseExportFile(QByteArrayView file)
 {
-    auto document = ExportDocument::parse(file, maxResourceDepth);
+    auto document = ExportDocument::parse(file, maxStoredDepth);
     if (!document)
         return exportErrorText(document.error());
     for (auto &[key, text] : document->resources) {
         const auto path = ResourcePath::fromKnownRecordText(key);
         const auto resource
-            = parseCanonicalObject(text, maxResourceDepth, path ? path->traits().keyOrder : KeyOrder::Sorted);
+            = parseCanonicalObject(text, maxStoredDepth, path ? path->traits().keyOrder : KeyOrder::Sorted);
         // The import reports values that are no objects, like other invalid resources.
         text = resource ? resource->print() : text + '\n';
     }

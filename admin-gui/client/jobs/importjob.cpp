@@ -19,8 +19,7 @@ namespace
 /// Returns why nodes would refuse the resource, as a sentence for the user. Empty: they would accept it.
 QString refusalReason(const ResourcePath &path, const QByteArray &text)
 {
-    const auto checked
-        = parseDocument(path, text, {.maxDepth = maxResourceDepth, .acceptsMismatch = true}, {.currentSecret = "?"});
+    const auto checked = parseDocument(path, text, storedLimits, {.currentSecret = "?"});
     return checked ? QString() : QString::fromUtf8(checked.error().detail);
 }
 

@@ -4,6 +4,7 @@
 #include "client/jobs/resourcetexts.h"
 
 #include "resource/canonicaljson.h"
+#include "resource/document.h"
 
 #include <cstring>
 
@@ -15,7 +16,7 @@ namespace
 
 std::optional<CanonicalObject> storedObject(ResourcePath::Kind kind, QByteArrayView text)
 {
-    auto object = parseCanonicalObject(text, maxResourceDepth, traitsOf(kind).keyOrder);
+    auto object = parseCanonicalObject(text, maxStoredDepth, traitsOf(kind).keyOrder);
     if (!object)
         return std::nullopt;
     for (const QByteArrayView member : traitsOf(kind).addedMembers)
@@ -43,7 +44,7 @@ std::optional<QByteArray> renamedText(const ResourcePath &path, QByteArrayView t
 
 bool hasHiddenSecret(QByteArrayView text)
 {
-    const auto object = parseCanonicalObject(text, maxResourceDepth);
+    const auto object = parseCanonicalObject(text, maxStoredDepth);
     const JsonMember *secret = object ? object->find("secret") : nullptr;
     return secret && secret->text == "true";
 }

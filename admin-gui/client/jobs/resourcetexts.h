@@ -14,9 +14,6 @@ namespace nesoi
 
 // Conversions of a resource's text between nodes, files and the editor. Numbers keep their exact text.
 
-/// The highest value of a node's --max-depth. The console leaves it to the node to refuse a deep document.
-constexpr int maxResourceDepth = 1000;
-
 /// Returns the text in the form in which it can be written again, as canonical JSON: without the members that nodes add
 /// (`updated_at`, the delivery state of a web-hook, and the secret of a new token). Returns nothing if the text is no
 /// JSON object.
