@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "backup/backupfolder.h"
+#include "backup/backupprocess.h"
 #include "buildversion.h"
 #include "http/tlsserver.h"
 #include "keyfile.h"
@@ -91,6 +93,8 @@ int check(const Options &options)
         if (const auto error = TlsServer().load(options.tlsCertificate, options.tlsKey))
             return fail(*error);
     }
+    if (const auto error = options.backupDir.isEmpty() ? std::nullopt : BackupFolder::check(options.backupDir))
+        return fail(*error);
     const SqliteLog::Settings file{.file = options.dataFile,
                                    .historyBytes = options.historyBytes,
                                    .hasClusterKey = !keys->isEmpty(),
@@ -197,6 +201,8 @@ int main(int argc, char *argv[])
 {
     prepareEnvironment();
     prepareProcess();
+    if (const auto code = BackupProcess::runIfChild(argc, argv))
+        return *code;
     const NodeApplication application(argc, argv);
 
     const auto options = Options::parse(QCoreApplication::arguments(), QProcessEnvironment::systemEnvironment());

@@ -4,6 +4,7 @@
 #include "node.h"
 
 #include "access/peersecurity.h"
+#include "backup/backupservice.h"
 #include "clocks.h"
 #include "discovery/dnsserver.h"
 #include "gossip/clusterlogger.h"
@@ -138,6 +139,7 @@ struct Node::Private {
     [[nodiscard]] NetworkAddress advertised() const;
     [[nodiscard]] QByteArray scheme() const { return options.tlsCertificate.isEmpty() ? "http" : "https"; }
     void makeWorkers();
+    void makeBackups();
     void makeContext(std::function<void()> leave);
 
     // In the order of creation; they are destroyed in reverse order.
@@ -162,6 +164,7 @@ struct Node::Private {
     std::unique_ptr<ChangeFeed> feed;
     std::unique_ptr<ExpiryThread> expiry;
     std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
+    std::unique_ptr<BackupService> backups; ///< Null without --backup-dir.
     RepresentationCache representations;
     std::unique_ptr<NodeContext> context;
     QByteArray tlsFilesHash; ///< Taken before the last attempt to load them, so that no change is missed.
@@ -202,6 +205,7 @@ Result<quint16, QString> Node::start()
         return *error;
     connect(d->gossip.get(), &GossipService::ready, this, &Node::ready);
     connect(d->hooks.get(), &HookService::stopped, d->gossip.get(), &GossipService::leave);
+    d->makeBackups();
     d->makeContext([this] { QMetaObject::invokeMethod(this, &Node::stop, Qt::QueuedConnection); });
 
     d->liveness->start([expiry = d->expiry.get()] { expiry->wake(); });
@@ -241,6 +245,19 @@ void Node::Private::makeWorkers()
         those.push_back(workers.back().get());
     }
     listener = std::make_unique<Listener>(budget, std::move(those));
+}
+
+void Node::Private::makeBackups()
+{
+    if (options.backupDir.isEmpty())
+        return;
+    backups = std::make_unique<BackupService>(
+        BackupService::Settings{.dataFile = options.dataFile,
+                                .folder = options.backupDir,
+                                .interval = std::chrono::seconds(options.backupEverySeconds),
+                                .keep = options.backupKeep},
+        *writer);
+    QObject::connect(gossip.get(), &GossipService::ready, gossip.get(), [this] { backups->start(); });
 }
 
 /// REST and gossip use the same port number.
@@ -373,6 +390,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .publicUrl = options.publicUrl,
                                                         .leaveFrom = options.leaveFrom,
                                                         .leave = std::move(leave),
+                                                        .backups = backups.get(),
                                                         .dns = dns.get()});
     for (const auto &worker : workers) {
         context->workers.push_back(worker.get());
@@ -419,6 +437,8 @@ void Node::stop()
     if (std::exchange(d->isStopping, true))
         return;
     Q_EMIT stopping();
+    if (d->backups)
+        d->backups->stop();
     const auto view = d->gossip->view();
     const bool isAlone = std::ranges::none_of(view->members, [&view](const Member &member) {
         return member.id != view->self && member.state == MemberState::Alive;

@@ -278,6 +278,8 @@ Result<Options, QString> read(const Source &source)
         return u"--open means to run without a cluster key: leave out --open or --cluster-key-file."_s;
     if (const std::optional<QString> fault = missingSettings(source))
         return *fault;
+    if (options.backupDir.isEmpty() && (source.contains("backup-every"_L1) || source.contains("backup-keep"_L1)))
+        options.warnings << u"This node makes no backups: --backup-every and --backup-keep need --backup-dir."_s;
     if (options.tlsCertificate.isEmpty() != options.tlsKey.isEmpty())
         return u"--tls-cert and --tls-key must be given together."_s;
     if (!options.tlsCertificate.isEmpty() && options.clusterKeyFile.isEmpty())

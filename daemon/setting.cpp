@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <limits>
 #include <optional>
 #include <type_traits>
@@ -144,6 +145,29 @@ Setting::Value size(qint64 minimum, qint64 maximum, Access access)
             return true;
         },
         [=](const Options &options) { return printSize(access(options)); }};
+}
+
+/// A number with the unit s, m, h or d. Without one, it means seconds.
+Setting::Value duration(qint64 Options::*seconds)
+{
+    static constexpr qint64 day = 86'400;
+    static constexpr std::pair<char16_t, qint64> units[] = {{u'd', day}, {u'h', 3600}, {u'm', 60}, {u's', 1}};
+    return {u"a time from 1s to 365d, such as 90s, 30m, 6h or 1d"_s,
+            [=](Options &options, const QString &text) {
+                const auto *unit = std::ranges::find_if(units, [&](const auto &u) { return text.endsWith(u.first); });
+                const bool hasUnit = unit != std::end(units);
+                const qint64 factor = hasUnit ? unit->second : 1;
+                const qint64 count = readDigits(hasUnit ? text.chopped(1) : text).value_or(0);
+                if (count < 1 || count > 365 * day / factor)
+                    return false;
+                options.*seconds = count * factor;
+                return true;
+            },
+            [=](const Options &options) -> QString {
+                const qint64 value = options.*seconds;
+                const auto *unit = std::ranges::find_if(units, [=](const auto &u) { return value % u.second == 0; });
+                return QString::number(value / unit->second) + QChar(unit->first);
+            }};
 }
 
 template <typename Enum>
@@ -287,6 +311,14 @@ Setting::Value filePath(QString Options::*member)
             }};
 }
 
+Setting::Value folderPath(QString Options::*member)
+{
+    return {u"the path of a folder"_s, [member](Options &options, const QString &text) {
+                options.*member = text;
+                return !text.isEmpty();
+            }};
+}
+
 /// parse() reads the file of --config itself. It is not a part of Options.
 Setting::Value settingsFilePath()
 {
@@ -412,6 +444,15 @@ const std::vector<Setting> &settings()
         {"Storage"_L1, "history-size"_L1, "SIZE"_L1, u"How much overwritten and deleted data to keep."_s,
          size(0, 1024 * gibi, of(&Options::historyBytes))},
 
+        {"Backups"_L1, "backup-dir"_L1, "FOLDER"_L1,
+         u"Write checked copies of the data file to this folder. Several nodes can share it. By default, the node makes"
+         " no backups."_s,
+         folderPath(&Options::backupDir)},
+        {"Backups"_L1, "backup-every"_L1, "TIME"_L1, u"Time between two backups, such as 90s, 30m, 6h or 1d."_s,
+         duration(&Options::backupEverySeconds)},
+        {"Backups"_L1, "backup-keep"_L1, "N"_L1, u"Number of its own backups that the node keeps."_s,
+         number(1, 100'000, of(&Options::backupKeep))},
+
         {"Limits"_L1, "threads"_L1, "N"_L1, u"Number of HTTP worker threads; 0 is one per processor core."_s,
          number(0, 1024, of(&Options::threads))},
         {"Limits"_L1, "max-head"_L1, "SIZE"_L1, u"Maximum size of the request line and header fields together."_s,
@@ -447,7 +488,7 @@ const std::vector<Setting> &settings()
         {"Other"_L1, "config"_L1, "FILE"_L1, u"Read settings from this INI file."_s, settingsFilePath(), Optional,
          Scope::NotInFile},
         {"Other"_L1, "check"_L1, ""_L1,
-         u"Check the settings, keys, certificate and data file. Changes nothing; the node may be running."_s,
+         u"Check the settings, keys, certificate, data file and backup folder. Changes nothing; the node may be running."_s,
          actionSwitch(Action::Check), Optional, Scope::CommandLine},
         {"Other"_L1, "new-cluster-key"_L1, "FILE"_L1,
          u"Make a file with a new cluster key. An existing file is never overwritten."_s, newClusterKeyPath(), Optional,

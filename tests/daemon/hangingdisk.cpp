@@ -3,11 +3,12 @@
 
 // A disk that hangs on demand and is fast otherwise, for a process that is started with this library in LD_PRELOAD.
 // While the folder in HANGING_DISK exists, each call that flushes a file blocks. If that takes long, it creates a file
-// "waiting" in the folder. Nothing is really flushed.
+// "waiting" in the folder. Nothing is really flushed. If HANGING_PROCESS is set, only processes of this name block.
 
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <cstdlib>
 #include <string>
 
@@ -19,6 +20,9 @@ constexpr int pollMicroseconds = 20'000;
 int flush()
 {
     static const char *const folder = std::getenv("HANGING_DISK");
+    static const char *const process = std::getenv("HANGING_PROCESS");
+    if (process && std::string(process) != program_invocation_name)
+        return 0;
     while (folder && access(folder, F_OK) == 0) {
         usleep(pollMicroseconds);
         const int waiting = creat((std::string(folder) + "/waiting").c_str(), 0600);

@@ -96,6 +96,7 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
 {
     const QByteArray text = toText(viewOfTwo());
     QCOMPARE(text, QByteArray(R"({
+  "backup": null,
   "cluster": "staging",
   "leader": "0000000000000001",
   "members": [

@@ -57,6 +57,8 @@ QString valueOf(const QString &name, const Options &options)
         return options.dataFile;
     if (name == "cluster-key-file"_L1)
         return options.clusterKeyFile;
+    if (name == "backup-dir"_L1)
+        return options.backupDir;
     if (name == "seed"_L1)
         return options.seeds.join(u' ');
     if (name == "advertise"_L1)
@@ -105,6 +107,7 @@ private Q_SLOTS:
 
     void deprecatedSettingsCauseOneWarning_data();
     void deprecatedSettingsCauseOneWarning();
+    void aScheduleWithoutAFolderCausesAWarning();
 
     void commandLineOverridesEnvironmentOverridesFile();
     void lastOfRepeatedOptionsCounts();
@@ -291,6 +294,14 @@ void OptionsTest::everySettingIsReadFromEverySource_data()
     row("max-storage", "2g", "2G");
     row("history-size", "0", "0");
     row("history-size", "3g", "3G");
+    row("backup-dir", "/var/backups/nesoi/", "/var/backups/nesoi/");
+    row("backup-every", "1", "1s");
+    row("backup-every", "3600", "1h");
+    row("backup-every", "90s", "90s");
+    row("backup-every", "30m", "30m");
+    row("backup-every", "48h", "2d");
+    row("backup-every", "365d", "365d");
+    row("backup-keep", "1", "1");
     row("log-format", "json", "json");
     row("log-format", "text", "text");
     row("log-level", "debug", "debug");
@@ -406,6 +417,9 @@ void OptionsTest::badValuesAreRefused_data()
     rows("max-output-buffered", {"0", "65535", "1025G"});
     rows("max-storage", {"-1", "1025G"});
     rows("history-size", {"-1", "1025G"});
+    rows("backup-dir", {""});
+    rows("backup-every", {"", "0", "0s", "h", "366d", "1.5h", "1h30m", "1M", "-1h", "1 h", "9223372036854775807d"});
+    rows("backup-keep", {"", "0", "100001"});
     rows("log-format", {"", "xml", "JSON", "text,json"});
     rows("log-level", {"", "warn", "trace", "Info"});
 }
@@ -465,6 +479,13 @@ void OptionsTest::deprecatedSettingsCauseOneWarning()
         QCOMPARE(options->warnings.size(), 1);
         QVERIFY(options->warnings.first().startsWith(u"The setting %1 has no effect"_s.arg(name)));
     }
+}
+
+void OptionsTest::aScheduleWithoutAFolderCausesAWarning()
+{
+    const QStringList schedule = required + QStringList{u"--backup-every"_s, u"1h"_s};
+    QCOMPARE(parse(schedule)->warnings.filter(u"makes no backups"_s).size(), 1);
+    QCOMPARE(parse(schedule + QStringList{u"--backup-dir"_s, u"b"_s})->warnings, QStringList());
 }
 
 void OptionsTest::commandLineOverridesEnvironmentOverridesFile()

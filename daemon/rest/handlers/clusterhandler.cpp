@@ -63,6 +63,16 @@ QJsonObject toJson(const Member &member)
     return object;
 }
 
+QJsonValue toJson(const std::optional<BackupService::Status> &backups)
+{
+    if (!backups)
+        return QJsonValue::Null;
+    const std::optional<double> age = backups->ageSeconds;
+    return QJsonObject{{u"age_s"_s, age ? QJsonValue(static_cast<qint64>(*age)) : QJsonValue(QJsonValue::Null)},
+                       {u"every_s"_s, backups->intervalSeconds},
+                       {u"failing"_s, backups->isFailing}};
+}
+
 bool mayAskToLeave(const QHostAddress &client, const QList<Network> &leaveFrom)
 {
     const QList<Network> loopback{{QHostAddress(u"127.0.0.0"_s), 8}, {QHostAddress(u"::1"_s), 128}};
@@ -74,7 +84,9 @@ bool mayAskToLeave(const QHostAddress &client, const QList<Network> &leaveFrom)
 
 std::optional<Response> getCluster(const ApiCall &call)
 {
-    return Response{.body = toText(*call.node.gossip.view())};
+    const NodeContext &node = call.node;
+    const auto backups = node.backups ? std::optional(node.backups->status()) : std::nullopt;
+    return Response{.body = toText(*node.gossip.view(), backups)};
 }
 
 std::optional<Response> postLeave(const ApiCall &call)
@@ -103,7 +115,7 @@ std::optional<Response> postCatchUp(const ApiCall &call)
                          "that format together."});
 }
 
-QByteArray toText(const ClusterView &view)
+QByteArray toText(const ClusterView &view, const std::optional<BackupService::Status> &backups)
 {
     QJsonArray members;
     QJsonObject self;
@@ -114,6 +126,7 @@ QByteArray toText(const ClusterView &view)
     }
     const bool isLed = view.leader != NodeId();
     return toText(QJsonObject{
+        {u"backup"_s, toJson(backups)},
         {u"cluster"_s, QString::fromLatin1(view.cluster)},
         {u"leader"_s, isLed ? QJsonValue(QString::fromLatin1(view.leader.toHex())) : QJsonValue(QJsonValue::Null)},
         {u"members"_s, members},

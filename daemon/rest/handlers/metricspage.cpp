@@ -3,6 +3,7 @@
 
 #include "rest/handlers/metricspage.h"
 
+#include "backup/backupservice.h"
 #include "buildversion.h"
 #include "discovery/dnsserver.h"
 #include "gossip/clusterlogger.h"
@@ -18,6 +19,7 @@
 
 #include <algorithm>
 #include <ctime>
+#include <limits>
 #include <memory>
 #include <span>
 
@@ -125,6 +127,18 @@ void addStorage(const NodeContext &node, MetricsText &text)
     text.single("nesoi_disk_free_bytes", "gauge", "Free space on the disk with the data file.",
                 double(node.writer.diskFreeBytes()));
     text.single("nesoi_storage_ready", "gauge", "1 while the disk accepts writes.", node.writer.storageError() ? 0 : 1);
+}
+
+void addBackups(const BackupService::Status &backups, MetricsText &text)
+{
+    text.single("nesoi_backup_age_seconds", "gauge", "Time since the last good backup began; +Inf if there is none.",
+                backups.ageSeconds.value_or(std::numeric_limits<double>::infinity()));
+    text.single("nesoi_backup_interval_seconds", "gauge", "The value of --backup-every.",
+                double(backups.intervalSeconds));
+    text.single("nesoi_backup_bytes", "gauge", "Size of the last good backup.", double(backups.bytes));
+    text.family("nesoi_backups_total", "counter", "Attempts to make a backup, by how they ended.");
+    text.sample(double(backups.made), "result=\"ok\"");
+    text.sample(double(backups.failed), "result=\"failed\"");
 }
 
 void addReplication(const NodeContext &node, MetricsText &text)
@@ -318,6 +332,8 @@ std::optional<Response> getMetrics(const ApiCall &call)
     addRequests(node, text);
     addConnections(node, text);
     addStorage(node, text);
+    if (node.backups)
+        addBackups(node.backups->status(), text);
     addReplication(node, text);
     addStore(node, text);
     addCluster(*node.gossip.view(), text);

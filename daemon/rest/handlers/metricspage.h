@@ -7,6 +7,7 @@
 
 #include <QByteArray>
 
+#include <limits>
 #include <span>
 #include <utility>
 
@@ -30,7 +31,7 @@ public:
         m_text.append(m_name).append(suffix);
         if (!labels.isEmpty())
             m_text.append('{').append(labels).append('}');
-        m_text.append(' ').append(QByteArray::number(value, 'g', 15)).append('\n');
+        m_text.append(' ').append(printed(value)).append('\n');
     }
     void single(const char *name, const char *type, const char *help, double value)
     {
@@ -54,6 +55,11 @@ public:
     [[nodiscard]] QByteArray take() { return std::move(m_text); }
 
 private:
+    static QByteArray printed(double value)
+    {
+        return value > std::numeric_limits<double>::max() ? QByteArray("+Inf") : QByteArray::number(value, 'g', 15);
+    }
+
     const char *m_name = "";
     QByteArray m_text;
 };
