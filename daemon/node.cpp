@@ -7,6 +7,7 @@
 #include "backup/backupservice.h"
 #include "clocks.h"
 #include "discovery/dnsserver.h"
+#include "gossip/changecounter.h"
 #include "gossip/clusterlogger.h"
 #include "gossip/compareserver.h"
 #include "gossip/gossipservice.h"
@@ -149,6 +150,7 @@ struct Node::Private {
     EndpointPolicy hookPolicy;
     ClusterClock clock;
     Store store;
+    ChangeCounter changes{store};
     HttpBudget budget;
     std::vector<std::unique_ptr<HttpWorker>> workers;
     std::unique_ptr<Listener> listener;
@@ -211,7 +213,7 @@ Result<quint16, QString> Node::start()
     d->liveness->start([expiry = d->expiry.get()] { expiry->wake(); });
     d->expiry->start();
     // The tokens come first: before a client receives an event or a response, the new rules are valid.
-    d->writer->start({d->tokens.get(), d->gossip.get(), d->feed.get()});
+    d->writer->start({d->tokens.get(), &d->changes, d->gossip.get(), d->feed.get()});
     d->gossip->start();
     d->hooks->start();
     d->history->start();
@@ -390,6 +392,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .publicUrl = options.publicUrl,
                                                         .leaveFrom = options.leaveFrom,
                                                         .leave = std::move(leave),
+                                                        .changes = &changes,
                                                         .backups = backups.get(),
                                                         .dns = dns.get()});
     for (const auto &worker : workers) {

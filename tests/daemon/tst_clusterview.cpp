@@ -36,7 +36,8 @@ ClusterView viewOfTwo()
                      .priority = 7,
                      .version = "0.1.0",
                      .clockOffsetMs = 0,
-                     .comparedAgoMs = 1290},
+                     .comparedAgoMs = 1290,
+                     .level = 1},
                     {.id = {2},
                      .address = *NetworkAddress::fromText("[fd00::2]:6554"),
                      .generation = 4,
@@ -47,13 +48,20 @@ ClusterView viewOfTwo()
                      .phi = 2.00049,
                      .clockOffsetMs = -1.2504,
                      .hasOldKey = true}};
+    view.isReady = true;
     view.isOpen = false;
     return view;
 }
 
+QByteArray textOf(const ClusterView &view)
+{
+    const Store store;
+    return toText(view, ChangeCounter(store));
+}
+
 QJsonObject printed(const ClusterView &view)
 {
-    return QJsonDocument::fromJson(toText(view)).object();
+    return QJsonDocument::fromJson(textOf(view)).object();
 }
 
 QJsonObject memberOf(const QJsonObject &cluster, qsizetype index)
@@ -64,7 +72,9 @@ QJsonObject memberOf(const QJsonObject &cluster, qsizetype index)
 Result<PrometheusText, QString> measured(const ClusterView &view)
 {
     MetricsText text;
+    const Store store;
     addCluster(view, text);
+    addDeprecated(view, ChangeCounter(store), text);
     return PrometheusText::parse(text.take());
 }
 
@@ -82,6 +92,8 @@ private Q_SLOTS:
     void aClockThatWasNotMeasuredIsNull();
     void numbersAreFiniteAndRounded();
     void whatAMemberSaysOfItselfCannotBreakTheAnswer();
+    void aNodeIsBehindUntilItHasCompared();
+    void behindIsExactForRecentChangesAndNeverTooLow();
 
     void metricsOfTheClusterArePrometheusText();
     void metricsTellMembersByStateAndEachByItself();
@@ -94,7 +106,7 @@ private Q_SLOTS:
 
 void TestClusterView::everyAttributeOfTheContractIsPrinted()
 {
-    const QByteArray text = toText(viewOfTwo());
+    const QByteArray text = textOf(viewOfTwo());
     QCOMPARE(text, QByteArray(R"({
   "backup": null,
   "cluster": "staging",
@@ -102,11 +114,13 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
   "members": [
     {
       "address": "10.0.0.1:6553",
+      "behind": 0,
       "clock_offset_ms": 0,
       "compared_s": 1.2,
       "generation": 3,
       "heartbeat": 8112,
       "id": "0000000000000001",
+      "level": 1,
       "old_key": false,
       "phi": 0,
       "priority": 7,
@@ -115,11 +129,13 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
     },
     {
       "address": "[fd00::2]:6554",
+      "behind": 0,
       "clock_offset_ms": -1.25,
       "compared_s": null,
       "generation": 4,
       "heartbeat": 20,
       "id": "0000000000000002",
+      "level": 0,
       "old_key": true,
       "phi": 2,
       "priority": -5,
@@ -187,6 +203,40 @@ void TestClusterView::whatAMemberSaysOfItselfCannotBreakTheAnswer()
     QCOMPARE(member["generation"_L1].toInteger(), (qint64(1) << 62) - 1);
 }
 
+void TestClusterView::aNodeIsBehindUntilItHasCompared()
+{
+    ClusterView view = viewOfTwo();
+    view.isReady = false;
+    QCOMPARE(memberOf(printed(view), 0)["behind"_L1].toInt(), 1);
+    QCOMPARE(measured(view)->value("nesoi_replication_lag_versions", {{"origin", "other"}}), 1.0);
+    view.members[1].partsToCompare = 40;
+    QCOMPARE(memberOf(printed(view), 0)["behind"_L1].toInt(), 40);
+    QCOMPARE(measured(view)->value("nesoi_replication_lag_versions", {{"origin", "0000000000000002"}}), 40.0);
+    QCOMPARE(measured(view)->value("nesoi_replication_lag_versions", {{"origin", "other"}}), 0.0);
+}
+
+void TestClusterView::behindIsExactForRecentChangesAndNeverTooLow()
+{
+    constexpr qint64 count = 20'000;
+    Store store;
+    ChangeCounter changes(store);
+    for (qint64 i = 0; i < count; ++i) {
+        const auto path = ResourcePath::parse("/app/a" + QByteArray::number(i));
+        store.apply(RecordPointer(Record::create(*path, HybridTime{1}, NodeId{1}, Record::Kind::Tombstone, {})));
+        changes.add(1, i);
+    }
+    ClusterView view = viewOfTwo();
+    const auto behindSince = [&](MonotonicMs time) {
+        view.members[1].holdsUntil = time;
+        return changes.behind(view, view.members[1]);
+    };
+    QCOMPARE(behindSince(-1), count);
+    QCOMPARE(behindSince(count), 0);
+    QCOMPARE(behindSince(count - 40), 40);
+    for (qint64 time = 0; time < count; time += 777)
+        QVERIFY(behindSince(time) >= count - time && behindSince(time) <= (count - time) * 105 / 100);
+}
+
 // ---- GET /metrics
 
 void TestClusterView::metricsOfTheClusterArePrometheusText()
@@ -221,6 +271,8 @@ void TestClusterView::metricsTellHowComparisonsEnded()
     QVERIFY(page);
     QCOMPARE(page->value("nesoi_comparisons_total", {{"result", "ok"}}), 7.0);
     QCOMPARE(page->value("nesoi_comparisons_total", {{"result", "failed"}}), 2.0);
+    QCOMPARE(page->value("nesoi_catch_ups_total", {{"result", "ok"}}), 7.0);
+    QCOMPARE(page->value("nesoi_catch_ups_total", {{"result", "failed"}}), 2.0);
 }
 
 void TestClusterView::metricsTellWhoLeads()

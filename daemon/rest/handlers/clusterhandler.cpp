@@ -46,16 +46,18 @@ QJsonObject identityOf(const Member &member)
             {u"version"_s, QString::fromUtf8(member.version)}};
 }
 
-QJsonObject toJson(const Member &member)
+QJsonObject toJson(const Member &member, qint64 behind)
 {
     constexpr double maxMs = 1e12;
     QJsonObject object = identityOf(member);
+    object[u"behind"_s] = behind;
     object[u"clock_offset_ms"_s] = member.clockOffsetMs
         ? QJsonValue(inThousandths(finite(*member.clockOffsetMs, maxMs)))
         : QJsonValue(QJsonValue::Null);
     object[u"compared_s"_s] = member.comparedAgoMs ? QJsonValue(std::floor(double(*member.comparedAgoMs) / 100) / 10)
                                                    : QJsonValue(QJsonValue::Null);
     object[u"heartbeat"_s] = static_cast<qint64>(member.heartbeat);
+    object[u"level"_s] = member.level;
     object[u"old_key"_s] = member.hasOldKey;
     object[u"phi"_s] = inThousandths(finite(member.phi, maxPhi));
     object[u"priority"_s] = member.priority;
@@ -86,7 +88,7 @@ std::optional<Response> getCluster(const ApiCall &call)
 {
     const NodeContext &node = call.node;
     const auto backups = node.backups ? std::optional(node.backups->status()) : std::nullopt;
-    return Response{.body = toText(*node.gossip.view(), backups)};
+    return Response{.body = toText(*node.gossip.view(), *node.changes, backups)};
 }
 
 std::optional<Response> postLeave(const ApiCall &call)
@@ -115,12 +117,13 @@ std::optional<Response> postCatchUp(const ApiCall &call)
                          "that format together."});
 }
 
-QByteArray toText(const ClusterView &view, const std::optional<BackupService::Status> &backups)
+QByteArray toText(const ClusterView &view, const ChangeCounter &changes,
+                  const std::optional<BackupService::Status> &backups)
 {
     QJsonArray members;
     QJsonObject self;
     for (const Member &member : view.members) {
-        members.append(toJson(member));
+        members.append(toJson(member, changes.behind(view, member)));
         if (member.id == view.self)
             self = identityOf(member);
     }

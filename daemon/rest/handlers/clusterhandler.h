@@ -4,6 +4,7 @@
 #pragma once
 
 #include "backup/backupservice.h"
+#include "gossip/changecounter.h"
 #include "gossip/clusterview.h"
 #include "http/response.h"
 
@@ -22,6 +23,7 @@ std::optional<Response> postLeave(const ApiCall &call);
 std::optional<Response> postCatchUp(const ApiCall &call);
 
 /// Returns the body of GET /cluster. Numbers are finite and rounded to thousandths; phi is at most 300.
-[[nodiscard]] QByteArray toText(const ClusterView &view, const std::optional<BackupService::Status> &backups = {});
+[[nodiscard]] QByteArray toText(const ClusterView &view, const ChangeCounter &changes,
+                                const std::optional<BackupService::Status> &backups = {});
 
 } // namespace nesoi

@@ -78,11 +78,14 @@ void addRequests(const NodeContext &node, MetricsText &text)
         if (any != 0)
             text.histogram(HttpMetrics::latencyBounds, counts, double(micros) / 1e6, labelOf(route));
     }
-    text.family("nesoi_http_refused_total", "counter", "Requests and connections that the transport refused.");
+    text.family("nesoi_http_refused_total", "counter",
+                "Requests and connections that the transport refused. The reason length_required is deprecated: no "
+                "request needs a length.");
     for (size_t reason = 0; reason < refusalNames.size(); ++reason) {
         const auto count = total(node, [&](const HttpMetrics &m) -> const Counter & { return m.refusals[reason]; });
         text.sample(double(count), QByteArray("reason=\"") + refusalNames[reason] + '"');
     }
+    text.sample(0, "reason=\"length_required\"");
 }
 
 void addConnections(const NodeContext &node, MetricsText &text)
@@ -324,6 +327,33 @@ void addCluster(const ClusterView &view, MetricsText &text)
     text.sample(double(view.gossip.comparisonsFailed), "result=\"failed\"");
 }
 
+void addDeprecated(const ClusterView &view, const ChangeCounter &changes, MetricsText &text)
+{
+    const std::span measured(view.members.data(), std::min(view.members.size(), maxMeasuredMembers));
+    text.family("nesoi_catch_ups_total", "counter", "Deprecated: the same as nesoi_comparisons_total.");
+    text.sample(double(view.gossip.comparisons), "result=\"ok\"");
+    text.sample(double(view.gossip.comparisonsFailed), "result=\"failed\"");
+    text.family("nesoi_cluster_member_behind_versions", "gauge",
+                "Deprecated, use nesoi_cluster_member_compared_seconds: changes that a member is not known to have.");
+    for (const Member &member : measured)
+        text.sample(double(changes.behind(view, member)), label("member", member.id));
+    text.family("nesoi_replication_lag_versions", "gauge",
+                "Deprecated, use nesoi_cluster_member_compared_seconds: differing parts of a member's data that this "
+                "node has yet to fetch.");
+    qint64 others = ChangeCounter::lacking(view);
+    for (const Member &member : measured) {
+        text.sample(double(member.partsToCompare), label("origin", member.id));
+        others -= member.partsToCompare;
+    }
+    text.sample(double(others), "origin=\"other\"");
+    text.single("nesoi_replication_refused_total", "counter",
+                "Deprecated, use nesoi_cluster_member_clock_offset_seconds: always 0, because no record is refused "
+                "for its time.",
+                0);
+    text.single("nesoi_replication_reissued_total", "counter",
+                "Deprecated: always 0, because a restored data file needs no new versions.", 0);
+}
+
 /// Returns Prometheus' text format 0.0.4 (docs/metrics.md).
 std::optional<Response> getMetrics(const ApiCall &call)
 {
@@ -336,7 +366,9 @@ std::optional<Response> getMetrics(const ApiCall &call)
         addBackups(node.backups->status(), text);
     addReplication(node, text);
     addStore(node, text);
-    addCluster(*node.gossip.view(), text);
+    const auto view = node.gossip.view();
+    addCluster(*view, text);
+    addDeprecated(*view, *node.changes, text);
     addHooks(node.hooks.statistics(), text);
     addLive(node, text);
     addProcess(node, text);
