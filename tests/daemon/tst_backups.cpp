@@ -219,7 +219,8 @@ void TestBackups::aBackupIsCompleteAndPrivate()
     QCOMPARE(client.put("/app/shop", applicationBody("shop", "\"first\""), admin).status, 201);
     QCOMPARE(client.put("/app/shop", applicationBody("shop", "\"second\""), admin).status, 200);
     QCOMPARE(client.put("/tokens/ci", "{\"name\": \"ci\", \"allow\": {\"/app\": \"read\"}}", admin).status, 201);
-    const QByteArray hook = "{\"name\": \"h\", \"endpoint\": \"http://127.0.0.1:1/\", \"secret\": \"sesame-sesame\"}";
+    const QByteArray hook
+        = "{\"name\": \"h\", \"endpoint\": \"http://127.0.0.1:1/\", \"secret\": \"open-sesame-open-sesame\"}";
     QCOMPARE(client.put("/app/other/web-hooks/h", hook, admin).status, 201);
     const QString id = jsonOf(client.get("/cluster", admin))[u"self"].toObject()[u"id"].toString();
     QCOMPARE(m_node->terminate(), 0);
@@ -232,7 +233,7 @@ void TestBackups::aBackupIsCompleteAndPrivate()
     QCOMPARE(modeOf(backup), 0600);
     QCOMPARE(modeOf(m_backups), 0700);
     const QByteArray content = contentOf(backup);
-    for (const char *part : {"\"first\"", "\"second\"", "/tokens/ci", "sesame-sesame"})
+    for (const char *part : {"\"first\"", "\"second\"", "/tokens/ci", "open-sesame"})
         QVERIFY2(content.contains(part), content);
 
     NodeProcess restored(backup);
@@ -281,7 +282,7 @@ void TestBackups::theNewestBackupDecidesAfterARestart()
     }
     QCOMPARE(files(), before);
 
-    QVERIFY(start(u"80010s"_s, 1)); // Due while the node runs.
+    QVERIFY(start(u"80006s"_s, 1)); // Due while the node runs.
     QTRY_COMPARE(attempts("ok"), 1);
     QVERIFY(age() < 1000);
     QCOMPARE(files().size(), 1);

@@ -140,13 +140,13 @@ void TestStatus::theClusterHasANameAMemberAndALeader()
     QCOMPARE(cluster["cluster"_L1].toString(), qEnvironmentVariable("NESOI_CLUSTER", u"nesoi"_s));
     QCOMPARE(cluster["members"_L1].toArray().size(), 1);
     QVERIFY(cluster["leader"_L1].isString() || cluster["leader"_L1].isNull());
-    QVERIFY(response.body.startsWith("{\n  \"cluster\": ") && response.body.endsWith("\n}\n"));
+    QVERIFY(response.body.startsWith("{\n  \"backup\": ") && response.body.endsWith("\n}\n"));
 }
 
 void TestStatus::theClusterTellsWhoTheNodeIs()
 {
     static const QRegularExpression id(u"^[0-9a-f]{16}$"_s);
-    static const QRegularExpression version(u"^\\d+\\.\\d+\\.\\d+$"_s);
+    static const QRegularExpression version(u"^\\d+\\.\\d+\\.\\d+\\+[0-9a-z.]+$"_s);
     const QJsonObject self = jsonOf(m_client->get("/cluster"))["self"_L1].toObject();
     QCOMPARE(self["address"_L1].toString(), u"127.0.0.1:%1"_s.arg(m_node.port()));
     QCOMPARE(self["generation"_L1].toInt(), 1);
@@ -443,8 +443,10 @@ void TestStatus::connectionsAreCounted()
 
 void TestStatus::theNodeTellsItsVersion()
 {
-    const QByteArray version = jsonOf(m_client->get("/"))["version"_L1].toString().toLatin1();
-    QCOMPARE(metrics().value("nesoi_build_info", {{"version", version}}), 1.0);
+    const QString version = jsonOf(m_client->get("/"))["version"_L1].toString();
+    const QString build = jsonOf(m_client->get("/cluster"))["self"_L1].toObject()["version"_L1].toString();
+    QCOMPARE(build.section(u'+', 0, 0), version);
+    QCOMPARE(metrics().value("nesoi_build_info", {{"version", build.toLatin1()}}), 1.0);
 }
 
 // ---- Methods
