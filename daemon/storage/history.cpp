@@ -19,6 +19,7 @@ struct History::Candidate {
     enum Group : quint8 { BeyondLimits, Ordinary, LastText, ProtectedLastText };
 
     quint64 resource; ///< The hashes of its subject and its path.
+    quint64 time;
     quint32 row; ///< Index in m_rows.
     quint32 order = 0; ///< Within its group.
     quint32 age = 0; ///< Number of newer rows of its resource.
@@ -108,7 +109,11 @@ History::Subject History::rank(std::span<Candidate> candidates, qint64 budget) c
             candidate.group = Candidate::BeyondLimits;
         newer = &candidate;
     }
-    std::ranges::sort(candidates, {}, [](const Candidate &one) { return std::tuple(one.group, one.order, ~one.age); });
+    std::sort(candidates.data(), candidates.data() + candidates.size(), [](const Candidate &a, const Candidate &b) {
+        if (a.group != b.group)
+            return a.group < b.group;
+        return a.order != b.order ? a.order < b.order : a.age > b.age;
+    });
 
     qint64 protectedBytes = 0;
     for (auto last = candidates.rbegin(); last != candidates.rend() && last->group == Candidate::LastText; ++last) {
@@ -126,10 +131,11 @@ void History::chooseExcess(qint64 budget)
     std::vector<Candidate> candidates;
     candidates.reserve(m_rows.size());
     for (const Row &row : m_rows)
-        candidates.push_back({.resource = quint64(row.subject) << 32 | row.path, .row = quint32(candidates.size())});
-    std::ranges::sort(candidates, [this](const Candidate &one, const Candidate &other) {
-        return one.resource != other.resource ? one.resource < other.resource
-                                              : m_rows[one.row].time > m_rows[other.row].time;
+        candidates.push_back({.resource = quint64(row.subject) << 32 | row.path,
+                              .time = row.time.ticks,
+                              .row = quint32(candidates.size())});
+    std::sort(candidates.data(), candidates.data() + candidates.size(), [](const Candidate &a, const Candidate &b) {
+        return a.resource != b.resource ? a.resource < b.resource : a.time > b.time;
     });
     std::priority_queue<Subject> subjects;
     for (auto begin = candidates.begin(); begin != candidates.end();) {
