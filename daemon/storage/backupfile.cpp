@@ -5,6 +5,7 @@
 
 #include "storage/database.h"
 #include "storage/descriptor.h"
+#include "storage/format4.h"
 #include "storage/immutablevfs.h"
 #include "storage/orderedlog.h"
 #include "storage/schema.h"
@@ -102,31 +103,6 @@ Result<int, StorageError> checkTables(Database &database)
     return int(*version);
 }
 
-std::optional<StorageError> checkContent(Database &database, int version)
-{
-    const std::optional<QString> damage = database.findDamage();
-    if (!damage)
-        return backupError(database);
-    if (!damage->isEmpty())
-        return damagedBackup(damage->simplified());
-    const std::optional<schema::Meta> meta = schema::readMeta(database, version);
-    if (!meta)
-        return damagedBackup(u"the table meta is not what was written"_s);
-    schema::LogCheck check;
-    Statement row(database.handle(), (schema::selectRowsOf(version) + "ORDER BY seq").constData());
-    int result = row.step();
-    for (; result == SQLITE_ROW; result = row.step()) {
-        const auto record = check.read(row);
-        if (!record)
-            return damagedBackup(record.error());
-        const RecordPointer owner(*record);
-    }
-    if (result != SQLITE_DONE)
-        return backupError(database);
-    const std::optional<QString> finding = check.finish(*meta);
-    return finding ? std::optional(damagedBackup(*finding)) : std::nullopt;
-}
-
 // ---- Writing
 
 StorageError notCopied(const QString &target, const QString &reason)
@@ -189,9 +165,16 @@ std::optional<StorageError> readBackup(const QString &file, const std::function<
     const auto version = checkTables(*database);
     if (!version)
         return version.error();
-    if (auto error = checkContent(*database, *version))
-        return error;
-    return visitInOrder(*database, *version, visit) ? std::nullopt : std::optional(backupError(*database));
+    const std::optional<QString> damage = schema::findDamage(*database, *version);
+    if (!damage)
+        return backupError(*database);
+    if (!damage->isEmpty())
+        return damagedBackup(damage->simplified());
+    if (!visit)
+        return std::nullopt;
+    const bool isRead = *version == 4 ? format4::visitRecords(*database, format4::defaultHistoryBytes, visit)
+                                      : visitInOrder(*database, *version, visit);
+    return isRead ? std::nullopt : std::optional(backupError(*database));
 }
 
 std::optional<StorageError> writeBackup(const QString &dataFile, const QString &target,

@@ -18,8 +18,8 @@ namespace nesoi
 ///
 /// First checks the whole file like a start does, so visit is not called for a damaged one. Then visits all records,
 /// also history and tombstones, but no heartbeats that were replaced. They come in the order of ResourcePath, and
-/// within a path the newest first. visit: returns false to stop, which is no error. The texts of records are not
-/// parsed.
+/// within a path the newest first. visit: returns false to stop, which is no error. If it is empty, the file
+/// is only checked. The texts of records are not parsed.
 ///
 /// Needs a few megabytes of memory, and a temporary file for sorting the paths. Writes nothing to the file or beside
 /// it. file: may be /proc/self/fd/N. It must not be a file that SQLite has open in this process. Errors do not name it.

@@ -3,6 +3,7 @@
 
 #include "storage/datafile.h"
 
+#include "logging.h"
 #include "storage/descriptor.h"
 #include "storage/schema.h"
 
@@ -228,6 +229,33 @@ std::optional<StorageError> inspectWriteAheadLog(const QString &file)
                 u"its write-ahead log %1 is not what was written before frame %2"_s.arg(log.fileName()).arg(number));
     }
     return std::nullopt;
+}
+
+std::optional<StorageError> refuseStrayLog(const QString &file)
+{
+    for (const QString &suffix : {u"-wal"_s, u"-journal"_s}) {
+        if (!QFileInfo::exists(file) && QFileInfo(file + suffix).size() > 0)
+            return StorageError{u"%1 is missing, but %1%2 is there and may have its last writes: put the data file "
+                                "back, or delete %1%2 to start with a new one."_s.arg(file, suffix)};
+    }
+    return std::nullopt;
+}
+
+void hideFromOtherUsers(const QString &file)
+{
+    for (const QString &suffix : {u""_s, u"-wal"_s, u"-shm"_s}) {
+        const QByteArray name = QFile::encodeName(file + suffix);
+        struct stat status = {};
+        if (stat(name.constData(), &status) != 0 || (status.st_mode & S_IRWXO) == 0)
+            continue;
+        const bool isHidden = chmod(name.constData(), S_IRUSR | S_IWUSR) == 0;
+        if (!isHidden)
+            qCWarning(lcStorage, "All users have access to %s, which contains secrets: run chmod 600.",
+                      name.constData());
+        else if (suffix.isEmpty())
+            qCWarning(lcStorage, "All users had access to %s, which contains secrets. Now only its owner has.",
+                      name.constData());
+    }
 }
 
 std::optional<StorageError> createFile(const QString &file,

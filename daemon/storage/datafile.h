@@ -36,6 +36,13 @@ struct StorageError {
 /// like a crash and is treated as one.
 [[nodiscard]] std::optional<StorageError> inspectWriteAheadLog(const QString &file);
 
+/// Refuses a write-ahead log or a journal whose data file is missing. SQLite would write it into a new file.
+[[nodiscard]] std::optional<StorageError> refuseStrayLog(const QString &file);
+
+/// If all users of the machine have access to the data file, as often after a restore, leaves it to its owner alone.
+/// Access for a group alone stays. Logs what it does.
+void hideFromOtherUsers(const QString &file);
+
 /// Creates a file under another name (FILE.new), syncs it, and then renames it. So there is never an incomplete file,
 /// and an existing file is never replaced. fill: writes the content to the file with the given name.
 [[nodiscard]] std::optional<StorageError>

@@ -5,6 +5,7 @@
 
 #include "storage/database.h"
 #include "storage/datafile.h"
+#include "store/hybridclock.h"
 
 #include <QString>
 
@@ -13,11 +14,18 @@
 namespace nesoi
 {
 
-/// Converts a data file of an earlier release to the current schema. First copies it to FILE.formatN, which that
-/// release can open. Logs what it does.
-///
-/// database: has checked the file in a write transaction, and has changed nothing yet. The caller commits that
-/// transaction, so after a crash or an error the file is either as it was or completely converted.
-[[nodiscard]] std::optional<StorageError> migrate(Database &database, const QString &file, int version);
+/// Converts a data file of an earlier release to the current schema.
+struct Migration {
+    QString file;
+    int version = 0; ///< Of its schema.
+    qint64 historyBytes = 0;
+    HybridTime now;
+
+    /// Checks the file, copies it to FILE.formatN for the earlier release, and converts it. Logs what it does.
+    ///
+    /// database: in a write transaction that has changed nothing yet. This function ends it. It is the only one, so
+    /// after a crash or an error the file is either as it was or completely converted.
+    [[nodiscard]] std::optional<StorageError> run(Database &database) const;
+};
 
 } // namespace nesoi

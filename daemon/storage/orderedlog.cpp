@@ -15,10 +15,10 @@ namespace
 /// row has the fields. The numbers are unsigned.
 QByteArray orderedSequences(int version)
 {
-    return "WITH r(seq, time, author, changed_at, replaces, kind, path, client, body, checksum, fields) AS ("
-        + schema::selectRowsOf(version)
-        + ") SELECT seq FROM r ORDER BY replace(path, '/', char(1)), CAST(time AS INTEGER) < 0 DESC, "
-          "CAST(time AS INTEGER) DESC, CAST(author AS INTEGER) < 0 DESC, CAST(author AS INTEGER) DESC, seq DESC";
+    const QByteArray author = version == 4 ? "CAST(origin AS INTEGER)" : "CAST(author AS INTEGER)";
+    return "SELECT seq FROM log ORDER BY replace(path, '/', char(1)), CAST(time AS INTEGER) < 0 DESC, "
+           "CAST(time AS INTEGER) DESC, "
+        + author + " < 0 DESC, " + author + " DESC, seq DESC";
 }
 
 } // namespace

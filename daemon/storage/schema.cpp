@@ -19,6 +19,41 @@ namespace
 
 using namespace Qt::StringLiterals;
 
+// A backup is accepted only if its tables were created by exactly these texts.
+constexpr char tablesOf4[] = R"(
+CREATE TABLE log(
+    seq INTEGER PRIMARY KEY,
+    path TEXT NOT NULL,
+    time INTEGER NOT NULL,
+    origin INTEGER NOT NULL,
+    version INTEGER NOT NULL,
+    kind INTEGER NOT NULL,
+    body TEXT NOT NULL,
+    checksum INTEGER NOT NULL);
+CREATE TABLE meta(key TEXT PRIMARY KEY, value) WITHOUT ROWID;
+CREATE VIEW resource AS
+SELECT path,
+       strftime('%Y-%m-%d %H:%M:%S', (time >> 16) / 1000, 'unixepoch')
+           || printf('.%06d', (time >> 16) % 1000 * 1000 + ((time & 65535) * 1000 >> 16)) AS updated_at,
+       printf('%016x', origin) AS origin,
+       version,
+       body,
+       seq
+FROM (SELECT *, row_number() OVER (PARTITION BY path ORDER BY time DESC, origin < 0 DESC, origin DESC) AS age FROM log)
+WHERE age = 1 AND kind = 1;
+CREATE TABLE mark(
+    origin INTEGER PRIMARY KEY,
+    seen INTEGER NOT NULL,
+    collected INTEGER NOT NULL,
+    checksum INTEGER NOT NULL);
+CREATE TABLE doubt(
+    origin INTEGER PRIMARY KEY,
+    after INTEGER NOT NULL,
+    up_to INTEGER NOT NULL,
+    checksum INTEGER NOT NULL);
+CREATE TABLE member(address TEXT PRIMARY KEY) WITHOUT ROWID;
+CREATE TABLE hook_register(body TEXT NOT NULL, checksum INTEGER NOT NULL);
+)";
 constexpr char tablesOf10[] = R"(
 CREATE TABLE log(
     seq INTEGER PRIMARY KEY,
@@ -107,6 +142,27 @@ MetaValues valuesOf(const Meta &meta, int version)
     return values;
 }
 
+/// Returns the checksum of the table meta in version 4.
+qint64 checksumIn4(MetaValues values)
+{
+    uLong sum = crc32(0, nullptr, 0);
+    for (const char *key : {"node_id", "generation", "last_version", "last_seq", "deleted_rows"})
+        sum = crc(crc(sum, QByteArrayView(key)), quint64(values[key]));
+    return qint64(sum);
+}
+
+/// Returns the checksum of a row in version 4. counter: its column version.
+quint32 checksumIn4(const Row &row, quint64 counter)
+{
+    uLong sum = crc32(0, nullptr, 0);
+    for (const quint64 number : {quint64(row.sequence), row.time.ticks, row.author.value, counter})
+        sum = crc(sum, number);
+    const char kind = char(row.kind);
+    for (const QByteArrayView bytes : {QByteArrayView(&kind, 1), row.path, QByteArrayView("", 1), row.body})
+        sum = crc(sum, bytes);
+    return quint32(sum);
+}
+
 /// The columns of the table checkpoint between hook and others.
 using CheckpointNumbers = std::array<qint64, 8>;
 
@@ -138,12 +194,14 @@ bool upgradeFrom10(Database &database)
 
 QByteArray tablesOf(int version)
 {
+    if (version == 4)
+        return tablesOf4;
     return QByteArray(tablesOf10) + (version == 10 ? "" : addedIn11);
 }
 
 std::optional<StorageError> refuseVersion(const QString &file, qint64 found)
 {
-    if (found == currentVersion || found == 10)
+    if (found == currentVersion || found == 10 || found == 4)
         return std::nullopt;
     if (found > currentVersion)
         return StorageError{
@@ -153,8 +211,9 @@ std::optional<StorageError> refuseVersion(const QString &file, qint64 found)
                 .arg(currentVersion)};
     if (found > 0)
         return StorageError{
-            u"%1 was made by an earlier nesoid: start the nesoid that made this file, export everything "
-            "with its console, and import it into the new node."_s.arg(file)};
+            u"%1 was made by an earlier nesoid that was never released (schema version %2): start that nesoid, "
+            "export everything with its console, and import it into the new node."_s.arg(file)
+                .arg(found)};
     return StorageError{u"%1 has schema version %2, which there never was: restore a backup."_s.arg(file).arg(found)};
 }
 
@@ -180,7 +239,8 @@ std::optional<Meta> readMeta(Database &database, int version)
                        .forgotten = time("history_forgotten"),
                        .forgottenHosts = time("history_forgotten_hosts"),
                        .isCopied = values["history_copied"] != 0};
-    const bool isIntact = stored == valuesOf(meta, version) && checksum == checksumOf(stored);
+    const bool isIntact = version == 4 ? stored.size() == 5 && checksum == checksumIn4(stored)
+                                       : stored == valuesOf(meta, version) && checksum == checksumOf(stored);
     return isIntact && meta.node.value != 0 ? std::optional(meta) : std::nullopt;
 }
 
@@ -231,7 +291,7 @@ std::vector<Checkpoint> readCheckpoints(Database &database)
         const QByteArrayView othersText = row.bytes(othersColumn);
         const std::optional<ResourcePath> hook = ResourcePath::fromRecordText(text);
         const std::optional<LeaderTimes> others = parseLeaderTimes(othersText);
-        if (!hook || !others
+        if (!hook || hook->kind() != ResourcePath::Kind::Hook || !others
             || row.integer(othersColumn + 1) != checksumOf(numbers, text.toByteArray() + othersText.toByteArray()))
             continue;
         const auto &[registeredAt, registeredBy, state, isAccepted, isGivenUp, pendingMs, time, leader] = numbers;
@@ -285,6 +345,8 @@ bool addLastRow(Database &database, qint64 sequence, qint64 max)
 
 QByteArray selectRowsOf(int version)
 {
+    if (version == 4)
+        return "SELECT seq, time, origin, time, 0, kind, path, '', body, checksum, NULL, version FROM log ";
     return version == 10 ? QByteArray(selectRows).replace("fields", "NULL") : QByteArray(selectRows);
 }
 
@@ -365,7 +427,8 @@ Result<Record *, QString> LogCheck::read(const Statement &statement)
         const QByteArray path = row.path.first(std::min(row.path.size(), maxShown)).toByteArray();
         return u"row %1, %2"_s.arg(row.sequence).arg(QString::fromLatin1(path.toPercentEncoding("/")));
     };
-    if (checksumOf(row) != row.checksum || row.sequence <= m_lastSequence)
+    const quint32 checksum = m_version == 4 ? checksumIn4(row, quint64(statement.integer(11))) : checksumOf(row);
+    if (checksum != row.checksum || row.sequence <= m_lastSequence)
         return QString(where() + u", is not what was written"_s);
     Record *record = toRecord(row);
     if (!record)
@@ -381,6 +444,25 @@ std::optional<QString> LogCheck::finish(const Meta &meta)
     if (m_lastSequence - m_rows != meta.deletedRows)
         return u"rows of the log are missing"_s;
     return std::nullopt;
+}
+
+std::optional<QString> findDamage(Database &database, int version)
+{
+    if (std::optional<QString> damage = database.findDamage(); !damage || !damage->isEmpty())
+        return damage;
+    const std::optional<Meta> meta = readMeta(database, version);
+    if (!meta)
+        return u"the table meta is not what was written"_s;
+    LogCheck check(version);
+    Statement row(database.handle(), (selectRowsOf(version) + "ORDER BY seq").constData());
+    int result = row.step();
+    for (; result == SQLITE_ROW; result = row.step()) {
+        const auto record = check.read(row);
+        if (!record)
+            return record.error();
+        const RecordPointer owner(*record);
+    }
+    return result == SQLITE_DONE ? std::optional(check.finish(*meta).value_or(QString())) : std::nullopt;
 }
 
 } // namespace nesoi::schema

@@ -76,7 +76,8 @@ struct Row {
 /// Selects whole rows for readRow(). A condition or an order can follow.
 inline constexpr char selectRows[]
     = "SELECT seq, time, author, changed_at, replaces, kind, path, client, body, checksum, fields FROM log ";
-/// The same for any version that this program accepts.
+/// The same for any version that this program accepts. Version 4 has no changedAt and no replaces (format4.h), and one
+/// more column at the end.
 [[nodiscard]] QByteArray selectRowsOf(int version);
 /// Inserts the row of bindRow().
 inline constexpr char insertRow[] = "INSERT INTO log VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)";
@@ -94,6 +95,11 @@ void bindRow(Statement &statement, const Row &row);
 class LogCheck
 {
 public:
+    explicit LogCheck(int version)
+        : m_version(version)
+    {
+    }
+
     /// Returns the record in the next row, which is not shared yet, or what is wrong with the row.
     [[nodiscard]] Result<Record *, QString> read(const Statement &statement);
     /// Returns what is wrong with the log as a whole, after its last row.
@@ -101,8 +107,12 @@ public:
     [[nodiscard]] qint64 lastSequence() const { return m_lastSequence; } ///< After finish(): also of deleted rows.
 
 private:
+    int m_version;
     qint64 m_lastSequence = 0;
     qint64 m_rows = 0;
 };
+
+/// Checks the structure of a file, the table meta and all rows. Returns like Database::findDamage().
+[[nodiscard]] std::optional<QString> findDamage(Database &database, int version);
 
 } // namespace nesoi::schema

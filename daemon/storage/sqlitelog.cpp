@@ -136,6 +136,7 @@ NodeId randomNodeId()
 struct SqliteLog::Private {
     [[nodiscard]] std::optional<StorageError> openExisting(const QByteArray &vfs);
     [[nodiscard]] std::optional<StorageError> readVersion();
+    [[nodiscard]] std::optional<StorageError> migrate(const Settings &settings);
     [[nodiscard]] std::optional<StorageError> read(const Settings &settings, const Loader &loader);
     [[nodiscard]] std::optional<StorageError> readMeta(const Settings &settings);
     [[nodiscard]] std::optional<StorageError> readRows(LoadedRecords &records);
@@ -165,7 +166,7 @@ struct SqliteLog::Private {
     Statement insertStatement;
     Statement deleteStatement;
 
-    int version = 0; // Of the schema, when the file was opened.
+    int version = 0; // Of the schema.
     schema::Meta meta;
     std::vector<quint64> lastRows;
     qint64 lastSequence = 0;
@@ -198,21 +199,22 @@ Result<std::unique_ptr<SqliteLog>, StorageError> SqliteLog::open(const Settings 
         return lock.error();
     d.lock = *std::move(lock);
 
-    std::optional<StorageError> error;
-    if (!QFileInfo::exists(d.file))
+    std::optional<StorageError> error = refuseStrayLog(d.file);
+    if (!error && !QFileInfo::exists(d.file))
         error = createFile(d.file, [&](const QString &name) { return fillNew(name, settings.vfs); });
     if (!error)
         error = d.openExisting(settings.vfs);
+    if (!error && d.version != schema::currentVersion)
+        error = d.migrate(settings);
     if (!error)
         error = d.read(settings, loader);
-    if (!error && d.version != schema::currentVersion)
-        error = migrate(*d.database, d.file, d.version);
     if (!error)
         error = d.commitStart(settings.now);
     if (error) {
         d.leaveNoTrace();
         return *error;
     }
+    hideFromOtherUsers(d.file);
     return log;
 }
 
@@ -225,6 +227,8 @@ Result<SqliteLog::CheckReport, StorageError> SqliteLog::check(const Settings &se
         return systemError(ENOENT, d.file);
     if (access(QFile::encodeName(folder).constData(), R_OK | W_OK | X_OK) != 0)
         return systemError(errno, d.file);
+    if (const auto error = refuseStrayLog(d.file))
+        return *error;
     if (!QFileInfo::exists(d.file))
         return CheckReport{};
 
@@ -291,6 +295,15 @@ std::optional<StorageError> SqliteLog::Private::readVersion()
     return schema::refuseVersion(file, version);
 }
 
+std::optional<StorageError> SqliteLog::Private::migrate(const Settings &settings)
+{
+    if (auto refusal = readMeta(settings))
+        return refusal;
+    if (auto error = Migration{file, version, settings.historyBytes, settings.now}.run(*database))
+        return error;
+    return database->run("BEGIN IMMEDIATE") ? readVersion() : database->readError();
+}
+
 /// Reads everything. Other threads load the records and check the file's structure meanwhile.
 std::optional<StorageError> SqliteLog::Private::read(const Settings &settings, const Loader &loader)
 {
@@ -328,7 +341,7 @@ std::optional<StorageError> SqliteLog::Private::readMeta(const Settings &setting
 std::optional<StorageError> SqliteLog::Private::readRows(LoadedRecords &records)
 {
     LoadedRecords::Block block;
-    schema::LogCheck check;
+    schema::LogCheck check(version);
     Statement row(database->handle(), (schema::selectRowsOf(version) + "ORDER BY seq").constData());
     int result = row.step();
     for (; result == SQLITE_ROW; result = row.step()) {

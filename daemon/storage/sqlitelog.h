@@ -34,7 +34,7 @@ namespace nesoi
 /// Invariants:
 ///  1. Records of a successful append() are on disk (WAL, synchronous=FULL): they survive kill -9 and power loss.
 ///  2. After a failed append(), none of its records is there after a restart.
-///  3. If open() refuses a file, it has not changed it.
+///  3. If open() refuses a file, it has not changed its content. If it fails otherwise, the file may be migrated.
 class SqliteLog
 {
 public:

@@ -84,6 +84,7 @@ bool onlyRefreshes(const WriteRequest &request, const Store &store)
 std::vector<RecordPointer> tokensIn(const Store &store)
 {
     std::vector<RecordPointer> tokens = store.members(ResourcePath::tokens(), {}).records;
+    std::ranges::copy(store.unknownRecords(ResourceKind::UnknownBelowTokens), std::back_inserter(tokens));
     std::ranges::copy_if(store.tombstones(), std::back_inserter(tokens),
                          [](const RecordPointer &tombstone) { return tombstone->traits().needsClusterKey; });
     return tokens;

@@ -3,6 +3,8 @@
 
 #include "faultyvfs.h"
 
+#include <csignal>
+
 namespace nesoi
 {
 
@@ -127,7 +129,8 @@ int FaultyVfs::verdict(Call call)
 {
     if ((m_kinds & call) == 0)
         return SQLITE_OK;
-    return m_calls++ < m_allowed ? SQLITE_OK : int(m_result);
+    const int result = m_calls++ < m_allowed ? SQLITE_OK : int(m_result);
+    return result == killsProcess ? std::raise(SIGKILL) : result;
 }
 
 } // namespace nesoi

@@ -27,6 +27,7 @@ public:
 
     /// After this many more calls of these kinds, all fail with this result until heal().
     void failAfter(int calls, unsigned kinds, int result);
+    static constexpr int killsProcess = -1; ///< A result for failAfter(): the call ends the process with SIGKILL.
     void heal();
     [[nodiscard]] int calls() const { return m_calls; } ///< Number of calls of these kinds since failAfter().
 

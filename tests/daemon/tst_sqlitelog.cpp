@@ -20,6 +20,7 @@
 #include <fcntl.h>
 #include <sqlite3.h>
 #include <sys/mount.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -220,6 +221,33 @@ private Q_SLOTS:
         QVERIFY2(log.ok(), qPrintable(log.sentence()));
         QVERIFY(!QFile::exists(m_file + u".new"_s));
         QVERIFY(!QFile::exists(m_file + u".new-journal"_s));
+    }
+
+    void aWriteAheadLogWithoutItsFileIsRefused()
+    {
+        OpenLog log({.file = m_file});
+        QVERIFY(log.put("/app/a"));
+        const QTemporaryDir crash(scratch());
+        const QString copy = copyTo(crash);
+        QVERIFY(QFile::remove(copy));
+        const auto before = snapshot(crash.path());
+        QVERIFY(OpenLog({.file = copy}).sentence().contains(u"is missing, but "_s + copy + u"-wal"_s));
+        QVERIFY(!SqliteLog::check({.file = copy}));
+        QVERIFY(snapshot(crash.path()) == before);
+    }
+
+    void otherUsersLoseTheirAccessButAGroupDoesNot()
+    {
+        QVERIFY(OpenLog({.file = m_file}).ok());
+        for (const auto &[before, after] : {std::pair(0644U, 0600U), std::pair(0640U, 0640U)}) {
+            QCOMPARE(chmod(qPrintable(m_file), before), 0);
+            OpenLog log({.file = m_file});
+            for (const QString &suffix : {u""_s, u"-wal"_s, u"-shm"_s}) {
+                struct stat status = {};
+                QCOMPARE(stat(qPrintable(m_file + suffix), &status), 0);
+                QCOMPARE(status.st_mode & 0777, after);
+            }
+        }
     }
 
     void aFolderThatIsNotThereIsNamed()
@@ -661,9 +689,7 @@ private Q_SLOTS:
         QTest::newRow("newer") << ""_ba << versionStatement(schema::currentVersion + 1) << u"made by a newer nesoid"_s;
         for (const int version : {1, 9})
             QTest::addRow("version %d", version)
-                << ""_ba << versionStatement(version)
-                << u" was made by an earlier nesoid: start the nesoid that made this file, export everything with its "
-                   "console, and import it into the new node."_s;
+                << ""_ba << versionStatement(version) << u" was made by an earlier nesoid that was never released"_s;
         QTest::newRow("no tables") << ""_ba << versionStatement(schema::currentVersion) << u"is damaged"_s;
     }
     void aFileThatIsNoDataFileIsRefusedAndStaysAsItIs()

@@ -658,6 +658,21 @@ private Q_SLOTS:
         QCOMPARE(rowsIn(m_log), QByteArrayList{"/app/a 5 " + fields});
     }
 
+    void unknownKindsAreKeptButThoseOfTokensNeedAKey()
+    {
+        {
+            Fixture node(withKey());
+            node.writer->start();
+            QVERIFY(isStoredBy(&Writer::merge, node,
+                               {versionOf("/locks/a", 4), versionOf("/locks/a", 5, "why"),
+                                versionOf("/app/a/notes/n", 6), versionOf("/tokens/t/revoked/x", 7)}));
+        }
+        const QByteArrayList others{"/locks/a 4 ", "/locks/a 5 why", "/app/a/notes/n 6 "};
+        QCOMPARE(rowsIn(withKey()), others + QByteArrayList{"/tokens/t/revoked/x 7 "});
+        QVERIFY(Fixture(withoutKey()).writer);
+        QCOMPARE(rowsIn(m_log), others);
+    }
+
     void addedHistoryIsStoredOnceAndNeverCurrent()
     {
         const std::vector versions{versionOf("/app/a", 3), versionOf("/app/a", 2),   versionOf("/app/a", 2),
