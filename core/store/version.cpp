@@ -14,6 +14,9 @@ namespace nesoi
 namespace
 {
 
+/// Record::replaces of a migrated version that has replaced something at an unknown time.
+constexpr HybridTime unknownReplaced{1};
+
 void markOverwritten(std::span<Version> versions, HybridTime current)
 {
     const Version *winner = nullptr; // The last version that was reached.
@@ -26,7 +29,7 @@ void markOverwritten(std::span<Version> versions, HybridTime current)
             version.isCurrent = !winner;
             winner = &version;
             next = version.record->replaces;
-            if (next == HybridTime())
+            if (next <= unknownReplaced)
                 return;
         } else {
             const bool isRepeated = winner && winner->textHash == version.textHash;
@@ -54,17 +57,34 @@ void relateVersions(std::span<Version> versions, HybridTime current)
         const auto older = versions.subspan(size_t(version - versions.begin()) + 1);
         const HybridTime replaces = version->record->replaces;
         // If it is unknown what a version replaced, this was probably the one before it.
-        const auto replaced = replaces == HybridTime()
+        const auto replaced = replaces <= unknownReplaced
             ? older.begin()
             : std::ranges::find(older, replaces, [](const Version &other) { return other.record->time; });
         const bool isKnown = replaced != older.end();
         const bool existed = isKnown ? !replaced->record->isTombstone() : replaces != HybridTime();
         version->replaces = isKnown ? std::optional(replaced->record->version()) : std::nullopt;
+        version->followsGap = !isKnown && replaces != HybridTime();
         version->event = version->record->isTombstone() ? Version::Event::Deleted
             : existed                                   ? Version::Event::Replaced
                                                         : Version::Event::Created;
     }
     markOverwritten(versions, current);
+}
+
+PreviousVersion findPrevious(std::span<const Version> versions)
+{
+    const auto current = std::ranges::find(versions, true, &Version::isCurrent);
+    if (current == versions.end())
+        return {.isMissing = !versions.empty()};
+    for (auto version = current; version->replaces || version->followsGap;) {
+        version = std::ranges::find(version + 1, versions.end(), version->replaces,
+                                    [](const Version &other) { return std::optional(other.record->version()); });
+        if (version == versions.end())
+            return {.isMissing = true};
+        if (!version->record->isTombstone() && version->textHash != current->textHash)
+            return {.version = &*version};
+    }
+    return {};
 }
 
 } // namespace nesoi

@@ -23,6 +23,7 @@ struct Version {
     enum class Event : quint8 { Created, Replaced, Deleted };
     Event event = Event::Created;
     std::optional<RecordVersion> replaces{}; ///< Nothing if there was none, or if it is unknown.
+    bool followsGap = false; ///< It has replaced a version that is not known.
     bool isCurrent = false;
     bool isOverwritten = false; ///< A newer change was made without knowing this one: a lost update.
 };
@@ -39,5 +40,15 @@ struct Version {
 /// marked as overwritten: if the winner has the same text, a client has just repeated its request; and a reaped host
 /// may come back.
 void relateVersions(std::span<Version> versions, HybridTime current);
+
+/// The result of findPrevious().
+struct PreviousVersion {
+    const Version *version = nullptr; ///< Null if there is none, or if it is missing.
+    bool isMissing = false; ///< A version that may be the previous one is not known.
+};
+
+/// Finds the last text that differs from the current one. So a client that has written the same again does not hide the
+/// previous text. versions: of one resource, the newest first, after relateVersions().
+[[nodiscard]] PreviousVersion findPrevious(std::span<const Version> versions);
 
 } // namespace nesoi

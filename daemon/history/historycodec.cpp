@@ -13,7 +13,7 @@ namespace nesoi
 namespace
 {
 
-enum class RequestType : quint8 { Find = 1, Read = 2 };
+enum class RequestType : quint8 { Find = 1, Read = 2, Scan = 3, ReadRows = 4 };
 
 constexpr size_t maxPaths = 64;
 constexpr quint64 maxVersionCount = 10'000;
@@ -23,6 +23,7 @@ constexpr qsizetype maxBodySize = qsizetype(1) << 31;
 // Minimum sizes of one item.
 constexpr qsizetype minNameSize = 1 + 8 + 8;
 constexpr qsizetype minVersionSize = 1 + 8 + 8 + 8 + 1 + 1 + 1 + 8;
+constexpr qsizetype minRowSize = 1 + 1 + 8 + 8 + 8 + 1;
 
 void put(Encoder &out, const RecordVersion &version)
 {
@@ -107,6 +108,54 @@ Version getVersion(Decoder &in)
     return {.record = record, .size = size, .textHash = in.fixed64()};
 }
 
+bool getFlag(Decoder &in)
+{
+    const quint8 value = in.byte();
+    if (value > 1)
+        in.fail();
+    return value == 1;
+}
+
+void put(Encoder &out, const ScanRequest &request)
+{
+    out.varint(request.after);
+    out.fixed64(request.filter.after.ticks);
+    out.sized(request.filter.firstPath);
+    out.sized(request.filter.lastPath);
+    out.sized(request.filter.bits);
+}
+
+ScanRequest getScanRequest(Decoder &in)
+{
+    const quint64 after = in.number();
+    return {.filter = {.after = {in.fixed64()},
+                       .firstPath = in.sized(maxPathSize).toByteArray(),
+                       .lastPath = in.sized(maxPathSize).toByteArray(),
+                       .bits = in.sized(maxFilterBytes).toByteArray()},
+            .after = after};
+}
+
+void put(Encoder &out, const VersionRow &row)
+{
+    out.sized(row.path);
+    put(out, row.version);
+    out.fixed64(row.replaces.ticks);
+    out.byte(row.isTombstone ? 1 : 0);
+    out.varint(row.sequence);
+}
+
+VersionRow getVersionRow(Decoder &in)
+{
+    VersionRow row{.path = in.sized(maxPathSize).toByteArray(),
+                   .version = getRecordVersion(in),
+                   .replaces = {in.fixed64()},
+                   .isTombstone = getFlag(in),
+                   .sequence = in.number()};
+    if (row.sequence == 0 || row.replaces >= row.version.time)
+        in.fail();
+    return row;
+}
+
 template <typename Items>
 std::optional<Items> complete(const Decoder &in, Items items)
 {
@@ -122,6 +171,18 @@ QByteArray encode(const HistoryRequest &request, quint64 cluster)
     if (const auto *query = std::get_if<HistoryQuery>(&request)) {
         out.byte(quint8(RequestType::Find));
         put(out, *query);
+        return out.take();
+    }
+    if (const auto *scan = std::get_if<ScanRequest>(&request)) {
+        out.byte(quint8(RequestType::Scan));
+        put(out, *scan);
+        return out.take();
+    }
+    if (const auto *sequences = std::get_if<std::vector<quint64>>(&request)) {
+        out.byte(quint8(RequestType::ReadRows));
+        out.varint(sequences->size());
+        for (const quint64 sequence : *sequences)
+            out.varint(sequence);
         return out.take();
     }
     const auto &names = std::get<std::vector<VersionName>>(request);
@@ -145,6 +206,14 @@ std::optional<HistoryRequest> decodeHistoryRequest(QByteArrayView bytes, quint64
     case RequestType::Read: {
         HistoryRequest names = in.list(minNameSize, getName);
         return complete(in, std::move(names));
+    }
+    case RequestType::Scan: {
+        HistoryRequest scan = getScanRequest(in);
+        return in.failed() ? std::nullopt : std::optional(std::move(scan));
+    }
+    case RequestType::ReadRows: {
+        HistoryRequest sequences = in.list(1, [](Decoder &from) { return from.number(); });
+        return in.failed() ? std::nullopt : std::optional(std::move(sequences));
     }
     }
     return std::nullopt;
@@ -180,6 +249,57 @@ std::optional<std::vector<RecordPointer>> decodeRecords(QByteArrayView bytes)
     Decoder in(bytes);
     auto records = in.list(minRecordSize, [](Decoder &from) { return decodeRecord(from, maxBodySize); });
     return complete(in, std::move(records));
+}
+
+QByteArray encode(const ScanResponse &response)
+{
+    const auto &[page, bounds] = response;
+    Encoder out;
+    for (const HybridTime time : {bounds.since, bounds.oldest, bounds.forgotten, bounds.forgottenHosts})
+        out.fixed64(time.ticks);
+    out.byte(bounds.isCopied ? 1 : 0);
+    out.varint(page.reached);
+    out.varint(page.last);
+    out.varint(page.rows.size());
+    for (const VersionRow &row : page.rows)
+        put(out, row);
+    return out.take();
+}
+
+std::optional<ScanResponse> decodeScanResponse(QByteArrayView bytes)
+{
+    Decoder in(bytes);
+    ScanResponse response;
+    auto &[page, bounds] = response;
+    for (HybridTime *time : {&bounds.since, &bounds.oldest, &bounds.forgotten, &bounds.forgottenHosts}) {
+        *time = {in.fixed64()};
+        if (*time > HybridTime::max)
+            in.fail();
+    }
+    bounds.isCopied = getFlag(in);
+    page.reached = in.number();
+    page.last = in.number();
+    page.rows = in.list(minRowSize, getVersionRow);
+    return in.failed() ? std::nullopt : std::optional(std::move(response));
+}
+
+QByteArray encodeRows(const std::vector<RecordPointer> &records)
+{
+    Encoder out;
+    out.varint(records.size());
+    for (const RecordPointer &record : records)
+        encodeRecordList(out, record ? std::vector{record} : std::vector<RecordPointer>(), WireFormat::V3);
+    return out.take();
+}
+
+std::optional<std::vector<RecordPointer>> decodeRows(QByteArrayView bytes)
+{
+    Decoder in(bytes);
+    auto records = in.list(1, [](Decoder &from) {
+        const std::vector<RecordPointer> one = decodeRecordList(from, maxBodySize, WireFormat::V3).records;
+        return one.empty() ? RecordPointer() : one.front();
+    });
+    return in.failed() ? std::nullopt : std::optional(std::move(records));
 }
 
 } // namespace nesoi

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "storage/historybounds.h"
 #include "storage/historyreader.h"
 #include "store/version.h"
 
@@ -17,10 +18,25 @@ namespace nesoi
 {
 
 // Requests about the history that members send each other, and their responses (docs/wire-format.md). The decoders
-// check everything and return nothing if the input is malformed.
+// check everything and return nothing if the input is malformed. Later versions may append to a ScanRequest, to a list
+// of rows, and to their responses.
 
-/// A search for versions, or the names of versions whose texts are needed.
-using HistoryRequest = std::variant<HistoryQuery, std::vector<VersionName>>;
+/// The arguments of HistoryReader::scan().
+struct ScanRequest {
+    RowFilter filter;
+    quint64 after = 0;
+
+    bool operator==(const ScanRequest &) const = default;
+};
+constexpr qsizetype maxFilterBytes = 32 * 1024; ///< Of RowFilter::bits.
+
+struct ScanResponse {
+    RowPage page;
+    HistoryBounds bounds;
+};
+
+/// The argument of HistoryReader's find(), read(), scan() or readRows(). Release 0.1.0 knows only the first two.
+using HistoryRequest = std::variant<HistoryQuery, std::vector<VersionName>, ScanRequest, std::vector<quint64>>;
 
 /// cluster: clusterHash().
 [[nodiscard]] QByteArray encode(const HistoryRequest &request, quint64 cluster);
@@ -31,5 +47,12 @@ using HistoryRequest = std::variant<HistoryQuery, std::vector<VersionName>>;
 
 [[nodiscard]] QByteArray encode(const std::vector<RecordPointer> &records);
 [[nodiscard]] std::optional<std::vector<RecordPointer>> decodeRecords(QByteArrayView bytes);
+
+[[nodiscard]] QByteArray encode(const ScanResponse &response);
+[[nodiscard]] std::optional<ScanResponse> decodeScanResponse(QByteArrayView bytes);
+
+/// Encodes the result of HistoryReader::readRows().
+[[nodiscard]] QByteArray encodeRows(const std::vector<RecordPointer> &records);
+[[nodiscard]] std::optional<std::vector<RecordPointer>> decodeRows(QByteArrayView bytes);
 
 } // namespace nesoi

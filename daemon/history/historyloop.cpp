@@ -4,10 +4,12 @@
 #include "history/historyloop.h"
 
 #include "gossip/gossipservice.h"
-#include "gossip/wirecodec.h"
-#include "hooks/checkpoint.h"
+#include "history/stateprinter.h"
+#include "history/statesearch.h"
+#include "storage/writer.h"
 
 #include <algorithm>
+#include <iterator>
 #include <memory>
 #include <set>
 #include <tuple>
@@ -19,10 +21,7 @@ namespace nesoi
 namespace
 {
 
-constexpr size_t maxAskedMembers = 8;
 constexpr int historyTimeoutMs = 1000;
-constexpr qint64 maxHistoryBytes = 128 * 1024 * 1024;
-constexpr int historyIdleMs = 60'000;
 
 Problem unreadableHistory(const StorageError &error)
 {
@@ -31,123 +30,127 @@ Problem unreadableHistory(const StorageError &error)
 
 } // namespace
 
-HistoryLoop::HistoryLoop(QString dataFile, const Store &store, const GossipService &gossip, PeerSecurity &security)
-    : m_dataFile(std::move(dataFile))
-    , m_store(store)
-    , m_gossip(gossip)
-    , m_cluster(clusterHash(gossip.view()->cluster))
-    , m_client(security, this)
-    , m_idle(this)
+HistoryLoop::HistoryLoop(QString dataFile, const Store &store, const GossipService &gossip, PeerSecurity &security,
+                         Writer &writer, std::atomic<bool> &isCopied)
+    : m_access(std::move(dataFile), store, gossip, security, writer, this)
+    , m_copier(m_access, isCopied, this)
 {
-    m_idle.setSingleShot(true);
-    m_idle.setInterval(historyIdleMs);
-    connect(&m_idle, &QTimer::timeout, this, [this] { m_reader.reset(); });
 }
 
-Result<HistoryReader *, StorageError> HistoryLoop::reader()
+void HistoryLoop::rebuild(const StateQuery &query, const std::shared_ptr<void> &reservation,
+                          const std::function<void(HistoryService::Rebuilt &&)> &answer)
 {
-    m_idle.start();
-    if (!m_reader) {
-        auto opened = HistoryReader::open(m_dataFile);
-        if (!opened)
-            return opened.error();
-        m_reader = *std::move(opened);
-    }
-    return &*m_reader;
+    const auto print = [this, query, reservation, answer](Result<std::shared_ptr<StatePlan>, Problem> &&plan) {
+        if (!plan)
+            return answer(plan.error());
+        const auto printer = std::make_shared<StatePrinter>(query, *plan, m_access.gossip.view()->cluster, reservation);
+        printer->print([printer, answer](std::optional<StatePart> &&first) {
+            if (first)
+                answer(RebuiltState{*std::move(first), printer});
+            else
+                answer(Problem{503, "incomplete", "Some versions could not be read: try again."});
+        });
+    };
+    std::make_shared<StateSearch>(m_access, query, print)->start();
 }
 
 void HistoryLoop::find(const HistoryQuery &query, const std::function<void(HistoryService::Found &&)> &answer)
 {
     HistoryQuery wider = query;
     ++wider.limit; // To find out whether there are more.
-    const auto reader = this->reader();
+    const auto reader = m_access.reader();
     auto found = reader ? (*reader)->find(wider) : reader.error();
     if (!found)
         return answer(unreadableHistory(found.error()));
-    askMembers(wider, [this, query, answer, versions = *std::move(found)](std::vector<QByteArray> &&responses) mutable {
-        for (const QByteArray &response : responses) {
+    askMembers(wider, [this, query, answer, versions = *std::move(found)](Responses &&responses) mutable {
+        for (const QByteArray &response : responses.contents) {
             if (auto others = decodeVersions(response))
                 std::ranges::move(*others, std::back_inserter(versions));
         }
-        answer(merge(query, std::move(versions)));
+        HistoryPage page = merge(query, std::move(versions));
+        page.hasSilentMembers = responses.hasSilentMembers;
+        answer(std::move(page));
     });
 }
 
-void HistoryLoop::read(const std::vector<VersionName> &versions,
-                       const std::function<void(HistoryService::Texts &&)> &answer)
+void HistoryLoop::read(const VersionName &version, const std::function<void(HistoryService::Text &&)> &answer)
 {
-    const auto reader = this->reader();
-    auto found = reader ? (*reader)->read(versions) : reader.error();
+    const auto reader = m_access.reader();
+    const auto found = reader ? (*reader)->read({&version, 1}) : reader.error();
     if (!found)
         return answer(unreadableHistory(found.error()));
-    std::set<VersionName> missing(versions.begin(), versions.end());
-    for (const RecordPointer &record : *found)
-        missing.erase({record->path(), record->version()});
-    if (missing.empty())
-        return answer(*std::move(found));
-    const auto add = [answer, missing, records = *std::move(found)](std::vector<QByteArray> &&responses) mutable {
-        for (const QByteArray &response : responses) {
+    if (!found->empty())
+        return answer(HistoryText{.record = found->front()});
+    askMembers(std::vector{version}, [answer, version](Responses &&responses) {
+        HistoryText text{.hasSilentMembers = responses.hasSilentMembers};
+        for (const QByteArray &response : responses.contents) {
             for (const RecordPointer &record : decodeRecords(response).value_or(std::vector<RecordPointer>())) {
-                if (missing.erase({record->path(), record->version()}) > 0)
-                    records.push_back(record);
+                if (VersionName{record->path(), record->version()} == version)
+                    text.record = record;
             }
         }
-        answer(std::move(records));
-    };
-    askMembers(std::vector(missing.begin(), missing.end()), add);
+        answer(std::move(text));
+    });
 }
 
 std::optional<QByteArray> HistoryLoop::respondToPeer(const QByteArray &request)
 {
-    const auto decoded = decodeHistoryRequest(request, m_cluster);
-    const auto reader = decoded ? this->reader() : StorageError();
+    const auto decoded = decodeHistoryRequest(request, m_access.cluster);
+    const auto reader = decoded ? m_access.reader() : StorageError();
     if (!reader)
         return std::nullopt;
     if (const auto *query = std::get_if<HistoryQuery>(&*decoded)) {
         const auto versions = (*reader)->find(*query);
         return versions ? std::optional(encode(*versions)) : std::nullopt;
     }
+    if (const auto *scan = std::get_if<ScanRequest>(&*decoded)) {
+        auto page = (*reader)->scan(scan->filter, scan->after);
+        if (!page)
+            return std::nullopt;
+        return encode(ScanResponse{*std::move(page), m_access.writer.historyBounds()});
+    }
+    if (const auto *sequences = std::get_if<std::vector<quint64>>(&*decoded)) {
+        const auto records = (*reader)->readRows(*sequences);
+        return records ? std::optional(encodeRows(*records)) : std::nullopt;
+    }
     const auto records = (*reader)->read(std::get<std::vector<VersionName>>(*decoded));
     return records ? std::optional(encode(*records)) : std::nullopt;
 }
 
-/// Sends a request to other live members. received: called once, with the responses that have arrived in time.
-void HistoryLoop::askMembers(const HistoryRequest &request, std::function<void(std::vector<QByteArray> &&)> received)
+/// Sends a request to some other members. received: called once, with the responses that have arrived in time.
+void HistoryLoop::askMembers(const HistoryRequest &request, std::function<void(Responses &&)> received)
 {
-    const std::shared_ptr<const ClusterView> view = m_gossip.view();
-    std::vector<Member> members = CheckpointSchedule::liveOthers(view->members, view->self);
-    members.resize(std::min(members.size(), maxAskedMembers));
+    auto [members, dead] = m_access.members();
+    members.resize(std::min(members.size(), HistoryAccess::maxAskedMembers));
     struct Collected {
-        std::vector<QByteArray> responses;
+        Responses responses;
         size_t outstanding;
     };
-    const auto collected = std::make_shared<Collected>(Collected{{}, members.size() + 1});
+    const auto collected
+        = std::make_shared<Collected>(Collected{{.hasSilentMembers = !dead.empty()}, members.size() + 1});
     const auto endOne = [collected, received = std::move(received)] {
         if (--collected->outstanding == 0)
             received(std::move(collected->responses));
     };
-    const QByteArray content = encode(request, m_cluster);
     for (const Member &member : members) {
-        m_client.send({.member = member.address,
-                       .path = "/cluster/history",
-                       .content = content,
-                       .timeoutMs = historyTimeoutMs,
-                       .maxResponseBytes = maxHistoryBytes},
-                      [collected, endOne](Result<QByteArray, QString> &&response) {
-                          if (response)
-                              collected->responses.push_back(*std::move(response));
-                          endOne();
-                      });
+        m_access.ask(member, request, historyTimeoutMs, [collected, endOne](std::optional<QByteArray> &&response) {
+            if (response)
+                collected->responses.contents.push_back(*std::move(response));
+            else
+                collected->responses.hasSilentMembers = true;
+            endOne();
+        });
     }
     endOne();
 }
 
 HistoryPage HistoryLoop::merge(const HistoryQuery &query, std::vector<Version> &&versions) const
 {
-    // By path, the newest first. Of the same version from several members, one that knows what it replaced comes first.
+    // By path, the newest first. Of the same version from several members, one that knows most about what it replaced
+    // comes first.
     const auto rank = [](const Version &version) {
         const Record &record = *version.record;
-        return std::tuple(record.pathText(), ~record.time.ticks, ~record.author.value, record.replaces == HybridTime());
+        return std::tuple(record.pathText(), ~record.time.ticks, ~record.author.value, ~record.replaces.ticks);
     };
     std::ranges::sort(versions, {}, rank);
     const auto isSame = [](const Version &left, const Version &right) {
@@ -161,13 +164,10 @@ HistoryPage HistoryLoop::merge(const HistoryQuery &query, std::vector<Version> &
         const auto end = std::find_if(begin, versions.end(), [&](const Version &version) {
             return version.record->pathText() != begin->record->pathText();
         });
-        if (!query.at)
-            relate({begin, end});
-        std::move(begin, query.at ? begin + 1 : end, std::back_inserter(page.versions));
+        relate({begin, end});
+        std::move(begin, end, std::back_inserter(page.versions));
         begin = end;
     }
-    if (query.at)
-        return page;
 
     if (query.before)
         std::erase_if(page.versions,
@@ -184,7 +184,7 @@ HistoryPage HistoryLoop::merge(const HistoryQuery &query, std::vector<Version> &
 void HistoryLoop::relate(std::span<Version> versions) const
 {
     const Record &newest = *versions.front().record;
-    const RecordPointer current = m_store.findIncludingTombstone(newest.path());
+    const RecordPointer current = m_access.store.findIncludingTombstone(newest.path());
     // Another member may have a newer version that has not arrived here yet.
     relateVersions(versions, current && current->version() >= newest.version() ? current->changedAt : newest.time);
 }

@@ -3,15 +3,18 @@
 
 #pragma once
 
-#include "gossip/peerclient.h"
+#include "history/historyaccess.h"
 #include "history/historycodec.h"
+#include "history/historycopier.h"
 #include "history/historyservice.h"
 
 #include <QObject>
-#include <QTimer>
 
+#include <atomic>
 #include <functional>
+#include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace nesoi
@@ -23,25 +26,28 @@ class HistoryLoop : public QObject
     Q_OBJECT
 
 public:
-    HistoryLoop(QString dataFile, const Store &store, const GossipService &gossip, PeerSecurity &security);
+    HistoryLoop(QString dataFile, const Store &store, const GossipService &gossip, PeerSecurity &security,
+                Writer &writer, std::atomic<bool> &isCopied);
 
+    void start() { m_copier.start(); }
+    /// reservation: destroyed when the state needs no memory any more.
+    void rebuild(const StateQuery &query, const std::shared_ptr<void> &reservation,
+                 const std::function<void(HistoryService::Rebuilt &&)> &answer);
     void find(const HistoryQuery &query, const std::function<void(HistoryService::Found &&)> &answer);
-    void read(const std::vector<VersionName> &versions, const std::function<void(HistoryService::Texts &&)> &answer);
+    void read(const VersionName &version, const std::function<void(HistoryService::Text &&)> &answer);
     [[nodiscard]] std::optional<QByteArray> respondToPeer(const QByteArray &request);
 
 private:
-    [[nodiscard]] Result<HistoryReader *, StorageError> reader();
-    void askMembers(const HistoryRequest &request, std::function<void(std::vector<QByteArray> &&)> received);
+    struct Responses {
+        std::vector<QByteArray> contents{};
+        bool hasSilentMembers = false;
+    };
+    void askMembers(const HistoryRequest &request, std::function<void(Responses &&)> received);
     [[nodiscard]] HistoryPage merge(const HistoryQuery &query, std::vector<Version> &&versions) const;
     void relate(std::span<Version> versions) const;
 
-    const QString m_dataFile;
-    const Store &m_store;
-    const GossipService &m_gossip;
-    const quint64 m_cluster; ///< clusterHash().
-    PeerClient m_client;
-    std::optional<HistoryReader> m_reader; ///< Opened when it is needed.
-    QTimer m_idle; ///< Ends when the history has not been read for some time.
+    HistoryAccess m_access;
+    HistoryCopier m_copier;
 };
 
 } // namespace nesoi

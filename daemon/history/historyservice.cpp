@@ -19,6 +19,7 @@ namespace
 
 constexpr int maxWaitingReaders = 64;
 constexpr int lowPriority = 10; ///< A nice value.
+constexpr qint64 maxReservedBytes = 64 * 1024 * 1024; ///< For all states in flight. A single one may need more.
 
 Problem tooManyReaders()
 {
@@ -28,13 +29,17 @@ Problem tooManyReaders()
 } // namespace
 
 HistoryService::HistoryService(const QString &dataFile, const Store &store, const GossipService &gossip,
-                               PeerSecurity &security)
-    : m_loop(std::make_unique<HistoryLoop>(dataFile, store, gossip, security))
+                               PeerSecurity &security, Writer &writer)
+    : m_store(store)
+    , m_loop(std::make_unique<HistoryLoop>(dataFile, store, gossip, security, writer, m_isCopied))
 {
     m_thread.setObjectName(u"history"_s); // Becomes the thread's name.
     m_loop->moveToThread(&m_thread);
     // Reading can take long. On a busy machine, writes come first. (On Linux, each thread has its own priority.)
-    QObject::connect(&m_thread, &QThread::started, m_loop.get(), [] { setpriority(PRIO_PROCESS, 0, lowPriority); });
+    QObject::connect(&m_thread, &QThread::started, m_loop.get(), [this] {
+        setpriority(PRIO_PROCESS, 0, lowPriority);
+        m_loop->start();
+    });
     QObject::connect(
         &m_thread, &QThread::finished, &m_thread, [this] { m_loop.reset(); }, Qt::DirectConnection);
 }
@@ -70,9 +75,31 @@ void HistoryService::find(const HistoryQuery &query, const std::function<void(Fo
     run<Found>(answer, tooManyReaders(), [this, query, answer] { m_loop->find(query, answer); });
 }
 
-void HistoryService::read(const std::vector<VersionName> &versions, const std::function<void(Texts &&)> &answer)
+void HistoryService::read(const VersionName &version, const std::function<void(Text &&)> &answer)
 {
-    run<Texts>(answer, tooManyReaders(), [this, versions, answer] { m_loop->read(versions, answer); });
+    run<Text>(answer, tooManyReaders(), [this, version, answer] { m_loop->read(version, answer); });
+}
+
+void HistoryService::rebuild(const StateQuery &query, const std::function<void(Rebuilt &&)> &answer)
+{
+    const Store::Size size = m_store.size();
+    const qint64 bytes = StateSearch::memoryFor(size.applications + size.hosts + size.hooks + size.tombstones);
+    const qint64 before = m_reservedBytes->fetch_add(bytes);
+    std::shared_ptr<void> reservation(nullptr, [reserved = m_reservedBytes, bytes](void *) { *reserved -= bytes; });
+    if (before > 0 && before + bytes > maxReservedBytes)
+        reservation.reset();
+    run<Rebuilt>(answer, tooManyReaders(), [this, query, reservation, answer] {
+        if (reservation.use_count() == 0)
+            answer(tooManyReaders());
+        else
+            m_loop->rebuild(query, reservation, answer);
+    });
+}
+
+void HistoryService::print(const std::shared_ptr<StatePrinter> &printer, const StatePrinter::Done &done)
+{
+    QMetaObject::invokeMethod(
+        m_loop.get(), [printer, done] { printer->print(done); }, Qt::QueuedConnection);
 }
 
 void HistoryService::respondToPeer(const QByteArray &request,

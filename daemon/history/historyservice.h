@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "history/stateprinter.h"
+#include "history/statesearch.h"
 #include "resource/problem.h"
 #include "result.h"
 #include "storage/historyreader.h"
@@ -31,10 +33,22 @@ class Writer;
 struct HistoryPage {
     std::vector<Version> versions; ///< The newest first.
     bool hasMore = false; ///< There are older ones.
+    bool hasSilentMembers = false; ///< A member that may know further versions is dead or has not responded.
+};
+
+struct HistoryText {
+    RecordPointer record{}; ///< Null if no member that has responded has it.
+    bool hasSilentMembers = false; ///< As in HistoryPage.
+};
+
+/// The beginning of the export file with a state of the past.
+struct RebuiltState {
+    StatePart first;
+    std::shared_ptr<StatePrinter> rest; ///< For HistoryService::print().
 };
 
 /// Finds old versions of resources. This node may have missed some of several quick changes, or may have deleted them.
-/// So it also asks other members and merges what they know. Without a response within a second, it does without them.
+/// So it also asks other members and merges what they know. It also copies their history (HistoryCopier).
 ///
 /// Threads: created, started and destroyed on the main thread; everything else can be called from any thread. The HTTP
 /// workers must have stopped before this is destroyed. The functions with a callback call it once, on the thread
@@ -43,12 +57,8 @@ class HistoryService
 {
 public:
     /// The data file must be open. All references must outlive this object.
-    HistoryService(const QString &dataFile, const Store &store, const GossipService &gossip, PeerSecurity &security);
     HistoryService(const QString &dataFile, const Store &store, const GossipService &gossip, PeerSecurity &security,
-                   Writer &)
-        : HistoryService(dataFile, store, gossip, security)
-    {
-    }
+                   Writer &writer);
     ~HistoryService();
 
     void start();
@@ -56,10 +66,16 @@ public:
     [[nodiscard]] bool isCopied() const { return m_isCopied; }
 
     using Found = Result<HistoryPage, Problem>;
+    /// query: without `at`.
     void find(const HistoryQuery &query, const std::function<void(Found &&)> &answer);
-    /// Returns the texts of versions; without those that no member has any more.
-    using Texts = Result<std::vector<RecordPointer>, Problem>;
-    void read(const std::vector<VersionName> &versions, const std::function<void(Texts &&)> &answer);
+    using Text = Result<HistoryText, Problem>;
+    void read(const VersionName &version, const std::function<void(Text &&)> &answer);
+
+    /// Begins to print a state of the past. Refuses this before any work if others need too much memory.
+    using Rebuilt = Result<RebuiltState, Problem>;
+    void rebuild(const StateQuery &query, const std::function<void(Rebuilt &&)> &answer);
+    /// Calls StatePrinter::print().
+    void print(const std::shared_ptr<StatePrinter> &printer, const StatePrinter::Done &done);
 
     /// Responds to a request of another member (HistoryRequest); with nothing if it is not valid.
     void respondToPeer(const QByteArray &request, const std::function<void(std::optional<QByteArray> &&)> &answer);
@@ -68,9 +84,12 @@ private:
     template <typename Answer, typename Work>
     void run(const std::function<void(Answer &&)> &answer, const Answer &refusal, Work work);
 
+    const Store &m_store;
+    std::atomic<bool> m_isCopied{false};
+    /// The memory that the states in flight may need. It is shared, because a response may keep its state for longer.
+    const std::shared_ptr<std::atomic<qint64>> m_reservedBytes = std::make_shared<std::atomic<qint64>>(0);
     QThread m_thread;
     std::unique_ptr<HistoryLoop> m_loop; ///< Lives on that thread and is deleted with it.
-    std::atomic<bool> m_isCopied{false};
     std::atomic<int> m_waiting{0}; ///< Requests that the thread has not begun.
 };
 

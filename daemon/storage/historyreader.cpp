@@ -6,8 +6,10 @@
 #include "resource/pathfilter.h"
 #include "storage/datafile.h"
 #include "storage/schema.h"
+#include "store/hash128.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace nesoi
@@ -19,6 +21,15 @@ namespace
 /// The index also contains rows that were deleted in the meantime. It is made again when it has doubled and has this
 /// many more entries.
 constexpr size_t minGrowth = 10'000;
+constexpr int maxScannedRows = 32'768; ///< At once: takes some milliseconds.
+
+/// Returns the byte and the mask of a path in RowFilter::bits.
+std::pair<qsizetype, char> bitOfPath(QByteArrayView path, qsizetype bytes)
+{
+    Hash128 hash;
+    hash.absorb(path);
+    return {qsizetype(hash.low / 8 % quint64(bytes)), char(1 << (hash.low % 8))};
+}
 
 /// Knows which paths a query selects, and something about each of them.
 class PathStates
@@ -54,6 +65,22 @@ bool HistoryQuery::selects(const ResourcePath &record) const
     return anySelects(paths, record) && access.allows(Right::Read, record.text());
 }
 
+void RowFilter::add(QByteArrayView path)
+{
+    const auto [byte, mask] = bitOfPath(path, bits.size());
+    bits[byte] = char(bits.at(byte) | mask);
+}
+
+bool RowFilter::selects(QByteArrayView path) const
+{
+    if (path < QByteArrayView(firstPath) || path > QByteArrayView(lastPath))
+        return false;
+    if (bits.isEmpty())
+        return true;
+    const auto [byte, mask] = bitOfPath(path, bits.size());
+    return (bits.at(byte) & mask) != 0;
+}
+
 HistoryReader::HistoryReader(Database &&database)
     : m_database(std::move(database))
     , m_selectRow(m_database.handle(), (schema::selectRows + QByteArray("WHERE seq = ?1")).constData())
@@ -74,8 +101,12 @@ Result<std::vector<Version>, StorageError> HistoryReader::find(const HistoryQuer
         return *std::move(error);
     while (true) {
         std::vector<Version> versions;
-        for (const size_t index : query.at ? chooseAt(query) : choosePage(query)) {
-            Entry &entry = m_entries[index];
+        size_t pageEnd = m_entries.size();
+        std::vector<size_t> chosen = query.at ? chooseAt(query) : choosePage(query, pageEnd);
+        const size_t count = chosen.size();
+        std::set<size_t> further; // Replaced versions that concurrent ones have pushed out of the choice.
+        for (size_t i = 0; i < chosen.size(); ++i) {
+            Entry &entry = m_entries[chosen[i]];
             const auto record = readRecord(entry.sequence);
             if (!record)
                 return record.error();
@@ -87,6 +118,12 @@ Result<std::vector<Version>, StorageError> HistoryReader::find(const HistoryQuer
             versions.push_back({.record = RecordPointer(whole.copy({})),
                                 .size = quint64(whole.body().size()),
                                 .textHash = textHashOf(whole.path(), whole.body())});
+            const bool isInPage = i < count && chosen[i] >= pageEnd && (!query.before || entry.version < *query.before);
+            const auto replaced = isInPage ? replacedBy(entry, whole.replaces) : std::nullopt;
+            if (replaced
+                && !std::ranges::binary_search(std::span(chosen).first(count), *replaced, std::ranges::greater())
+                && further.insert(*replaced).second)
+                chosen.push_back(*replaced);
         }
         if (std::erase_if(m_entries, [](const Entry &entry) { return entry.sequence == 0; }) == 0)
             return versions;
@@ -94,17 +131,19 @@ Result<std::vector<Version>, StorageError> HistoryReader::find(const HistoryQuer
 }
 
 /// Chooses the versions of a page; those that are newer, so that their order is known; and one older version of each
-/// resource, which the last one in the page has replaced.
-std::vector<size_t> HistoryReader::choosePage(const HistoryQuery &query) const
+/// resource, which the last one in the page has replaced. end: set to the oldest entry of the page.
+std::vector<size_t> HistoryReader::choosePage(const HistoryQuery &query, size_t &end) const
 {
     PathStates states(query, m_paths);
-    size_t end = m_entries.size(); // The oldest entry of the page.
+    end = m_entries.size();
     for (quint64 taken = 0; end > 0 && taken < query.limit;) {
         const Entry &entry = m_entries[--end];
         if ((query.before && entry.version >= *query.before) || states[entry.path] == PathStates::Ignored)
             continue;
         states[entry.path] = PathStates::IsInPage;
-        ++taken;
+        // A version has two rows for a while if it has arrived again with its fields.
+        if (end == 0 || m_entries[end - 1].version != entry.version || m_entries[end - 1].path != entry.path)
+            ++taken;
     }
     std::vector<size_t> chosen;
     for (size_t i = m_entries.size(); i-- > 0;) {
@@ -116,6 +155,14 @@ std::vector<size_t> HistoryReader::choosePage(const HistoryQuery &query) const
             state = PathStates::Done;
     }
     return chosen;
+}
+
+std::optional<size_t> HistoryReader::replacedBy(const Entry &entry, HybridTime replaces) const
+{
+    const auto sameTime
+        = std::ranges::equal_range(m_entries, replaces, {}, [](const Entry &other) { return other.version.time; });
+    const auto found = std::ranges::find(sameTime, entry.path, &Entry::path);
+    return found == sameTime.end() ? std::nullopt : std::optional(size_t(found - m_entries.begin()));
 }
 
 std::vector<size_t> HistoryReader::chooseAt(const HistoryQuery &query) const
@@ -152,6 +199,55 @@ Result<std::vector<RecordPointer>, StorageError> HistoryReader::read(std::span<c
                 records.push_back(*record);
             break;
         }
+    }
+    return records;
+}
+
+Result<RowPage, StorageError> HistoryReader::scan(const RowFilter &filter, quint64 after)
+{
+    const std::optional<qint64> last = m_database.integer("SELECT max(seq) FROM log");
+    if (!last)
+        return m_database.readError();
+    RowPage page{.reached = quint64(*last), .last = quint64(*last)};
+    if (filter.firstPath > filter.lastPath)
+        return page;
+    Statement row(m_database.handle(),
+                  "SELECT seq, path, time, changed_at, author, replaces, kind FROM log WHERE seq > ?1 AND seq <= ?2");
+    row.bind(1, qint64(after));
+    row.bind(2, *last);
+    int result = row.step();
+    for (int scanned = 1; result == SQLITE_ROW; result = row.step(), ++scanned) {
+        const QByteArrayView path = row.bytes(1);
+        const HybridTime time{filter.selects(path) ? quint64(row.integer(2)) : 0};
+        // Refreshes of hosts are no versions.
+        if (time > filter.after && time.ticks == quint64(row.integer(3)))
+            page.rows.push_back({.path = path.toByteArray(),
+                                 .version = {time, {quint64(row.integer(4))}},
+                                 .replaces = {quint64(row.integer(5))},
+                                 .isTombstone = row.integer(6) != qint64(Record::Kind::Value),
+                                 .sequence = quint64(row.integer(0))});
+        if (scanned == maxScannedRows || page.rows.size() == maxRows) {
+            page.reached = quint64(row.integer(0));
+            return page;
+        }
+    }
+    if (result != SQLITE_DONE)
+        return m_database.readError();
+    return page;
+}
+
+Result<std::vector<RecordPointer>, StorageError> HistoryReader::readRows(std::span<const quint64> sequences)
+{
+    std::vector<RecordPointer> records;
+    quint64 bytes = 0;
+    for (const quint64 sequence : sequences) {
+        const auto record = readRecord(qint64(sequence));
+        if (!record)
+            return record.error();
+        records.push_back(*record);
+        bytes += *record ? quint64((*record)->body().size()) : 0;
+        if (bytes >= maxTextBytes || records.size() == maxRows)
+            break;
     }
     return records;
 }
@@ -204,7 +300,7 @@ std::optional<StorageError> HistoryReader::updateIndex()
 
 void HistoryReader::addEntry(const Statement &row)
 {
-    const std::optional<ResourcePath> path = ResourcePath::fromRecordText(row.bytes(3));
+    const std::optional<ResourcePath> path = ResourcePath::fromKnownRecordText(row.bytes(3));
     if (!path)
         return;
     auto index = m_pathIndexes.constFind(*path);

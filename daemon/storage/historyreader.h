@@ -41,15 +41,51 @@ struct VersionName {
     auto operator<=>(const VersionName &) const = default;
 };
 
+/// A version without its text, and where its text is.
+struct VersionRow {
+    QByteArray path{};
+    RecordVersion version{};
+    HybridTime replaces{};
+    bool isTombstone = false;
+    quint64 sequence = 0; ///< Of its row in the data file. 0: unknown, because the member only finds texts by name.
+    quint64 size = 0; ///< Of the text. Only known without a sequence.
+
+    bool operator==(const VersionRow &) const = default;
+};
+
+/// Selects rows for HistoryReader::scan(). It may select more paths than were added.
+struct RowFilter {
+    HybridTime after{}; ///< Only versions after this time.
+    QByteArray firstPath{};
+    QByteArray lastPath{"~"}; ///< The default is after all paths.
+    QByteArray bits{}; ///< A Bloom filter of paths, with one hash function. Empty: all paths.
+
+    /// Sets the bit of a path. bits must not be empty.
+    void add(QByteArrayView path);
+    [[nodiscard]] bool selects(QByteArrayView path) const;
+    bool operator==(const RowFilter &) const = default;
+};
+
+/// What one call of HistoryReader::scan() has found.
+struct RowPage {
+    std::vector<VersionRow> rows{};
+    quint64 reached = 0; ///< The scan continues after this row.
+    quint64 last = 0; ///< The last row of the file.
+};
+
 /// Reads old versions from the data file, with a connection of its own, so that writes never wait for it.
 ///
 /// The file has no index for this, because each write would have to update it. Instead there is one in memory. It is
-/// made when it is needed, and continued at later calls. dropIndex() frees its memory.
+/// made when find() or read() needs it, and continued at later calls. dropIndex() frees its memory. scan() and
+/// readRows() need no index, and do a bounded amount of work.
 ///
 /// Threads: one at a time.
 class HistoryReader
 {
 public:
+    static constexpr size_t maxRows = 4096; ///< That scan() and readRows() return.
+    static constexpr quint64 maxTextBytes = 1024 * 1024; ///< readRows() stops when it has this many.
+
     /// The file must be open in this process: SqliteLog checks it.
     [[nodiscard]] static Result<HistoryReader, StorageError> open(const QString &file);
 
@@ -59,6 +95,11 @@ public:
     /// Returns those of these versions that still exist, with their texts.
     [[nodiscard]] Result<std::vector<RecordPointer>, StorageError> read(std::span<const VersionName> versions);
     void dropIndex();
+
+    /// Returns the next selected versions in the order of the file. after: RowPage::reached, or 0.
+    [[nodiscard]] Result<RowPage, StorageError> scan(const RowFilter &filter, quint64 after);
+    /// Returns the records of the first of these rows, at least one. Null stands for a deleted row.
+    [[nodiscard]] Result<std::vector<RecordPointer>, StorageError> readRows(std::span<const quint64> sequences);
 
 private:
     struct Entry {
@@ -70,7 +111,8 @@ private:
     explicit HistoryReader(Database &&database);
     [[nodiscard]] std::optional<StorageError> updateIndex();
     void addEntry(const Statement &row);
-    [[nodiscard]] std::vector<size_t> choosePage(const HistoryQuery &query) const;
+    [[nodiscard]] std::vector<size_t> choosePage(const HistoryQuery &query, size_t &end) const;
+    [[nodiscard]] std::optional<size_t> replacedBy(const Entry &entry, HybridTime replaces) const;
     [[nodiscard]] std::vector<size_t> chooseAt(const HistoryQuery &query) const;
     [[nodiscard]] Result<RecordPointer, StorageError> readRecord(qint64 sequence);
 

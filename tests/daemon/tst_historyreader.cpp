@@ -157,6 +157,48 @@ private Q_SLOTS:
         QVERIFY(reader.find({.limit = 1000})->size() < 25);
     }
 
+    void aScanFindsSelectedVersionsAndTheirRows()
+    {
+        const RecordPointer early = m_node->put("/app/b", "early").record;
+        const RecordPointer wanted = m_node->put("/app/b", "wanted").record;
+        m_node->put("/app/a");
+        m_node->put("/app/c");
+        m_node->putHost("one", "\"ttl\": 10");
+        m_node->putHost("one", "\"ttl\": 10");
+        HistoryReader reader = open();
+        QCOMPARE(reader.scan({}, 0)->rows.size(), size_t(5));
+        QCOMPARE(reader.scan({}, wanted->sequence)->rows.size(), size_t(3));
+        QCOMPARE(reader.scan({.firstPath = "/app/b", .lastPath = "/app/c"}, 0)->rows.size(), size_t(3));
+        RowFilter filter{.after = early->time, .bits = QByteArray(1000, '\0')};
+        filter.add("/app/b");
+        const auto page = reader.scan(filter, 0);
+        const VersionRow row{
+            .path = "/app/b", .version = wanted->version(), .replaces = early->time, .sequence = wanted->sequence};
+        QVERIFY(page->rows == std::vector{row});
+        QCOMPARE(page->reached, page->last);
+
+        const auto records = reader.readRows(std::vector<quint64>{1000, wanted->sequence});
+        QVERIFY(records->size() == 2 && !records->front());
+        QCOMPARE(records->back()->body(), wanted->body());
+    }
+
+    void scansAndTextsComeInPieces()
+    {
+        const size_t count = HistoryReader::maxRows + 1;
+        for (size_t i = 0; i < count; ++i)
+            m_node->submit(Operation::Put, "/app/a", {}, QByteArray(1000, 'x'));
+        m_node->collector.await(count);
+        HistoryReader reader = open();
+        const auto first = reader.scan({}, 0);
+        QCOMPARE(first->rows.size(), HistoryReader::maxRows);
+        QCOMPARE(reader.scan({}, first->reached)->rows.size(), size_t(1));
+        std::vector<quint64> sequences;
+        for (const VersionRow &row : first->rows)
+            sequences.push_back(row.sequence);
+        const size_t read = reader.readRows(sequences)->size();
+        QVERIFY(read > 900 && read < 1100);
+    }
+
     void aMissingFileIsAnError() { QVERIFY(!HistoryReader::open(m_folder->filePath(u"none.db"_s))); }
 
 private:

@@ -31,6 +31,24 @@ void fuzzVersions(QByteArrayView input)
     }
 }
 
+void fuzzScanResponse(QByteArrayView input)
+{
+    if (const auto response = decodeScanResponse(input)) {
+        require(input.startsWith(encode(*response)), "there is one encoding");
+        for (const VersionRow &row : response->page.rows)
+            require(row.sequence > 0 && row.replaces < row.version.time, "a row exists and replaces an older version");
+    }
+}
+
+void fuzzRows(QByteArrayView input)
+{
+    if (const auto records = decodeRows(input)) {
+        const auto again = decodeRows(encodeRows(*records));
+        require(again && again->size() == records->size() && encodeRows(*again) == encodeRows(*records),
+                "rows survive");
+    }
+}
+
 /// Parses the body of an import.
 void fuzzImport(QByteArrayView input)
 {
@@ -59,5 +77,6 @@ void fuzzRoute(QByteArrayView input)
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    return feedOneOf(std::array{fuzzRequest, fuzzVersions, fuzzImport, fuzzTime, fuzzRoute}, data, size);
+    return feedOneOf(std::array{fuzzRequest, fuzzVersions, fuzzImport, fuzzTime, fuzzRoute, fuzzScanResponse, fuzzRows},
+                     data, size);
 }

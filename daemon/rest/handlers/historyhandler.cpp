@@ -3,8 +3,8 @@
 
 #include "rest/handlers/historyhandler.h"
 
-#include "gossip/gossipservice.h"
 #include "history/historyservice.h"
+#include "http/bodysource.h"
 #include "resource/pathfilter.h"
 #include "rest/handlers/recordhandler.h"
 #include "rest/jsontext.h"
@@ -16,6 +16,8 @@
 #include <QJsonObject>
 
 #include <algorithm>
+#include <memory>
+#include <mutex>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -38,6 +40,13 @@ Problem noSuchVersion(const ResourcePath &path)
 {
     return {404, "not-found",
             "This version of " + path.text() + " is not known: see " + path.text() + "/history for those that are."};
+}
+
+/// what: the beginning of a sentence.
+Problem notReached(const QByteArray &what)
+{
+    return {503, "incomplete",
+            what + " is not known here, and a member that may have it has not responded: try again."};
 }
 
 AccessRules historyRules(const TokenPointer &access)
@@ -74,20 +83,16 @@ QByteArray printVersion(const Version &version, const QByteArray &baseUrl)
         {u"uri"_s, QString::fromLatin1(baseUrl) + path}};
     if (version.isOverwritten)
         object[u"overwritten"_s] = true;
+    if (version.followsGap)
+        object[u"follows_gap"_s] = true;
     return toText(object);
 }
 
-/// Returns the last document that differs from the current one; null if there is none. So a client that has written the
-/// same again does not hide the previous text.
-const Version *previousOf(const std::vector<Version> &versions)
+/// Returns whether the last change of a resource is not among its newest versions. A host outlives that version if it
+/// sends heartbeats. current: its record from before the search; may be null.
+bool lacksLastChange(const RecordPointer &current, const HistoryPage &page)
 {
-    const auto current = std::ranges::find(versions, true, &Version::isCurrent);
-    const auto begin = current == versions.end() ? versions.begin() : current + 1;
-    const auto found = std::find_if(begin, versions.end(), [&](const Version &version) {
-        const bool isSame = current != versions.end() && version.textHash == current->textHash;
-        return !version.record->isTombstone() && !version.isOverwritten && !isSame;
-    });
-    return found == versions.end() ? nullptr : &*found;
+    return current && (page.versions.empty() || page.versions.front().record->time < current->changedAt);
 }
 
 /// Returns a callback for HistoryService. next: takes the value on the worker's thread, and returns the response or
@@ -118,11 +123,15 @@ std::optional<Response> listVersions(const ApiCall &call, std::vector<QByteArray
         if (name == "path")
             next += "&path=" + value.toPercentEncoding("/");
     }
-    const auto print = [next, base = call.baseUrl(), path = call.target.path](const HistoryPage &page) {
+    const auto current
+        = call.resource && !query.before ? call.node.store.findIncludingTombstone(*call.resource) : RecordPointer();
+    const auto print = [next, current, base = call.baseUrl(), path = call.target.path](const HistoryPage &page) {
         QByteArrayList texts;
         for (const Version &version : page.versions)
             texts.append(printVersion(version, base));
         Response response{.body = toArray(texts)};
+        if (lacksLastChange(current, page) || std::ranges::any_of(page.versions, &Version::followsGap))
+            response.addField("Nesoi-History", "incomplete");
         if (page.hasMore) {
             const QByteArray last = entityTag(*page.versions.back().record);
             response.addField("Link",
@@ -138,51 +147,104 @@ std::optional<Response> listVersions(const ApiCall &call, std::vector<QByteArray
 std::optional<Response> sendVersion(const NodeContext &node, const Reply &reply, const VersionName &version,
                                     bool isOfFile)
 {
-    const auto print = [&node, path = version.path, isOfFile](const std::vector<RecordPointer> &records) -> Response {
-        if (records.empty() || records.front()->isTombstone())
+    const auto print = [&node, path = version.path, isOfFile](const HistoryText &text) -> Response {
+        if (!text.record && text.hasSilentMembers)
+            return Response::refusal(notReached("This version of " + path.text()));
+        if (!text.record || text.record->isTombstone())
             return Response::of(noSuchVersion(path));
-        const Record &record = *records.front();
+        const Record &record = *text.record;
         if (isOfFile)
             return fileResponse(record);
         return {.body = writableText(node.store, path, record.shownBody()), .entityTag = entityTag(record)};
     };
-    node.history.read({version}, unlessRefused(reply, print));
+    node.history.read(version, unlessRefused(reply, print));
     return std::nullopt;
 }
 
+std::optional<Response> sendPrevious(const ApiCall &call)
+{
+    const ResourcePath &path = *call.resource;
+    const Reply reply = call.request.reply();
+    const auto send = [&node = call.node, reply, path, current = call.node.store.findIncludingTombstone(path),
+                       isOfFile = call.isOfFile()](const HistoryPage &page) -> std::optional<Response> {
+        const PreviousVersion previous = findPrevious(page.versions);
+        if (previous.version)
+            return sendVersion(node, reply, {path, previous.version->record->version()}, isOfFile);
+        if (!previous.isMissing && !lacksLastChange(current, page))
+            return Response::of({404, "not-found", "No earlier text of " + path.text() + " is known."});
+        if (page.hasSilentMembers && !page.hasMore)
+            return Response::refusal(notReached("The previous text of " + path.text()));
+        return Response::of({404, "incomplete",
+                             "The previous text of " + path.text() + " cannot be found: choose a version from "
+                                 + path.text() + "/history."});
+    };
+    call.node.history.find({.paths = {path.text()}, .access = historyRules(call.access), .limit = maxVersions},
+                           unlessRefused(reply, send));
+    return std::nullopt;
+}
+
+/// Passes the parts of a state from the thread "history" to a client. One part is printed while the previous one is
+/// sent.
+class StateSource : public BodySource
+{
+public:
+    StateSource(HistoryService &history, const RebuiltState &state, Reply reply)
+        : m_history(history)
+        , m_printer(state.rest)
+        , m_reply(std::move(reply))
+    {
+        m_next->part = state.first;
+    }
+
+    State read(QByteArray &part) override
+    {
+        const std::lock_guard lock(m_next->mutex);
+        if (!m_next->part)
+            return m_next->hasFailed ? State::Failed : State::Waiting;
+        const StatePart next = *std::exchange(m_next->part, std::nullopt);
+        part.append(next.text);
+        if (next.isLast)
+            return State::Complete;
+        m_history.print(m_printer, [slot = m_next, reply = m_reply](std::optional<StatePart> &&printed) {
+            {
+                const std::lock_guard slotLock(slot->mutex);
+                slot->hasFailed = !printed;
+                slot->part = std::move(printed);
+            }
+            reply.resume();
+        });
+        return State::More;
+    }
+
+private:
+    struct Slot {
+        std::mutex mutex;
+        std::optional<StatePart> part;
+        bool hasFailed = false;
+    };
+
+    HistoryService &m_history;
+    const std::shared_ptr<StatePrinter> m_printer;
+    const Reply m_reply;
+    const std::shared_ptr<Slot> m_next = std::make_shared<Slot>();
+};
+
 std::optional<Response> stateAt(const ApiCall &call, const QByteArray &time, std::vector<QByteArray> &&paths)
 {
-    const NodeContext &node = call.node;
     const auto at = parseMoment(time);
     if (!at)
         return Response::of(invalidQuery("?at must be a UTC time such as 2026-11-24T21:13:33Z."));
-    ExportDocument file{.cluster = node.gossip.view()->cluster, .exportedAt = at->toUpdatedAt()};
-    for (const RecordPointer &record : recordsToExport(node.store, paths)) {
-        if (record->changedAt <= *at)
-            file.add(*record);
-    }
+    const auto isPartial = call.target.flag("partial");
+    if (!isPartial)
+        return Response::of(isPartial.error());
     const Reply reply = call.request.reply();
-    const auto readTexts = [&node, file, reply](const HistoryPage &page) {
-        std::vector<VersionName> names;
-        for (const Version &version : page.versions) {
-            const bool isExported = version.record->traits().isExported && !version.record->isTombstone();
-            if (isExported && !file.resources.contains(version.record->pathText().toByteArray()))
-                names.push_back({version.record->path(), version.record->version()});
-        }
-        const auto print = [file, count = names.size()](const std::vector<RecordPointer> &records) {
-            if (records.size() < count)
-                return Response::refusal(
-                    {503, "incomplete", "Some versions could not be read from other members: try again."});
-            ExportDocument complete = file;
-            for (const RecordPointer &record : records)
-                complete.add(*record);
-            return Response{.body = complete.print()};
-        };
-        node.history.read(names, unlessRefused(reply, print));
-        return std::nullopt;
+    const auto send = [&history = call.node.history, reply](const RebuiltState &state) {
+        return Response{.source
+                        = [&history, state, reply] { return std::make_unique<StateSource>(history, state, reply); }};
     };
-    node.history.find({.paths = std::move(paths), .access = historyRules(call.access), .at = at},
-                      unlessRefused(reply, readTexts));
+    call.node.history.rebuild(
+        {.paths = std::move(paths), .access = historyRules(call.access), .at = *at, .isPartial = *isPartial},
+        unlessRefused(reply, send));
     return std::nullopt;
 }
 
@@ -235,31 +297,11 @@ std::optional<Response> getVersion(const ApiCall &call)
 {
     const ResourcePath &path = *call.resource;
     const QByteArray version = call.rest().sliced(call.rest().lastIndexOf('/') + 1).toByteArray();
-    const Reply reply = call.request.reply();
-    if (version != "previous") {
-        const auto name = parseRecordTag(version);
-        return name ? sendVersion(call.node, reply, {path, *name}, call.isOfFile()) : Response::of(noSuchVersion(path));
-    }
-    const auto sendPrevious = [&node = call.node, reply, path, isOfFile = call.isOfFile()](const HistoryPage &page) {
-        const Version *previous = previousOf(page.versions);
-        return previous ? sendVersion(node, reply, {path, previous->record->version()}, isOfFile)
-                        : Response::of({404, "not-found", "No earlier text of " + path.text() + " is known."});
-    };
-    call.node.history.find({.paths = {path.text()}, .access = historyRules(call.access), .limit = maxVersions},
-                           unlessRefused(reply, sendPrevious));
-    return std::nullopt;
-}
-
-std::optional<Response> getExport(const ApiCall &call)
-{
-    auto filter = EventFilter::of(call.target);
-    if (!filter)
-        return Response::of(filter.error());
-    ExportDocument file{.cluster = call.node.gossip.view()->cluster,
-                        .exportedAt = HybridTime::fromMicroseconds(call.node.liveness.now()).toUpdatedAt()};
-    for (const RecordPointer &record : recordsToExport(call.node.store, withAllBelow(std::move(filter->paths))))
-        file.add(*record);
-    return Response{.body = file.print()};
+    if (version == "previous")
+        return sendPrevious(call);
+    const auto name = parseRecordTag(version);
+    return name ? sendVersion(call.node, call.request.reply(), {path, *name}, call.isOfFile())
+                : Response::of(noSuchVersion(path));
 }
 
 } // namespace nesoi

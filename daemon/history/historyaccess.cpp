@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "history/historyaccess.h"
+
+#include "gossip/gossipservice.h"
+#include "gossip/wirecodec.h"
+
+#include <QMetaObject>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qint64 maxHistoryBytes = 128 * 1024 * 1024;
+constexpr int historyIdleMs = 60'000;
+
+} // namespace
+
+HistoryAccess::HistoryAccess(QString dataFile, const Store &nodeStore, const GossipService &nodeGossip,
+                             PeerSecurity &security, Writer &nodeWriter, QObject *parent)
+    : QObject(parent)
+    , store(nodeStore)
+    , gossip(nodeGossip)
+    , writer(nodeWriter)
+    , cluster(clusterHash(nodeGossip.view()->cluster))
+    , m_dataFile(std::move(dataFile))
+    , m_client(security, this)
+    , m_idle(this)
+{
+    m_idle.setSingleShot(true);
+    m_idle.setInterval(historyIdleMs);
+    connect(&m_idle, &QTimer::timeout, this, [this] { m_reader.reset(); });
+}
+
+HistoryAccess::~HistoryAccess()
+{
+    m_client.stop();
+}
+
+Result<HistoryReader *, StorageError> HistoryAccess::reader()
+{
+    m_idle.start();
+    if (!m_reader) {
+        auto opened = HistoryReader::open(m_dataFile);
+        if (!opened)
+            return opened.error();
+        m_reader = *std::move(opened);
+    }
+    return &*m_reader;
+}
+
+HistoryMembers HistoryAccess::members() const
+{
+    const std::shared_ptr<const ClusterView> view = gossip.view();
+    HistoryMembers members;
+    for (const Member &member : view->members) {
+        const auto isSuccessor
+            = [&member](const Member &other) { return other.address == member.address && other.state < member.state; };
+        if (member.id == view->self || member.state == MemberState::Left || member.address.port == 0)
+            continue;
+        if (member.state == MemberState::Alive || std::ranges::none_of(view->members, isSuccessor))
+            (member.state == MemberState::Dead ? members.dead : members.reachable).push_back(member);
+    }
+    std::ranges::stable_sort(members.reachable, {},
+                             [](const Member &member) { return std::pair(member.state, -qint64(member.priority)); });
+    return members;
+}
+
+void HistoryAccess::ask(const Member &member, const HistoryRequest &request, int timeoutMs,
+                        const std::function<void(std::optional<QByteArray> &&)> &received)
+{
+    m_client.send({.member = member.address,
+                   .path = "/cluster/history",
+                   .content = encode(request, cluster),
+                   .timeoutMs = timeoutMs,
+                   .maxResponseBytes = maxHistoryBytes},
+                  [received](Result<QByteArray, QString> &&response) {
+                      received(response ? std::optional(*std::move(response)) : std::nullopt);
+                  });
+}
+
+void HistoryAccess::post(std::function<void()> &&function)
+{
+    QMetaObject::invokeMethod(this, std::move(function), Qt::QueuedConnection);
+}
+
+} // namespace nesoi
