@@ -22,21 +22,27 @@ NetworkAddress addressOf(quint8 host)
 }
 
 /// Makes most inputs pass the checks of magic, version and cluster, so that the fuzzer need not find those.
-QByteArray withHead(QByteArrayView input)
+QByteArray withHead(QByteArrayView input, WireFormat format)
 {
     const QByteArray real = encode({.header = {.sender = {1}}}, clusterHash("nesoi"));
     QByteArray datagram = real.first(headSize) + input.toByteArray();
     if (!input.isEmpty())
-        datagram[3] = static_cast<char>(1 + static_cast<quint8>(input.front()) % 4);
+        datagram[3] = static_cast<char>(1 + static_cast<quint8>(input.front()) % (format == WireFormat::V2 ? 4 : 5));
+    datagram[2] = static_cast<char>(format);
     return datagram;
 }
 
-/// A decoded datagram is encoded as the same bytes.
+/// A decoded datagram is encoded as the same bytes; in format 3, without what is unknown.
 void roundTrip(QByteArrayView datagram)
 {
     const auto message = decode(datagram, clusterHash("nesoi"));
-    if (message)
-        require(encode(*message, clusterHash("nesoi")) == datagram, "what is read is written as it was");
+    if (!message)
+        return;
+    const QByteArray written = encode(*message, clusterHash("nesoi"));
+    require(message->header.format != WireFormat::V2 || written == datagram, "what is read is written as it was");
+    const auto again = decode(written, clusterHash("nesoi"));
+    require(again && again->skippedRecords == 0 && encode(*again, clusterHash("nesoi")) == written,
+            "what is written is read as it was");
 }
 
 void write(Store &store, const std::vector<RecordPointer> &records)
@@ -76,7 +82,8 @@ void feed(QByteArrayView input)
         const QByteArrayView part = input.first(std::max<qsizetype>(size, 1));
         input = input.sliced(part.size());
         now += static_cast<quint8>(part.back());
-        node.receive(addressOf(static_cast<quint8>(part.back())), withHead(part.sliced(1)), now, now * 1000);
+        const WireFormat format = part.front() % 2 == 0 ? WireFormat::V2 : WireFormat::V3;
+        node.receive(addressOf(static_cast<quint8>(part.back())), withHead(part.sliced(1), format), now, now * 1000);
         write(store, node.takeRecords());
         node.push({&own, 1}, now);
         compare(node, store, now);
@@ -98,7 +105,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const QByteArrayView input(data, static_cast<qsizetype>(size));
     roundTrip(input);
-    roundTrip(withHead(input));
+    roundTrip(withHead(input, WireFormat::V2));
+    roundTrip(withHead(input, WireFormat::V3));
     feed(input);
     return 0;
 }

@@ -15,12 +15,12 @@ constexpr int seedNodes = 3; // Number of nodes that are the seeds of all others
 
 using Records = std::map<QByteArray, RecordPointer>; // By the text of the path.
 
-Records recordsOf(const Store &store, qint64 period)
+Records recordsOf(const Store &store, qint64 period, WireFormat format)
 {
     return store.readParts(period, [&](const PartIndex &index) {
         Records records;
         for (size_t part = 0; part < PartIndex::partCount; ++part) {
-            for (const RecordPointer &record : index.records(part, WireFormat::V3)) {
+            for (const RecordPointer &record : index.records(part, format)) {
                 if (!record->isTombstone() || store.grace().oldFrom(*record) > period)
                     records.emplace(record->path().text(), record);
             }
@@ -33,18 +33,19 @@ std::optional<QByteArray> difference(const SimulatedNode &left, const SimulatedN
 {
     const qint64 period = left.store().grace().periodOf(left.clusterMicroseconds());
     const QByteArray names = left.name() + " and " + right.name();
-    if (left.store().fingerprint(period) == right.store().fingerprint(period)) {
+    const WireFormat format = std::min(left.bestFormat(), right.bestFormat());
+    if (left.store().fingerprint(period, format) == right.store().fingerprint(period, format)) {
         if (left.store().servicesTag() == right.store().servicesTag()
             && left.store().membersTag(ResourcePath::applications())
                 == right.store().membersTag(ResourcePath::applications()))
             return {};
         return names + " give different entity tags";
     }
-    const Records ofLeft = recordsOf(left.store(), period);
-    Records ofRight = recordsOf(right.store(), period);
+    const Records ofLeft = recordsOf(left.store(), period, format);
+    Records ofRight = recordsOf(right.store(), period, format);
     for (const auto &[path, record] : ofLeft) {
         const RecordPointer other = ofRight[path];
-        if (!other || fingerprintOf(*other) != fingerprintOf(*record))
+        if (!other || fingerprintOf(*other, format) != fingerprintOf(*record, format))
             return names + " differ: " + WriteChecker::toText(*record) + " against "
                 + (other ? WriteChecker::toText(*other) : QByteArray("nothing"));
         ofRight.erase(path);
@@ -56,7 +57,8 @@ std::optional<QByteArray> difference(const SimulatedNode &left, const SimulatedN
 } // namespace
 
 Cluster::Cluster(ClusterSettings settings)
-    : m_random(settings.seed)
+    : m_levels(settings.levels)
+    , m_random(settings.seed)
     , m_trace(m_timeline, std::move(settings.trace))
     , m_network(m_timeline, m_random.split())
     , m_receivers(m_timeline, m_random.split())
@@ -73,6 +75,7 @@ Cluster::Cluster(ClusterSettings settings)
     m_world.compareBytes = settings.compareBytes;
     m_world.bufferedEvents = settings.bufferedEvents;
     m_world.mutant = settings.mutant;
+    m_world.upgradeChance = settings.upgradeChance;
     m_world.nodeAt = [this](int number) { return number < size() && node(number).isUp() ? &node(number) : nullptr; };
     m_world.dropped = [](const SimulatedNode &, const RecordPointer &) {};
     for (int i = 0; i < std::min(settings.nodes, seedNodes); ++i)
@@ -84,8 +87,10 @@ Cluster::Cluster(ClusterSettings settings)
 int Cluster::addNode(SimulatedNode::DataFile file)
 {
     const int number = size();
+    const int level = m_levels[m_nodes.size() % m_levels.size()];
+    const int minLevel = file.empty() ? oldLevel : currentLevel; // An old node cannot open the file of a newer one.
     m_nodes.push_back(std::make_unique<SimulatedNode>(m_world, number, file.empty() ? newDataFile() : std::move(file),
-                                                      m_random.split()));
+                                                      m_random.split(), std::max(level, minLevel)));
     m_nodes.back()->start();
     return number;
 }
@@ -117,8 +122,9 @@ SimulatedNode *Cluster::leader() const
 std::optional<QByteArray> Cluster::difference() const
 {
     const auto nodes = live();
+    const auto newest = std::ranges::max_element(nodes, {}, &SimulatedNode::level);
     for (const SimulatedNode *node : nodes) {
-        if (auto difference = simulation::difference(*nodes.front(), *node))
+        if (auto difference = simulation::difference(**newest, *node))
             return difference;
     }
     return {};

@@ -20,6 +20,8 @@ struct ClusterSettings {
     qint64 bufferedEvents = 16'384;
     Mutant mutant = Mutant::None;
     TraceLog::Listener trace{};
+    std::vector<int> levels{currentLevel}; ///< Of the nodes by their number. The list repeats.
+    double upgradeChance = 0; ///< World::upgradeChance.
 };
 
 /// Nodes on a virtual network, all of them started.
@@ -39,7 +41,7 @@ public:
     [[nodiscard]] SimulatedNode *anyLive(); ///< Returns a random live node, or null if there is none.
     [[nodiscard]] SimulatedNode *leader() const; ///< One of them if there are several; null if there is none.
 
-    /// Returns how the records of live nodes differ; nothing if all hold the same and are quiet.
+    /// Returns how the records of live nodes differ; nothing if all hold the same, as far as they understand it.
     [[nodiscard]] std::optional<QByteArray> difference() const;
     /// Returns what is wrong if there is not exactly one live leader that all live nodes agree on.
     [[nodiscard]] std::optional<QByteArray> leaderTrouble() const;
@@ -58,6 +60,7 @@ public:
     [[nodiscard]] Random &random() { return m_random; }
 
 private:
+    const std::vector<int> m_levels;
     Random m_random;
     Timeline m_timeline;
     TraceLog m_trace;

@@ -140,6 +140,7 @@ int main(int argc, char *argv[])
          "jump,join,leave,wrongclock,disk,replace,blackout,copy."_s,
          u"LIST"_s, u"all"_s},
         {u"mutant"_s, u"Breaks the algorithm on purpose."_s, u"NAME"_s, u"none"_s},
+        {u"mixed"_s, u"Mixes old, current and future versions."_s},
         {u"trace"_s, u"Prints what happens."_s},
         {u"curve"_s, u"Measures convergence and traffic for clusters of these sizes."_s, u"SIZES"_s},
         {u"svg"_s, u"Where to draw the curve."_s, u"FILE"_s},
@@ -162,6 +163,7 @@ int main(int argc, char *argv[])
     }
     scenario.faults = *faults;
     scenario.mutant = *mutant;
+    scenario.isMixed = parser.isSet(u"mixed"_s);
     if (parser.isSet(u"curve"_s))
         return drawCurve(parser.value(u"curve"_s), scenario.seed, parser.value(u"svg"_s));
     if (parser.isSet(u"detect"_s))

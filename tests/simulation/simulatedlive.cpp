@@ -20,7 +20,7 @@ constexpr VirtualTime mutantDelay = 3 * second; // Delay of late actions.
 /// Returns the event that clients see, or nothing if the change is not visible.
 std::optional<LiveEvent::Kind> kindOf(const Change &change)
 {
-    if (change.kind == Change::Kind::Stale)
+    if (change.kind == Change::Kind::Stale || change.kind == Change::Kind::Completed)
         return std::nullopt;
     if (change.after->isTombstone())
         return change.before && !change.before->isTombstone() ? std::optional(LiveEvent::Kind::Deleted) : std::nullopt;
@@ -67,6 +67,8 @@ void SimulatedLive::Tap::committed(const Commit &commit)
 {
     const VirtualTime now = live.m_world.timeline.now();
     for (const Change &change : commit.changes) {
+        if (!change.after->traits().isKnown)
+            live.m_world.writeChecker.violated(live.m_node.name() + " announces " + change.after->path().text());
         auto kind = kindOf(change);
         if (kind && std::ranges::find(commit.revived, change.after) != commit.revived.end())
             kind = LiveEvent::Kind::Revived;

@@ -21,10 +21,11 @@ constexpr size_t rowsInCache = 10; // Records that are not on disk yet, if a mut
 
 } // namespace
 
-SimulatedNode::SimulatedNode(World &world, int number, DataFile file, Random random)
+SimulatedNode::SimulatedNode(World &world, int number, DataFile file, Random random, int level)
     : m_world(world)
     , m_number(number)
     , m_random(random)
+    , m_level(level)
 {
     replaceDataFile(std::move(file));
 }
@@ -35,6 +36,8 @@ SimulatedNode::~SimulatedNode() = default;
 
 void SimulatedNode::start()
 {
+    if (m_life > 0 && m_level == oldLevel && m_random.chance(m_world.upgradeChance))
+        m_level = currentLevel;
     ++m_life;
     m_startedAt = m_world.timeline.now();
     m_healthySince = std::max(m_healthySince, m_startedAt);
@@ -45,7 +48,7 @@ void SimulatedNode::start()
     m_clusterAhead = wallMicroseconds() - steadyMicroseconds();
     trace([this] {
         return "starts as member " + m_id.toHex().first(4) + ", author " + m_author.toHex().first(4) + ", generation "
-            + QByteArray::number(m_generation);
+            + QByteArray::number(m_generation) + ", level " + QByteArray::number(m_level);
     });
 
     meetOthers();
@@ -53,10 +56,7 @@ void SimulatedNode::start()
     m_live = std::make_unique<SimulatedLive>(m_world, *this, m_random.split(), *m_hooks,
                                              std::max(m_notedTime, m_latest.toMicroseconds()));
     m_live->start();
-    m_world.network.listen(m_number, [this](int from, const QByteArray &datagram) {
-        m_gossip->receive(SimulatedNetwork::addressOf(from), datagram, monotonicNow(), wallMicroseconds());
-        flush();
-    });
+    m_world.network.listen(m_number, [this](int from, const QByteArray &datagram) { receive(from, datagram); });
     m_world.timeline.after(m_random.between(0, m_world.gossip.intervalMs * millisecond),
                            whileAlive([this] { tick(); }));
     m_world.timeline.after(m_random.between(0, second), whileAlive([this] { maintain(); }));
@@ -68,7 +68,8 @@ void SimulatedNode::meetOthers()
                             .generation = m_generation,
                             .startedAtMs = wallMicroseconds() / 1000,
                             .address = SimulatedNetwork::addressOf(m_number),
-                            .version = "simulated"};
+                            .version = "simulated",
+                            .level = m_level};
     m_gossip = std::make_unique<GossipNode>(std::move(identity), m_world.gossip, *m_store,
                                             [this] { return m_random.next(); });
     m_gossip->setHealthy(m_isHealthy);
@@ -201,6 +202,10 @@ void SimulatedNode::write(const ResourcePath &path, const std::optional<QByteArr
         submit({.operation = WriteRequest::Operation::Delete, .document = {path, QByteArray()}});
         return;
     }
+    if (!path.isKnown()) {
+        submit({.document = {path, *body}});
+        return;
+    }
     const DocumentContext hook{.seen = subjectState(*m_store, path.subject(), m_live->liveness().dead())};
     WriteRequest request{.document = *parseDocument(path, *body, {}, hook)};
     if (path.kind() != ResourcePath::Kind::Hook) {
@@ -208,14 +213,44 @@ void SimulatedNode::write(const ResourcePath &path, const std::optional<QByteArr
         return;
     }
     submit([this, request, subject = subjectOf(path)](Batch &batch) {
-        batch.add(WriteRequest(request));
-        m_world.receivers.registered(*batch.records().back(), subject);
+        const size_t before = batch.records().size();
+        addWrite(batch, request);
+        if (batch.records().size() > before)
+            m_world.receivers.registered(*batch.records().back(), subject);
     });
 }
 
 void SimulatedNode::submit(WriteRequest &&request)
 {
-    submit([request](Batch &batch) { batch.add(WriteRequest(request)); });
+    submit([this, request](Batch &batch) { addWrite(batch, request); });
+}
+
+/// This version has no way to write a field. So a future node makes the record aside, and adds a copy with a field.
+void SimulatedNode::addWrite(Batch &batch, WriteRequest request)
+{
+    if (m_level < futureLevel || request.operation == WriteRequest::Operation::Reap || !m_random.chance(m_fieldsChance))
+        return batch.add(std::move(request));
+    Batch aside(batchContext());
+    aside.add(std::move(request));
+    const size_t before = batch.records().size();
+    for (const Record *plain : aside.records()) {
+        Encoder fields;
+        encodeField(fields, 1000, QByteArray(m_random.chance(0.1) ? 2000 : 10, 'f'));
+        batch.add(RecordPointer(Record::create(plain->path(), plain->time, plain->author, plain->kind, plain->body(),
+                                               plain->changedAt, plain->client(), plain->replaces, fields.take())));
+    }
+    if (batch.records().size() > before)
+        m_withFields.emplace_back(batch.records().back());
+}
+
+Batch::Context SimulatedNode::batchContext()
+{
+    return {.store = *m_store,
+            .clock = m_clock,
+            .now = clusterMicroseconds(),
+            .author = m_author,
+            .maxStorage = std::numeric_limits<qint64>::max(),
+            .acceptsTokens = true};
 }
 
 void SimulatedNode::keep(std::vector<Checkpoint> &&checkpoints, Done done)
@@ -248,11 +283,8 @@ void SimulatedNode::beginBatch()
     if (m_isCommitting || m_inbox.empty())
         return;
     m_isCommitting = true;
-    const auto batch = std::make_shared<Batch>(Batch::Context{.store = *m_store,
-                                                              .clock = m_clock,
-                                                              .now = clusterMicroseconds(),
-                                                              .author = m_author,
-                                                              .maxStorage = std::numeric_limits<qint64>::max()});
+    const auto batch = std::make_shared<Batch>(batchContext());
+    m_withFields.clear();
     for (auto &[job, done] : std::exchange(m_inbox, {})) {
         job(*batch);
         if (done)
@@ -292,14 +324,13 @@ void SimulatedNode::commit(Batch &batch)
             m_appliedListener(*row.written);
     }
     m_live->committed(commit);
-    std::vector<RecordPointer> written;
+    std::vector<RecordPointer> written = m_withFields;
     for (const WriteReply &reply : batch.takeReplies()) {
-        const RecordPointer &record = reply.outcome.record;
-        if (!record)
-            continue;
-        m_world.writeChecker.acknowledged(*record);
-        written.push_back(record);
+        if (reply.outcome.record)
+            written.push_back(reply.outcome.record);
     }
+    for (const RecordPointer &record : written)
+        m_world.writeChecker.acknowledged(*record);
     m_gossip->push(written, monotonicNow());
 }
 
@@ -334,6 +365,24 @@ void SimulatedNode::maintain()
 }
 
 // ---- The gossip thread
+
+/// message: a datagram, or a request of a comparison.
+bool SimulatedNode::speaksFormatOf(const QByteArray &message) const
+{
+    return static_cast<WireFormat>(message.at(2)) <= bestFormat();
+}
+
+void SimulatedNode::receive(int from, const QByteArray &datagram)
+{
+    if (!speaksFormatOf(datagram))
+        return;
+    const quint64 malformed = m_gossip->statistics().refusedMalformed;
+    m_gossip->receive(SimulatedNetwork::addressOf(from), datagram, monotonicNow(), wallMicroseconds());
+    if (m_gossip->statistics().refusedMalformed > malformed)
+        m_world.writeChecker.violated(name() + " cannot read a datagram of n" + QByteArray::number(from) + ": "
+                                      + datagram.toHex());
+    flush();
+}
 
 void SimulatedNode::tick()
 {
@@ -381,7 +430,7 @@ QByteArray SimulatedNode::respond(const QByteArray &request) const
 {
     const quint64 cluster = clusterHash(m_world.gossip.cluster);
     const auto decoded = decodeCompareRequest(request, cluster);
-    if (!decoded)
+    if (!decoded || !speaksFormatOf(request))
         return {};
     CompareResponse response = respondToComparison(*decoded, *m_store, m_world.compareBytes, monotonicNow());
     if (m_world.mutant == Mutant::SkipPart)

@@ -29,6 +29,9 @@ namespace nesoi::simulation
 
 class SimulatedNode;
 
+constexpr int oldLevel = 0; ///< Such a node drops each message with anything that wire format 2 does not have.
+constexpr int futureLevel = currentLevel + 1; ///< Such a node writes unknown kinds, and adds fields to some writes.
+
 /// What all nodes of a run share.
 struct World {
     Timeline &timeline;
@@ -42,6 +45,7 @@ struct World {
     qint64 compareBytes = 1024 * 1024; ///< In one response.
     qint64 bufferedEvents = 16'384; ///< Number of events that streams can resume from.
     Mutant mutant = Mutant::None;
+    double upgradeChance = 0; ///< That an old node has the current level after a restart.
     std::vector<NetworkAddress> seeds{};
     std::function<SimulatedNode *(int node)> nodeAt{}; ///< Null if it is down.
     std::function<void(const SimulatedNode &node, const RecordPointer &tombstone)> dropped{};
@@ -64,7 +68,7 @@ class SimulatedNode
 {
 public:
     using DataFile = std::vector<Row>;
-    SimulatedNode(World &world, int number, DataFile file, Random random);
+    SimulatedNode(World &world, int number, DataFile file, Random random, int level);
     ~SimulatedNode();
 
     void start();
@@ -77,6 +81,8 @@ public:
     /// A client's PUT (a body) or DELETE (none).
     void write(const ResourcePath &path, const std::optional<QByteArray> &body);
     void submit(WriteRequest &&request);
+    /// Sets how many writes of a future node get a field.
+    void setFieldsChance(double chance) { m_fieldsChance = chance; }
     using Done = std::function<void(bool isOnDisk)>;
     /// Keeps checkpoints of web-hooks in the data file.
     void keep(std::vector<Checkpoint> &&checkpoints, Done done);
@@ -131,6 +137,8 @@ public:
     [[nodiscard]] quint64 life() const { return m_life; } ///< Number of the current start.
     [[nodiscard]] VirtualTime startedAt() const { return m_startedAt; }
     [[nodiscard]] VirtualTime upSince() const; ///< Since when the cluster has been up, as far as this node knows.
+    [[nodiscard]] int level() const { return m_level; }
+    [[nodiscard]] WireFormat bestFormat() const { return m_level == oldLevel ? WireFormat::V2 : WireFormat::V3; }
     [[nodiscard]] int number() const { return m_number; }
     [[nodiscard]] QByteArray name() const { return 'n' + QByteArray::number(m_number); } ///< In traces.
     [[nodiscard]] NodeId id() const { return m_id; }
@@ -142,6 +150,8 @@ private:
 
     // The Writer.
     void submit(Job job, Done done = {});
+    [[nodiscard]] Batch::Context batchContext();
+    void addWrite(Batch &batch, WriteRequest request);
     void beginBatch();
     void append(Record *record);
     void commit(Batch &batch);
@@ -153,6 +163,8 @@ private:
 
     // The gossip thread.
     void meetOthers();
+    [[nodiscard]] bool speaksFormatOf(const QByteArray &message) const;
+    void receive(int from, const QByteArray &datagram);
     void tick();
     void flush();
     void compare(const OutgoingComparison &comparison);
@@ -170,6 +182,8 @@ private:
     World &m_world;
     const int m_number;
     Random m_random;
+    int m_level;
+    double m_fieldsChance = 0.5;
     VirtualTime m_clockOffset = 0;
     qint64 m_clusterAhead = 0; ///< The cluster's time minus the steady clock.
     quint64 m_life = 0;
@@ -191,6 +205,7 @@ private:
     HybridClock m_clock;
     std::vector<std::pair<Job, Done>> m_inbox;
     std::vector<Done> m_done; ///< To be called after the batch that is being written.
+    std::vector<RecordPointer> m_withFields; ///< Writes of clients in that batch that got a field.
     bool m_isCommitting = false;
     bool m_isHealthy = true;
     VirtualTime m_healthySince = 0;

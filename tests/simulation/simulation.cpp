@@ -35,6 +35,10 @@ ClusterSettings settingsOf(const Scenario &scenario, const TraceLog::Listener &t
     settings.bufferedEvents = random.chance(0.5) ? 16'384 : random.between(10, 60);
     settings.mutant = scenario.mutant;
     settings.trace = trace;
+    if (scenario.isMixed) {
+        settings.levels = {futureLevel, oldLevel, currentLevel, oldLevel};
+        settings.upgradeChance = random.chance(0.5) ? 0 : 0.3;
+    }
     return settings;
 }
 
@@ -147,7 +151,11 @@ private:
         const VirtualTime agreed = m_cluster.timeline().now();
         m_cluster.runFor(HostRefreshers::maxLife); // Some nodes may have received hosts just now.
         waitUntilFine(notificationTime, [this] { return m_cluster.hookTrouble(); });
-        m_cluster.runFor(10 * second);
+        m_cluster.runFor(5 * second);
+        const quint64 compared = comparisons();
+        m_cluster.runFor(5 * second);
+        if (m_scenario.isMixed && comparisons() > compared)
+            m_cluster.writeChecker().violated("nodes that agree do not stop comparing");
         const Store &store = m_cluster.live().front()->store();
         for (const Receivers::Arrival &arrival : m_cluster.receivers().arrivals()) {
             if (arrival.sentAt > agreed && !store.find(arrival.hook))
@@ -160,6 +168,14 @@ private:
         m_refreshers.refreshAll(*m_cluster.anyLive());
         m_cluster.runFor(second);
         waitUntilFine(second, [this] { return m_cluster.hookTrouble(); });
+    }
+
+    [[nodiscard]] quint64 comparisons() const
+    {
+        quint64 count = 0;
+        for (const SimulatedNode *node : m_cluster.live())
+            count += node->gossip().statistics().comparisons + node->gossip().statistics().comparisonsFailed;
+        return count;
     }
 
     void checkWrites()
@@ -199,7 +215,7 @@ QByteArray replayCommand(const Scenario &scenario)
         + toText(scenario.faults);
     if (scenario.mutant != Mutant::None)
         command += " --mutant " + toText(scenario.mutant).toByteArray();
-    return command + " --trace";
+    return command + (scenario.isMixed ? " --mixed" : "") + " --trace";
 }
 
 } // namespace nesoi::simulation

@@ -21,6 +21,7 @@ struct Scenario {
     int minutes = 3; ///< Time with faults. Healing takes additional time.
     Faults faults{};
     Mutant mutant = Mutant::None;
+    bool isMixed = false; ///< There are future, old and current nodes. Old ones may be upgraded when they restart.
 };
 
 struct Verdict {

@@ -52,6 +52,7 @@ Workload::Workload(Cluster &cluster)
     , m_random(cluster.random().split())
     , m_busyPaths(busyPaths())
     , m_rarePaths(rarePaths())
+    , m_futurePaths(read({"/app/a/schema", "/app/b/schema", "/tokens/a/more", "/locks/a", "/locks/b/c"}))
 {
 }
 
@@ -71,7 +72,8 @@ void Workload::writeOne()
         return;
     if (SimulatedNode *node = m_cluster.anyLive()) {
         const bool rare = m_random.chance(0.3);
-        const auto &paths = rare ? m_rarePaths : m_busyPaths;
+        const bool isFuture = node->level() >= futureLevel && m_random.chance(0.3);
+        const auto &paths = isFuture ? m_futurePaths : rare ? m_rarePaths : m_busyPaths;
         const ResourcePath &path = paths[m_random.below(paths.size())];
         const bool isDeleted = m_random.chance(rare ? 0.5 : 0.25);
         node->write(path, isDeleted ? std::nullopt : std::optional(bodyFor(path)));

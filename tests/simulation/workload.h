@@ -28,6 +28,7 @@ private:
     Random m_random;
     std::vector<ResourcePath> m_busyPaths;
     std::vector<ResourcePath> m_rarePaths; ///< Seldom written, so that their deletions grow old enough to be collected.
+    std::vector<ResourcePath> m_futurePaths; ///< Of kinds that only future nodes know.
     quint64 m_count = 0;
     bool m_running = false;
 };
