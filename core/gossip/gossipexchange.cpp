@@ -100,6 +100,8 @@ void GossipNode::Private::updateEntries(const Message &message)
             || entry.compared > entry.heartbeat + 1)
             continue;
         const quint64 began = entry.heartbeat + 1 - entry.compared;
+        if (began > member->heartbeat)
+            continue; // The heartbeat of a member that has left is not updated any more.
         if (member->comparedHeartbeat && began <= *member->comparedHeartbeat)
             continue;
         member->comparedHeartbeat = began;

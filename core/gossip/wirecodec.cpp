@@ -250,8 +250,9 @@ DigestEntry getEntry(Decoder &in)
 {
     DigestEntry entry{.id = getId(in), .generation = in.number(), .heartbeat = in.number()};
     entry.revision = in.number();
-    const quint64 comparedAndDown = in.number();
-    entry.compared = comparedAndDown >> 1;
+    const quint64 comparedAndDown = in.varint();
+    // Release 0.1.0 may send a negative number for a member that has left.
+    entry.compared = comparedAndDown < DigestEntry::endOfNumbers ? comparedAndDown >> 1 : 0;
     entry.down = (comparedAndDown & 1) != 0;
     return entry;
 }

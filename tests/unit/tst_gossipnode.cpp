@@ -295,6 +295,7 @@ private Q_SLOTS:
     void aRestoredBackupFetchesWhatItForgot();
     void otherClustersAndVersionsAreCounted();
     void itIsKnownWhenEachMemberComparedLast();
+    void aLateEntryOfAMemberThatHasLeftIsIgnored();
     void anOldDeletionIsSentToAMemberThatMissedIt();
     void anOldDeletionIsSentAgainAfterAFullDisk();
     void equalInputsGiveEqualOutputs();
@@ -727,6 +728,22 @@ void TestGossipNode::otherClustersAndVersionsAreCounted()
     QCOMPARE(counted.refusedVersion, quint64(1));
     QCOMPARE(counted.datagramsReceived, quint64(4));
     QCOMPARE(cluster.gossip(0).members(2000).size(), size_t(1));
+}
+
+void TestGossipNode::aLateEntryOfAMemberThatHasLeftIsIgnored()
+{
+    Cluster cluster(1);
+    cluster.startAll();
+    const auto receive = [&](const Message &message) {
+        cluster.gossip(0).receive(addressOf(1), encode(message, clusterHash("nesoi")), cluster.now, wallAtStart);
+    };
+    const MessageHeader header{.kind = MessageKind::Push, .sender = idOf(1)};
+    receive({.header = header, .entries = {{.id = idOf(2), .generation = 1, .heartbeat = 5}}});
+    receive({.header = header,
+             .details = {{.id = idOf(2), .generation = 1, .revision = 2, .address = addressOf(2), .left = true}}});
+    receive({.header = header, .entries = {{.id = idOf(2), .generation = 1, .heartbeat = 9, .compared = 1}}});
+    QCOMPARE(cluster.stateOf(2, 0), MemberState::Left);
+    QVERIFY(!cluster.comparedAgo(0, 2));
 }
 
 void TestGossipNode::itIsKnownWhenEachMemberComparedLast()

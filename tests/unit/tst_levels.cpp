@@ -194,6 +194,15 @@ private Q_SLOTS:
         QVERIFY(!decode(QByteArray(datagram).replace(3, 1, "\x05"), cluster).ok());
     }
 
+    void aNegativeAgeFromTheFirstReleaseCountsAsUnknown()
+    {
+        Message sent = push(WireFormat::V2, {});
+        sent.entries = {{.id = {5}, .generation = 1, .compared = ~quint64(3), .down = true}};
+        const auto received = decode(encode(sent, cluster), cluster);
+        QVERIFY(received.ok());
+        QVERIFY((received->entries.at(0) == DigestEntry{.id = {5}, .generation = 1, .down = true}));
+    }
+
     void format3CarriesUnknownKindsAndFields()
     {
         const Message sent
