@@ -114,9 +114,6 @@ std::optional<RawResponse> RawClient::readResponse(bool toHead)
             return std::nullopt;
         response = takeHead();
     }
-    const bool isChunked = response->field("Transfer-Encoding") == "chunked";
-    if (isChunked && response->field("Content-Type") == "application/json") // Tests read other streams themselves.
-        return readChunks(response->body) ? response : std::nullopt;
     const qsizetype length = toHead ? 0 : response->field("Content-Length").toLongLong();
     while (m_input.size() < length) {
         if (!receiveMore())

@@ -57,6 +57,8 @@ public:
     [[nodiscard]] std::optional<QByteArray> readLine();
     /// Reads this many bytes. Returns nothing if they do not arrive.
     [[nodiscard]] std::optional<QByteArray> readBytes(qsizetype count);
+    /// Appends all chunks of a body. Returns false if the last one does not arrive.
+    [[nodiscard]] bool readChunks(QByteArray &body);
 
     enum class End : quint8 { Closed, Reset, StillOpen };
     /// Waits for the end of the connection and discards everything before it.
@@ -75,7 +77,6 @@ private:
     [[nodiscard]] bool waitFor(short events, int timeoutMs) const;
     [[nodiscard]] bool receive(int timeoutMs); ///< Appends to m_input; false at the end, see m_end.
     [[nodiscard]] std::optional<RawResponse> takeHead();
-    [[nodiscard]] bool readChunks(QByteArray &body);
     void close();
 
     int m_descriptor = -1;

@@ -49,7 +49,10 @@ RawResponse RestClient::request(QByteArrayView method, QByteArrayView target, QB
 {
     if (!m_connection.isOpen())
         m_connection = RawClient(m_port);
-    const auto response = m_connection.request(method, target, body, fields);
+    auto response = m_connection.request(method, target, body, fields);
+    const bool isChunked = response && response->field("Transfer-Encoding") == "chunked";
+    if (isChunked && response->field("Content-Type") != "text/event-stream" && !m_connection.readChunks(response->body))
+        response.reset();
     if (!response || response->field("Connection") == "close")
         m_connection = RawClient(m_port);
     return response.value_or(RawResponse{});

@@ -250,8 +250,8 @@ void TestHostile::refusesWhatIsNoRequest_data()
     row("gzip that is none", lines("Content-Length: 3\r\nContent-Encoding: gzip\r\n") + "abc", 400);
     row("another content encoding", lines("Content-Length: 3\r\nContent-Encoding: br\r\n") + "abc", 415);
     row("huge body", lines("Content-Length: 16777217\r\n"), 413);
-    row("huge file", "PUT /app/dm/config HTTP/1.1\r\nHost: node\r\nContent-Length: 1048577\r\n\r\n", 413);
-    row("huge host", "PUT /srv/dm/a HTTP/1.1\r\nHost: node\r\nContent-Length: 1048577\r\n\r\n", 413);
+    row("huge file", "PUT /app/dm/config HTTP/1.1\r\nHost: node\r\nContent-Length: 16777217\r\n\r\n", 413);
+    row("huge host", "PUT /srv/dm/a HTTP/1.1\r\nHost: node\r\nContent-Length: 16777217\r\n\r\n", 413);
     row("huge body, not sent before it is asked for",
         lines("Content-Length: 999999999999999999\r\nExpect: 100-continue\r\n"), 413);
     row("another expectation", lines("Expect: miracles\r\n"), 417);

@@ -290,7 +290,7 @@ class OpenNode(ApiTest):
         self.send(403, "PUT", "/tokens/ci", TOKEN)
         self.send(403, "PUT", "/app/shop", APPLICATION, {"Origin": "http://127.0.0.1"})
         self.send(403, "PUT", "/app/shop", APPLICATION, {"webhook-id": "msg_1"})
-        self.send(413, "PUT", "/srv/shop/web1", gzip.compress(bytes(2 << 20)), {"Content-Encoding": "gzip"})
+        self.send(413, "PUT", "/srv/shop/web1", gzip.compress(bytes(17 << 20)), {"Content-Encoding": "gzip"})
         self.send(415, "PUT", "/app/shop", APPLICATION, {"Content-Encoding": "br"})
         self.send(417, "GET", "/app", fields={"Expect": "wonders"})
         self.send(421, "GET", "/app", fields={"Host": "other.example", "Accept-Language": "en"})
