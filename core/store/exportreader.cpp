@@ -92,8 +92,9 @@ std::optional<ExportError> ExportReader::readObject(const ReadValue &readValue)
 {
     ++m_at;
     QSet<size_t> keys;
+    bool isFirst = true;
     for (int next = skipSpace(true); next != '}'; next = skipSpace(true)) {
-        if (!keys.isEmpty()) {
+        if (!std::exchange(isFirst, false)) {
             if (next != ',')
                 return badJsonHere("a comma or } is missing");
             ++m_at;
@@ -121,8 +122,9 @@ std::optional<ExportError> ExportReader::readMember(const ReadValue &readValue, 
         return badJsonHere("a colon is missing");
     ++m_at;
     const qsizetype known = keys.size();
-    keys.insert(qHash(key, m_seed));
-    if (keys.size() == known)
+    if (m_findsDuplicates)
+        keys.insert(qHash(key, m_seed));
+    if (m_findsDuplicates && keys.size() == known)
         return syntaxError({400, "duplicate-key",
                             "Give each member of an object a key of its own: this one occurs twice.",
                             m_pointer + pointerStep(key)});

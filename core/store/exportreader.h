@@ -30,6 +30,9 @@ public:
     /// maxMemberBytes: of the text of one resource.
     ExportReader(Input input, qint64 maxMemberBytes);
 
+    /// Saves the memory for the hashes of the paths. Use it for a file that was read before.
+    void skipDuplicateCheck() { m_findsDuplicates = false; }
+
     /// Reads the whole file, once.
     [[nodiscard]] std::optional<ExportError> read(const Visit &visit);
     /// Returns what is wrong with the JSON of the resource that is being visited, with its place in the file.
@@ -54,6 +57,7 @@ private:
 
     const Input m_input;
     const qint64 m_maxMemberBytes;
+    bool m_findsDuplicates = true;
     bool m_hasBegun = false;
     std::optional<QStringDecoder> m_utf16;
     QStringEncoder m_utf8{QStringEncoder::Utf8};

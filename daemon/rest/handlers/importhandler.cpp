@@ -88,6 +88,8 @@ std::optional<Problem> Import::read(const Spool &file)
         return interruption ? QByteArray() : *bytes;
     };
     ExportReader reader(input, std::max(maxImportedBytes, 4 * m_node.budget.limits.maxBody));
+    if (m_pass.isWriting())
+        reader.skipDuplicateCheck();
     const auto error = reader.read([&](const QByteArray &path, QByteArrayView text) -> std::optional<ExportError> {
         auto document = parse(path, text);
         if (!document) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "gossip/gossipservice.h"
+#include "logging.h"
 #include "resource/pathfilter.h"
 #include "resource/token.h"
 #include "rest/streams/eventfilter.h"
@@ -25,6 +26,7 @@ namespace
 struct RestoreOptions {
     std::vector<QByteArray> paths; ///< Filter paths, sorted.
     bool prunes = false;
+    QByteArray client{}; ///< For the log, because records that return as they are do not name it.
 };
 
 /// One pass over a backup.
@@ -94,6 +96,8 @@ std::optional<Problem> Restore::read(Spool &file)
     const auto name = file.fileName();
     if (!name)
         return name.error();
+    if (m_pass.isWriting())
+        qCInfo(lcStorage, "Restoring a backup of %lld bytes for %s.", file.size(), m_options.client.constData());
     std::optional<Problem> problem;
     const auto error = readBackup(*name, [&](const RecordPointer &record) {
         problem = m_pass.advance(++m_rows);
@@ -200,7 +204,7 @@ std::optional<Response> postRestore(const ApiCall &call)
         return Response::refusal({503, "starting",
                                   "This node has not compared its data with another member yet: ask another one, or "
                                   "try again in a second."});
-    const RestoreOptions options{withAllBelow(std::move(filter->paths)), *prunes};
+    const RestoreOptions options{withAllBelow(std::move(filter->paths)), *prunes, call.client()};
     return call.worker.transfers.begin(call, [&node = call.node, options](Spool &file, Pass &pass) {
         return Restore(node, options, pass).read(file);
     });

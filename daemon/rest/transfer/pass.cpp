@@ -53,7 +53,7 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteAr
 std::optional<Problem> Pass::advance(qint64 done, qint64 total)
 {
     m_done = done;
-    if (m_progress(m_writer != nullptr, done, total > 0 ? total : m_total))
+    if (m_progress(isWriting(), done, total > 0 ? total : m_total))
         return std::nullopt;
     return Problem{503, "stopping", "The work was stopped, because the client has left or the node is stopping."};
 }

@@ -37,6 +37,7 @@ public:
                                                              bool isDryRun, Spool &file, const Read &read,
                                                              const Progress &progress);
 
+    [[nodiscard]] bool isWriting() const { return m_writer != nullptr; }
     /// Reports the progress. total: 0 if it is not known; the second pass then takes that of the first.
     [[nodiscard]] std::optional<Problem> advance(qint64 done, qint64 total = 0);
     /// Adds a resource to the report.
