@@ -157,9 +157,15 @@ bool convert(Database &database, qint64 historyBytes, HybridTime now)
         return false;
     HookRegisters registers(database, meta->node);
     std::vector<KeptRow> rows;
+    qCInfo(lcStorage, "Sorting the rows by resource.");
+    QDeadlineTimer nextReport(progressIntervalMs);
     const bool isRead = visitRecords(database, historyBytes, [&](const RecordPointer &record) {
         rows.push_back({qint64(record->sequence), record->replaces});
         registers.add(record);
+        if (nextReport.hasExpired()) {
+            qCInfo(lcStorage, "Read %zu rows.", rows.size());
+            nextReport.setRemainingTime(progressIntervalMs);
+        }
         return true;
     });
     if (!isRead)

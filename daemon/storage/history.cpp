@@ -57,11 +57,16 @@ std::vector<qint64> History::candidatesFor(std::span<const RecordPointer> record
     std::vector<HybridTime> times;
     for (const RecordPointer &record : records)
         times.push_back(record->time);
+    if (times.empty())
+        return {};
     std::ranges::sort(times);
+    // The records of one call are usually close in time, so these two exclude most rows.
+    const quint64 first = times.front().ticks;
+    const quint64 last = times.back().ticks;
     std::vector<qint64> sequences;
     for (const std::vector<Row> *rows : {&m_rows, &m_excess}) {
         for (const Row &row : *rows) {
-            if (std::ranges::binary_search(times, row.time))
+            if (row.time.ticks >= first && row.time.ticks <= last && std::ranges::binary_search(times, row.time))
                 sequences.push_back(row.sequence);
         }
     }
