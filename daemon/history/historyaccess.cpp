@@ -73,6 +73,13 @@ HistoryMembers HistoryAccess::members() const
     return members;
 }
 
+bool HistoryAccess::hasCompared() const
+{
+    const std::shared_ptr<const ClusterView> view = gossip.view();
+    const auto self = std::ranges::find(view->members, view->self, &Member::id);
+    return view->isReady && self != view->members.end() && self->comparedAgoMs;
+}
+
 void HistoryAccess::ask(const Member &member, const HistoryRequest &request, int timeoutMs,
                         const std::function<void(std::optional<QByteArray> &&)> &received)
 {

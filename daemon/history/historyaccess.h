@@ -49,6 +49,8 @@ public:
     /// Returns the reader of the data file. It is valid until control returns to the event loop.
     [[nodiscard]] Result<HistoryReader *, StorageError> reader();
     [[nodiscard]] HistoryMembers members() const;
+    /// Returns whether this node is ready, and has received the current records of a member since its start.
+    [[nodiscard]] bool hasCompared() const;
     /// Sends a request to a member. received: called once and later, with nothing if there is no response.
     void ask(const Member &member, const HistoryRequest &request, int timeoutMs,
              const std::function<void(std::optional<QByteArray> &&)> &received);

@@ -12,7 +12,7 @@
 #include "store/store.h"
 
 #include <algorithm>
-#include <memory>
+#include <iterator>
 #include <span>
 #include <utility>
 
@@ -22,7 +22,6 @@ namespace nesoi
 namespace
 {
 
-constexpr int copyPollMs = 200;
 constexpr int copyRetryMs = 1000;
 constexpr int copyScanTimeoutMs = 30'000;
 constexpr int attemptsBeforeWarning = 3;
@@ -36,12 +35,6 @@ quint64 hashOfVersion(const VersionRow &row)
     hash.absorb(row.version.time.ticks);
     hash.absorb(row.version.author.value);
     return hash.low;
-}
-
-bool hasCompared(const ClusterView &view)
-{
-    const auto self = std::ranges::find(view.members, view.self, &Member::id);
-    return view.isReady && self != view.members.end() && self->comparedAgoMs;
 }
 
 } // namespace
@@ -62,14 +55,18 @@ HistoryCopier::HistoryCopier(HistoryAccess &access, std::atomic<bool> &isCopied,
 
 void HistoryCopier::start()
 {
-    m_timer.start(copyPollMs);
+    m_timer.start(m_pollMs);
 }
 
 void HistoryCopier::chooseSource()
 {
+    if (m_isFirstCopy && m_isCopied)
+        return watchForOlderCluster();
     // The Writer accepts an old version only if it has a newer record.
-    if (!hasCompared(*m_access.gossip.view()))
-        return m_timer.start(copyPollMs);
+    if (!m_access.hasCompared()) {
+        m_pollMs = std::min(m_pollMs + m_pollMs / 4, copyRetryMs);
+        return m_timer.start(m_pollMs);
+    }
     if (!std::exchange(m_hasBegun, true) && m_isFirstCopy)
         qCInfo(lcStorage, "Copying the history of the other members.");
     if (!m_knowsOwnVersions)
@@ -92,6 +89,20 @@ void HistoryCopier::chooseSource()
         qCInfo(lcStorage, "Copied %lld versions of the history that this node had missed.", m_copied);
     m_known = std::vector<quint64>();
     m_sortedKnown = 0;
+}
+
+/// Several new nodes may have met only each other. If they receive older records later, they copy again.
+void HistoryCopier::watchForOlderCluster()
+{
+    if (!m_access.writer.historyBounds().knowsFirstWrite()) {
+        m_isCopied = false;
+        m_hasBegun = false;
+        m_knowsOwnVersions = false;
+        m_hasSettledSource = false;
+        m_progress.clear();
+        m_copied = 0;
+    }
+    retryLater();
 }
 
 void HistoryCopier::beginSource(const std::optional<Member> &member)
@@ -192,13 +203,14 @@ void HistoryCopier::endSource()
     const std::optional<HistoryBounds> &bounds = m_source->bounds();
     m_bounds.merge(bounds.value_or(HistoryBounds()));
     m_bounds.isCopied = false;
-    const auto stored = [this, &progress, isSettled = !bounds || bounds->isCopied](bool isOnDisk) {
-        if (!isOnDisk)
-            return retryLater();
-        progress.isDone = true;
-        m_hasSettledSource = m_hasSettledSource || isSettled;
-        m_timer.start(0);
-    };
+    const auto stored
+        = [this, &progress, isSettled = !bounds || bounds->isCopied || bounds->knowsFirstWrite()](bool isOnDisk) {
+              if (!isOnDisk)
+                  return retryLater();
+              progress.isDone = true;
+              m_hasSettledSource = m_hasSettledSource || isSettled;
+              m_timer.start(0);
+          };
     m_access.writer.mergeHistoryBounds(
         m_bounds, [this, stored](bool isOnDisk) { m_access.post([stored, isOnDisk] { stored(isOnDisk); }); });
 }
@@ -221,6 +233,8 @@ void HistoryCopier::finish()
         const auto members = std::ranges::count_if(m_progress, [](const auto &entry) { return entry.second.isDone; });
         qCInfo(lcStorage, "Copied the history: %lld versions from %lld members.", m_copied, qlonglong(members));
         m_isCopied = true;
+        if (m_access.writer.historyBounds().knowsFirstWrite())
+            retryLater();
     };
     m_access.writer.mergeHistoryBounds(
         {.isCopied = true}, [this, stored](bool isOnDisk) { m_access.post([stored, isOnDisk] { stored(isOnDisk); }); });

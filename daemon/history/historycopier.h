@@ -46,6 +46,7 @@ private:
     };
 
     void chooseSource();
+    void watchForOlderCluster();
     void beginSource(const std::optional<Member> &member);
     void scanSource();
     [[nodiscard]] bool isWanted(const VersionRow &row);
@@ -60,9 +61,10 @@ private:
     HybridTime m_after; ///< Only later versions are copied.
     QTimer m_timer; ///< Calls chooseSource().
 
+    int m_pollMs = 50; ///< It grows while the node is alone.
     bool m_hasBegun = false;
     bool m_knowsOwnVersions = false;
-    bool m_hasSettledSource = false; ///< A member is done that did not have to copy the history itself.
+    bool m_hasSettledSource = false; ///< A member is done that does not lack a history itself.
     std::map<NodeId, Progress> m_progress;
     std::vector<quint64> m_known; ///< Hashes of the old versions that this node has.
     size_t m_sortedKnown = 0; ///< This many of them are from before the present scan, and sorted.

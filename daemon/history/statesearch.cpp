@@ -70,7 +70,7 @@ StateSearch::StateSearch(HistoryAccess &access, StateQuery query, Done done)
     : m_access(access)
     , m_query(std::move(query))
     , m_done(std::move(done))
-    , m_isReady(access.gossip.view()->isReady)
+    , m_isReady(access.members().reachable.empty() ? access.gossip.view()->isReady : access.hasCompared())
     , m_plan(std::make_shared<StatePlan>(
           StatePlan{ExportRecords(access.store, m_query.paths, ExportRecords::Tombstones::Included)}))
     , m_rest(m_plan->records)
@@ -229,10 +229,9 @@ void StateSearch::finish()
         m_done(refusal());
 }
 
-/// Only a node that is older than all versions knows when the first one was written.
 bool StateSearch::isBeforeFirstWrite() const
 {
-    return m_bounds.since <= m_bounds.oldest && m_query.at < m_bounds.oldest;
+    return m_bounds.knowsFirstWrite() && m_query.at < m_bounds.oldest;
 }
 
 std::vector<GeneralGap> StateSearch::forgottenDeletions() const

@@ -20,6 +20,9 @@ struct HistoryBounds {
     HybridTime forgottenHosts{}; ///< The same for a ShortLivedTombstone.
     bool isCopied = false; ///< The node has copied the history of the other members.
 
+    /// Returns whether `oldest` is the first write of the cluster, because the notes began before it.
+    [[nodiscard]] bool knowsFirstWrite() const { return since <= oldest; }
+
     void noteStored(const Record &record)
     {
         oldest = std::min(oldest, record.replaces == HybridTime() ? record.changedAt : record.replaces);

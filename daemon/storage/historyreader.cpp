@@ -8,6 +8,8 @@
 #include "storage/schema.h"
 #include "store/hash128.h"
 
+#include <QScopeGuard>
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -240,6 +242,10 @@ Result<std::vector<RecordPointer>, StorageError> HistoryReader::readRows(std::sp
 {
     std::vector<RecordPointer> records;
     quint64 bytes = 0;
+    // Otherwise SQLite would lock the file for each row.
+    if (!m_database.run("BEGIN"))
+        return m_database.readError();
+    const auto endTransaction = qScopeGuard([this] { m_database.rollBack(); });
     for (const quint64 sequence : sequences) {
         const auto record = readRecord(qint64(sequence));
         if (!record)

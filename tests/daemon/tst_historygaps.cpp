@@ -212,6 +212,7 @@ private Q_SLOTS:
     void aNewNodeCopiesWhatOnlyOneMemberHas();
     void aNewNodeNeedsNoMembersAfterItsCopy();
     void anInterruptedCopyIsResumed();
+    void newNodesThatMeetEachOtherFirstCopyLater();
     void aRestartedNodeCopiesWhatItHasMissed();
     void silentMembersAreNamed();
     void aSuspectMemberIsAsked();
@@ -523,6 +524,22 @@ void TestHistoryGaps::anInterruptedCopyIsResumed()
     old.kill();
     QCOMPARE(historyRows(added), 30);
     QVERIFY(resourcesIn(getStreamed(added, stateTarget(past.time))) == past.resources);
+}
+
+void TestHistoryGaps::newNodesThatMeetEachOtherFirstCopyLater()
+{
+    NodeProcess old;
+    QVERIFY(old.start(patientClusterOptions()));
+    const Past past = fillAndChangeHalf(old, 10, 100);
+    old.kill();
+    NodeProcess a;
+    NodeProcess b;
+    QVERIFY(a.start(patientClusterOptions()) && b.start(patientClusterOptions({&a})));
+    QTRY_VERIFY(hasCopied(a) && hasCopied(b));
+    QVERIFY(old.start(patientClusterOptions({&a, &b})));
+    QTRY_VERIFY(historyRows(a) == 5 && historyRows(b) == 5);
+    old.kill();
+    QVERIFY(resourcesIn(getStreamed(a, stateTarget(past.time))) == past.resources);
 }
 
 void TestHistoryGaps::aRestartedNodeCopiesWhatItHasMissed()
