@@ -19,11 +19,18 @@ namespace
 
 const ResourcePath application = *ResourcePath::parse("/app/a");
 
+/// Record::replaces of one tick has a meaning of its own.
+HybridTime timeOf(quint64 number)
+{
+    return {number * 10};
+}
+
 /// Returns a version. Its author is the same number as its time. text: null: the resource was deleted.
 Version version(quint64 time, quint64 replaces, const QByteArray &text = "{}\n"_ba, const QByteArray &client = "ci"_ba)
 {
     const auto kind = text.isNull() ? Record::Kind::Tombstone : Record::Kind::Value;
-    return {.record = RecordPointer(Record::create(application, {time}, {time}, kind, {}, {}, client, {replaces})),
+    return {.record
+            = RecordPointer(Record::create(application, timeOf(time), {time}, kind, {}, {}, client, timeOf(replaces))),
             .textHash = textHashOf(application, text)};
 }
 
@@ -35,11 +42,11 @@ QByteArray text(int number)
 /// Returns the times of the versions that are marked.
 std::vector<quint64> overwritten(std::vector<Version> versions, quint64 current)
 {
-    relateVersions(versions, {current});
+    relateVersions(versions, timeOf(current));
     std::vector<quint64> times;
     for (const Version &version : versions) {
         if (version.isOverwritten)
-            times.push_back(version.record->time.ticks);
+            times.push_back(version.record->author.value);
     }
     return times;
 }
@@ -101,21 +108,46 @@ private Q_SLOTS:
     {
         std::vector<Version> versions{version(5, 4, text(5)), version(4, 3, {}), version(3, 2, text(3)),
                                       version(2, 0, text(2))};
-        relateVersions(versions, {5});
+        relateVersions(versions, timeOf(5));
         using Event = Version::Event;
         const std::vector expected{Event::Created, Event::Deleted, Event::Replaced, Event::Created};
         QVERIFY(std::ranges::equal(versions, expected, {}, &Version::event));
         QVERIFY(versions[0].isCurrent && !versions[1].isCurrent);
-        QVERIFY(versions[0].replaces == (RecordVersion{{4}, {4}}));
+        QVERIFY(versions[0].replaces == (RecordVersion{timeOf(4), {4}}));
         QVERIFY(!versions[3].replaces);
     }
 
     void aReplacedVersionThatIsUnknownExisted()
     {
         std::vector<Version> versions{version(5, 4, text(5))};
-        relateVersions(versions, {5});
+        relateVersions(versions, timeOf(5));
         QVERIFY(versions[0].event == Version::Event::Replaced);
-        QVERIFY(!versions[0].replaces);
+        QVERIFY(!versions[0].replaces && versions[0].followsGap);
+    }
+
+    void aMigratedVersionFollowsAGapUnlessAnOlderOneIsKnown()
+    {
+        const Version migrated{
+            .record = RecordPointer(Record::create(application, timeOf(5), {5}, Record::Kind::Value, {}, {}, {}, {1}))};
+        std::vector<Version> versions{migrated};
+        relateVersions(versions, timeOf(5));
+        QVERIFY(versions[0].followsGap && findPrevious(versions).isMissing);
+
+        versions = {migrated, version(3, 0, text(3))};
+        relateVersions(versions, timeOf(5));
+        QVERIFY(!versions[0].followsGap && !versions[1].isOverwritten);
+        QCOMPARE(findPrevious(versions).version, &versions[1]);
+    }
+
+    void thePreviousTextIsFoundBehindEqualOnesButNotBehindAGap()
+    {
+        std::vector<Version> versions{version(5, 4, text(1)), version(4, 2, text(1)), version(2, 0, text(2))};
+        relateVersions(versions, timeOf(5));
+        QCOMPARE(findPrevious(versions).version, &versions[2]);
+
+        versions[1] = version(4, 3, text(1));
+        relateVersions(versions, timeOf(5));
+        QVERIFY(findPrevious(versions).isMissing && !findPrevious(versions).version);
     }
 
     void textsAreComparedWithoutWhatNodesAdd()
