@@ -137,14 +137,4 @@ QByteArray writableText(const Store &store, const ResourcePath &path, const QByt
     return object->print();
 }
 
-std::vector<RecordPointer> recordsToExport(const Store &store, std::span<const QByteArray> paths)
-{
-    std::vector<RecordPointer> records;
-    for (ExportRecords all(store, {paths.begin(), paths.end()}); !all.isEmpty();) {
-        if (RecordPointer record = all.takeFirst())
-            records.push_back(std::move(record));
-    }
-    return records;
-}
-
 } // namespace nesoi

@@ -90,9 +90,6 @@ private:
     std::vector<QByteArray> m_paths;
 };
 
-/// Returns all applications, hosts and web-hooks that these filter paths select (pathfilter.h).
-[[nodiscard]] std::vector<RecordPointer> recordsToExport(const Store &store, std::span<const QByteArray> paths);
-
 /// Returns a text that clients have seen in a form that a PUT accepts. `"secret": true` keeps the current secret of a
 /// web-hook, so it is left out if there is none, for example because the web-hook was deleted.
 [[nodiscard]] QByteArray writableText(const Store &store, const ResourcePath &path, const QByteArray &text);

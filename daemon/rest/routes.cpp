@@ -45,7 +45,7 @@ constexpr auto routeTable = [] {
         {Get, "/{resource}/history", Access::Resource, getVersions},
         {Get, "/{resource}/history/{version}", Access::Resource, getVersion, 0, "/{resource}/history"},
         {Get, "/history", Access::History, getHistory},
-        {Get, "/export", Access::WholeSelection, getExportFile},
+        {Get, "/export", Access::WholeSelection, getExport},
         {Post, "/import", Access::SomeWrite, postImport, Route::upload},
         {Post, "/restore", Access::Administrator, postRestore, Route::upload},
         {Get, "/search", Access::Selection, getSearch},

@@ -148,8 +148,8 @@ void TestKinds::anExportHasExactlyTheExportedKinds()
         store.apply(recordAt(path));
     ExportDocument document{"nesoi", "now"};
     const std::vector<QByteArray> everything{"/app/", "/srv/", "/tokens/"};
-    for (const RecordPointer &record : recordsToExport(store, everything))
-        document.add(*record);
+    for (ExportRecords records(store, everything); !records.isEmpty();)
+        document.add(*records.takeFirst());
     const QByteArray file = document.print();
     QVERIFY2(!file.contains(secret) && !file.contains("updated_at"), file);
     QCOMPARE(parseCanonicalObject(file, 64, KeyOrder::Kept)->print(), file);

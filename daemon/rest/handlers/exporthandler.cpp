@@ -43,7 +43,7 @@ private:
 
 } // namespace
 
-std::optional<Response> getExportFile(const ApiCall &call)
+std::optional<Response> getExport(const ApiCall &call)
 {
     auto filter = EventFilter::of(call.target);
     if (!filter)

@@ -74,7 +74,6 @@ std::optional<Response> testHook(const ApiCall &call);
 std::optional<Response> getVersions(const ApiCall &call);
 std::optional<Response> getVersion(const ApiCall &call);
 std::optional<Response> getHistory(const ApiCall &call);
-std::optional<Response> getExport(const ApiCall &call);
 // peerhandler.cpp
 std::optional<Response> postComparison(const ApiCall &call);
 std::optional<Response> postHookRequest(const ApiCall &call);
@@ -85,7 +84,7 @@ std::optional<Response> getOpenApi(const ApiCall &call);
 std::optional<Response> getLiveness(const ApiCall &call);
 std::optional<Response> getReadiness(const ApiCall &call);
 // Each in a file of its own
-std::optional<Response> getExportFile(const ApiCall &call);
+std::optional<Response> getExport(const ApiCall &call);
 std::optional<Response> postImport(const ApiCall &call);
 std::optional<Response> postRestore(const ApiCall &call);
 std::optional<Response> getSearch(const ApiCall &call);
