@@ -126,7 +126,7 @@ std::optional<QString> checkCopy(const QString &partial)
         return u"Other users could read the secrets in %1. Mount its file system so that files have the mode 0600."_s
             .arg(partial);
     noteBackupProgress();
-    if (const auto error = readBackup(partial, [](const RecordPointer &) { return false; }))
+    if (const auto error = readBackup(partial, {}))
         return u"The copy has not passed its check. Check both disks, and run nesoid --check. "_s + error->sentence;
     return std::nullopt;
 }

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "gossip/changecounter.h"
 #include "prometheustext.h"
 #include "rest/handlers/clusterhandler.h"
 #include "rest/handlers/metricspage.h"
+#include "store/store.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
