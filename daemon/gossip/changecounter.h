@@ -17,7 +17,7 @@ namespace nesoi
 /// `behind` and its metrics need this: nodes compare their data, and do not count what others lack.
 ///
 /// Threads: any.
-class ChangeCounter : public CommitListener
+class ChangeCounter final : public CommitListener
 {
 public:
     explicit ChangeCounter(const Store &store);
