@@ -15,6 +15,7 @@
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QLabel>
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -76,6 +77,7 @@ private Q_SLOTS:
     void manyChangesAtOnceAreAllListed();
     void shownChangesAreExported();
     void anEarlierTimeIsComparedWithNow();
+    void aTimeWithGapsIsNotCompared();
     void aFileThatDisagreesWithItsValuesIsRestored();
 };
 
@@ -277,6 +279,27 @@ void ChangesPageTest::anEarlierTimeIsComparedWithNow()
     QVERIFY(review);
     QVERIFY(waitFor([&] { return click(*review, u"import"_s); }));
     QVERIFY(waitFor([&] { return fixture.config() == "2"_ba; }));
+}
+
+void ChangesPageTest::aTimeWithGapsIsNotCompared()
+{
+    PageWindow window;
+    QVERIFY(window.start({u"--history-size"_s, u"0"_s}));
+    auto *page = new ChangesPage(window.context);
+    window.show(page);
+    window.rest().put("/app/shop", applicationBody("shop", "1"));
+    const QDateTime then = QDateTime::currentDateTime();
+    page->findChild<QDateTimeEdit *>(u"time"_s)->setDateTime(then);
+    QVERIFY(waitFor([&] { return QDateTime::currentSecsSinceEpoch() > then.toSecsSinceEpoch(); }));
+    window.rest().put("/app/shop", applicationBody("shop", "2"));
+    const QByteArray target = "/history?at=" + then.toUTC().toString(Qt::ISODate).toLatin1();
+    QVERIFY(waitFor([&] { return window.rest().get(target).status == 410; }));
+
+    QVERIFY(click(*page, u"compareTime"_s));
+    auto *dialog = openDialog<CompareDialog>(*page);
+    QVERIFY(dialog);
+    QVERIFY(waitFor([&] { return dialog->findChild<QLabel *>(u"summary"_s)->text().contains("/app/shop"_L1); }));
+    QCOMPARE(dialog->list().topLevelItemCount(), 0); // It does not look as if the application had not existed.
 }
 
 void ChangesPageTest::aFileThatDisagreesWithItsValuesIsRestored()
