@@ -89,7 +89,9 @@ class Upgrades(ReleaseTest):
             self.assertEqual(node.stop(), 0)
             node.program = self.present.nesoid
             node.launch(self.settings)
-            eventually("the log names the format", lambda: f"wire format {release.wire_format}" in node.log())
+            message = f"wire format {release.wire_format}"
+            eventually("the log names the format", lambda: message in node.log() or not node.is_running)
+            self.assertIn(message, node.log())
 
     def _upgrade_under_load(self, release: Build, has_key: bool) -> None:
         with self.cluster(release, 3, has_key) as cluster:
