@@ -57,6 +57,22 @@ def read_history(node: Node) -> list[dict]:
     return versions
 
 
+class Moment:
+    """The resources of a node at the time of its last change. Later, the history must rebuild them."""
+
+    def __init__(self, test: ReleaseTest, node: Node):
+        self.resources = get_json(node, "/export")["resources"]
+        self._time = get_json(node, "/history?limit=1")[0]["updated_at"].replace(" ", "%20")
+        self._test = test
+
+    def check(self, node: Node) -> None:
+        def read_state() -> dict:  # It is an error for a moment if a member is too slow.
+            return without(json.loads(node.ask("GET", f"/history?at={self._time}").body, parse_float=str),
+                           {"cluster", "exported_at", "nesoi_export"})
+
+        self._test.await_equal(f"{node} rebuilds the earlier state", read_state, {"resources": self.resources})
+
+
 class Contents:
     """Writes through all running nodes in turn, and remembers what they responded."""
 

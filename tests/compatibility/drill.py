@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from cluster import Cluster
-from contents import Contents, list_paths, read_history, read_version, without
+from contents import Contents, Moment, list_paths, read_history, read_version
 from data_files import remove_files
 from node import Node
 from patience import eventually
@@ -45,8 +45,7 @@ class Drill(ReleaseTest):
 
         self.history = read_history(first)
         self.assertEqual([version for version in old_history if version not in self.history], [])
-        self.resources = get_json(first, "/export")["resources"]
-        self.time = self.history[0]["updated_at"].replace(" ", "%20")
+        self.upgraded = Moment(self, first)
         self._compare_exactly(cluster.nodes)
 
     def _fetch_backup(self, node: Node, backups: Path) -> Path:
@@ -66,13 +65,14 @@ class Drill(ReleaseTest):
         for node in cluster.nodes:
             self.await_equal(f"{node} is empty", lambda: list_paths(node), set())
             self.contents.check_tokens(node, set())
-            self._compare_earlier_state(node)
+            self.upgraded.check(node)
 
     def _restore_after_deletion(self, cluster: Cluster, backup: Path) -> None:
         """Everything but the tokens comes back as a new version."""
         node = cluster.nodes[2]
+        resources = self.upgraded.resources
         preview = node.ask("POST", "/restore?dry_run=true", backup.read_bytes())
-        self.assertEqual(json.loads(preview.body), {path: "created" if path in self.resources else "revoked"
+        self.assertEqual(json.loads(preview.body), {path: "created" if path in resources else "revoked"
                                                     for path in self.contents.paths()})
         self.assertEqual(list_paths(node), set())
 
@@ -80,14 +80,14 @@ class Drill(ReleaseTest):
         self.assertEqual(list_paths(node), {"/app/large"})
         self.nesoi(self.present, node, "restore", backup.parent, "--yes")
         for node in cluster.nodes:
-            self.await_equal(f"{node} has all texts", lambda: get_json(node, "/export")["resources"], self.resources)
-            self.assertEqual(list_paths(node), self.resources.keys())
+            self.await_equal(f"{node} has all texts", lambda: get_json(node, "/export")["resources"], resources)
+            self.assertEqual(list_paths(node), resources.keys())
             self.assertGreater(read_version(node, "/app/shop").etag, self.contents.current["/app/shop"].etag)
             self.contents.check_files(node)
             self.contents.check_secrets(node)
             self.contents.check_tokens(node, set())
             self.contents.check_history(node)
-            self._compare_earlier_state(node)
+            self.upgraded.check(node)
 
     def _restore_after_loss(self, cluster: Cluster, backup: Path) -> None:
         """Everything comes back as it was, also the tokens."""
@@ -120,11 +120,4 @@ class Drill(ReleaseTest):
             self.contents.check_files(node)
             self.contents.check_history(node)
             self.await_equal(f"{node} lists the history", lambda: read_history(node), self.history)
-            self._compare_earlier_state(node)
-
-    def _compare_earlier_state(self, node: Node) -> None:
-        def read_state() -> dict:  # It is an error for a moment if a member is too slow.
-            return without(json.loads(node.ask("GET", f"/history?at={self.time}").body, parse_float=str),
-                           {"cluster", "exported_at", "nesoi_export"})
-
-        self.await_equal(f"{node} knows the state after the upgrade", read_state, {"resources": self.resources})
+            self.upgraded.check(node)

@@ -116,7 +116,8 @@ class Api(ReleaseTest):
         for target, methods in routes.items():
             yield from ((target, "allows", method) for method in read_methods(node, target))
             for method in methods:
-                if target != LEAVE and (method, target) != ("GET", "/events"):
+                # The routes below /cluster end the node, or are for other nodes.
+                if not target.startswith("/cluster/") and (method, target) != ("GET", "/events"):
                     yield from self._use(node, method, target)
         for number, request in enumerate(FAULTY_REQUESTS):
             answer = node.ask(*request)

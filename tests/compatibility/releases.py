@@ -10,7 +10,7 @@ import tempfile
 import time
 import unittest
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import cached_property, wraps
 from pathlib import Path
@@ -115,10 +115,10 @@ class ReleaseTest(unittest.TestCase):
 
     def await_equal(self, what: str, read: Callable[[], object], expected: object) -> None:
         """Like eventually(), but shows the difference."""
-        try:
+        with suppress(AssertionError):
             eventually(what, lambda: read() == expected)
-        except AssertionError:
-            self.assertEqual(read(), expected, what)
+            return
+        self.assertEqual(read(), expected, what)
 
     def await_end_of_comparisons(self, cluster: Cluster) -> None:
         """Waits for a quiet time without a comparison. Nodes whose fingerprints differ never have one."""

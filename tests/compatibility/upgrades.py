@@ -7,7 +7,7 @@ import json
 import random
 
 from cluster import Cluster
-from contents import SECRETS, Contents
+from contents import SECRETS, Contents, Moment
 from data_files import list_extra_files
 from node import Node
 from patience import eventually
@@ -81,6 +81,26 @@ class Upgrades(ReleaseTest):
                 node.replace_data_file(copy)
                 self.restart(release, node)
                 contents.check(node)
+
+    @for_each_release(lambda release: release.can_join_present_nodes)
+    def test_old_and_present_nodes_get_the_history_from_each_other(self, release: Build):
+        with self.cluster(release, 1, has_key=True) as cluster:
+            [old] = cluster.nodes
+            contents = Contents(self, cluster).fill()
+            moment = Moment(self, old)
+            contents.put("/app/shop", application("shop", 10))
+            contents.delete("/app/large")
+
+            new = cluster.add()
+            self.restart(self.present, new)
+            eventually(f"{new} has copied the history", lambda: new.metric("nesoi_history_copied") == 1)
+            self.assertEqual(old.stop(), 0)
+            moment.check(new)
+            contents.check_history(new)
+
+            empty_old = cluster.add()
+            self.restart(release, empty_old)
+            moment.check(empty_old)
 
     @for_each_release(lambda release: not release.can_join_present_nodes)
     def test_a_node_says_that_it_meets_an_old_wire_format(self, release: Build):
