@@ -11,6 +11,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <csignal>
 #include <cstdint>
@@ -19,6 +20,7 @@
 #include <optional>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -26,6 +28,7 @@ namespace nesoi
 namespace
 {
 
+constexpr std::size_t maxSortedChanges = 1U << 17U; ///< Longer lists are sorted in parts of this size.
 constexpr std::string_view linesType = "application/x-ndjson";
 constexpr std::string_view repeatHint = "A part may have been written. Repeat the command to write the rest.";
 
@@ -88,12 +91,14 @@ public:
 private:
     bool parseLine(std::string_view text);
     void warn(const std::string &warning);
-    void report(const Change &change);
+    void addChange(Change change);
+    void passOnChanges();
 
     const Upload &m_upload;
     Progress &m_progress;
-    MemberSplitter m_object{[this](const ConfigValue &member) { report({member.key, member.text}); }};
+    MemberSplitter m_object{[this](const ConfigValue &member) { addChange({member.key, member.text}); }};
     std::optional<ConfigValue> m_lastLine;
+    std::vector<Change> m_changes; ///< Those that have not been passed on
     bool m_hasChanges = false;
 };
 
@@ -122,7 +127,7 @@ bool UploadResponse::parseLine(std::string_view text)
         return number("status") >= 200 && number("status") < 600;
     }
     if (line.find("change") != nullptr) {
-        report({memberOf(line, "path").text, memberOf(line, "change").text});
+        addChange({memberOf(line, "path").text, memberOf(line, "change").text});
     } else if (line.find("phase") != nullptr) {
         const double share = number("done") / number("total");
         const bool isKnown = share >= 0 && share <= 1;
@@ -142,11 +147,22 @@ void UploadResponse::warn(const std::string &warning)
     log("Warning: " + warning);
 }
 
-void UploadResponse::report(const Change &change)
+void UploadResponse::addChange(Change change)
+{
+    m_hasChanges = true;
+    m_changes.push_back(std::move(change));
+    if (m_changes.size() == maxSortedChanges)
+        passOnChanges();
+}
+
+/// A node sends its lines in the order of the file, so they are sorted first.
+void UploadResponse::passOnChanges()
 {
     m_progress.clear();
-    m_hasChanges = true;
-    m_upload.changed(change);
+    std::ranges::sort(m_changes, {}, &Change::path);
+    for (const Change &change : m_changes)
+        m_upload.changed(change);
+    m_changes.clear();
 }
 
 HttpResponse UploadResponse::resultOf(HttpResponse response)
@@ -162,6 +178,8 @@ HttpResponse UploadResponse::resultOf(HttpResponse response)
         response = {};
         response.error = "The response has ended before its result.";
     }
+    if (response.status / 100 == 2)
+        passOnChanges();
     return response;
 }
 
