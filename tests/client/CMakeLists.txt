@@ -7,12 +7,15 @@ foreach(case
     Commands
     Connections
     Editing
+    Restoring
+    Transfers
     Watching
 
     # nesoi run
     Configuration
     Delivery
     FileKinds
+    Following
     ProcessTree
     Registration
     Supervision

@@ -61,8 +61,9 @@ class Node:
         self.port = free_port()
         self.certificate: Path | None = None
         self.token: str | None = None
+        self.data_file = folder / f"{self.port}.db"
         self._command = [program, "--address", "127.0.0.1", "--port", str(self.port),
-                         "--data-file", folder / f"{self.port}.db", *options]
+                         "--data-file", self.data_file, *options]
         self._log = folder / f"{self.port}.log"
         self._process: subprocess.Popen | None = None
 
