@@ -12,8 +12,8 @@ from progress import Progress
 from servers import BenchError
 
 # By program
-PACKAGES = {"wrk": "wrk", "openssl": "openssl", "etcd": "etcd-server", "nginx": "nginx-light", "redis-server": "redis-server",
-            "dnsperf": "dnsperf", "dnsmasq": "dnsmasq-base"}
+PACKAGES = {"wrk": "wrk", "openssl": "openssl", "curl": "curl", "etcd": "etcd-server", "nginx": "nginx-light",
+            "redis-server": "redis-server", "dnsperf": "dnsperf", "dnsmasq": "dnsmasq-base"}
 SERVICES = ("etcd", "nginx", "redis-server")
 SEARCH_PATH = os.environ.get("PATH", "") + os.pathsep + "/usr/sbin"  # contains nginx and is often missing in PATH
 

@@ -7,6 +7,7 @@ import operator
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
+import backups
 import clusters
 import live
 import webhooks
@@ -160,13 +161,38 @@ SECURE_ROWS = (
 )
 
 
+BACKUP_MEMORY_MUST = 32  # MB
+BACKUP_P99_MUST = 20  # ms
+BACKUP_ACTIONS = {"import": "import", "export": "export", "collection": "`GET /app`", "history": "`/history?at=`",
+                  "backup": "scheduled backup (Consul: snapshot)", "restore": "restore into an empty node"}
+
+
+def _backup_rows() -> list[ClusterRow]:
+    rows = [ClusterRow("memory with this data, after a restart", "data-idle-memory", "MB", 1 / MEGABYTE, 0)]
+    for name, title in BACKUP_ACTIONS.items():
+        for state in backups.STATES:
+            has_musts = name not in ("backup", "restore")
+            rows += [ClusterRow(f"{title}, {state} machine", f"{name}-{state}-time", "s", 1, 2),
+                     ClusterRow("… memory beside the data", f"{name}-{state}-memory", "MB", 1 / MEGABYTE, 1,
+                                BACKUP_MEMORY_MUST if has_musts else None),
+                     ClusterRow("… small GET meanwhile, p99", f"{name}-{state}-p99", "ms", 1e3, 1,
+                                BACKUP_P99_MUST if has_musts else None)]
+    limit = f"{backups.MEMORY_LIMIT / MEGABYTE:.0f} MB by {backups.memory_limiter()[0]}"
+    return [*rows,
+            ClusterRow(f"{backups.EXPORTS_AT_ONCE} exports at once, limited to {limit}", "ten-time", "s", 1, 2),
+            ClusterRow("… complete", "ten-complete", "", 1, 0, least=1),
+            ClusterRow("… refused with 503", "ten-refused", "", 1, 0),
+            ClusterRow("… failed in another way", "ten-broken", "", 1, 0, 0),
+            ClusterRow("… peak of the node's memory", "ten-memory", "MB", 1 / MEGABYTE, 0)]
+
+
 class Report:
     """Returns Markdown with the medians of the measurements; missing ones are shown as a dash."""
 
     def __init__(self, medians: dict[str, dict[str, Sample]], large: dict[str, Large],
                  cluster: dict[str, Numbers], hooks: dict[str, Numbers], live: dict[str, Numbers],
                  busy: dict[str, Numbers], secure: dict[str, Numbers], million: dict[str, Large],
-                 watchers: dict[str, Numbers], baseline: dict[str, Numbers]):
+                 watchers: dict[str, Numbers], baseline: dict[str, Numbers], backup: dict[str, dict[str, Numbers]]):
         self._medians = medians
         self._large = large
         self._clusters = cluster
@@ -177,6 +203,7 @@ class Report:
         self._million = million
         self._watchers = watchers
         self._baseline = baseline
+        self._backup = backup
         self.missed_goals: list[str] = []
         self.missed: list[str] = []  # musts that were measured and not reached
         self.text = "\n".join(self._tables())
@@ -231,6 +258,11 @@ class Report:
             lines += ["", "Tokens and TLS:", ""]
             lines += _table(["", Nesoid.title, "must", "reached?"],
                             [self._cluster_row(row, [Nesoid.key], self._secure) for row in SECURE_ROWS])
+        for title, results in self._backup.items():
+            lines += ["", f"Exports and backups of {title}, measured once:", ""]
+            lines += _table(["", *(TITLES[key] for key in backups.KINDS), "must", "reached?"],
+                            [self._cluster_row(row, backups.KINDS, results, f"{title}: {row.key}")
+                             for row in _backup_rows() if any(row.key in numbers for numbers in results.values())])
         return lines
 
     def _rate_row(self, scenario: str) -> list[str]:
@@ -285,7 +317,9 @@ class Report:
                 f"≤ {row.must:g} {row.unit}" if row.must is not None else NONE,
                 self._verdict(row.title, held)]
 
-    def _cluster_row(self, row: ClusterRow, kinds: Sequence[str], results: dict[str, Numbers]) -> list[str]:
+    def _cluster_row(self, row: ClusterRow, kinds: Sequence[str], results: dict[str, Numbers],
+                     what: str = "") -> list[str]:
+        """what: names the row if its must is missed. The default is its title."""
         values = {key: numbers[row.key] * row.factor for key, numbers in results.items() if row.key in numbers}
         nesoid, v2 = values.get("nesoid"), values.get("etcd-v2")
         must, held = NONE, []
@@ -304,7 +338,7 @@ class Report:
             must = f"≤ {margin}" if must == NONE else f"{must}, {margin}"
             held.append(nesoid <= v3 + row.above_v3 if nesoid is not None and v3 is not None else None)
         return [row.title, *(f"{values[key]:,.{row.digits}f} {row.unit}" if key in values else NONE for key in kinds),
-                must, self._verdict(row.title, held)]
+                must, self._verdict(what or row.title, held)]
 
     def _goal_cells(self, row: ClusterRow, results: dict[str, Numbers]) -> list[str]:
         if row.goal is None and row.least_goal is None:

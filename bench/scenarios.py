@@ -17,6 +17,7 @@ from pathlib import Path
 from statistics import median, quantiles
 
 from api import Request
+from backups import backup_steps, measure_backups
 from clusters import KINDS as CLUSTER_KINDS
 from clusters import Numbers, measure_cluster, steps_of
 from documents import application, compact, host, stored
@@ -179,6 +180,10 @@ def hooks(plan: Plan) -> dict[str, Numbers]:
 
 def live(plan: Plan) -> dict[str, Numbers]:
     return measure_live(plan.programs, plan.work / "live", plan.seconds, plan.progress, plan.is_quick)
+
+
+def backup(plan: Plan) -> dict[str, dict[str, Numbers]]:
+    return measure_backups(plan.programs, plan.work / "backup", plan.states, plan.progress, plan.is_quick)
 
 
 def busy(plan: Plan) -> dict[str, Numbers]:
@@ -397,10 +402,12 @@ def steps(plan: Plan, names: list[str]) -> int:
             "watchers": count(*STORES, Baseline) * plan.rounds * WATCHER_ROUNDS,
             "cluster": sum(steps_of(kind.key) for kind in CLUSTER_KINDS if kind.key in plan.programs),
             "hooks": hook_steps(plan.programs), "live": live_steps(plan.programs),
+            "backup": backup_steps(plan.programs, plan.states),
             "busy": loads * plan.rounds * count(*BUSY_SERVERS), "baseline": loads * 4 * _baseline_rounds(plan),
             "secure": len(SECURE_LOADS) * len(SECURE_SERVERS) * plan.rounds + 2 if Nesoid.key in plan.programs else 0}
     return sum(each[name] for name in names)
 
 
 SCENARIOS = {"get": get, "put": put, "service": service, "large": large, "million": million, "cluster": cluster,
-             "hooks": hooks, "live": live, "watchers": watchers, "busy": busy, "baseline": baseline, "secure": secure}
+             "hooks": hooks, "live": live, "watchers": watchers, "busy": busy, "baseline": baseline, "secure": secure,
+             "backup": backup}

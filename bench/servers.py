@@ -19,6 +19,7 @@ import time
 from contextlib import suppress
 from email.message import Message
 from pathlib import Path
+from typing import Self
 
 from api import ConsulApi, EtcdV2Api, EtcdV3Api, NesoiApi, Request
 
@@ -52,6 +53,7 @@ class Server:
     ready_path = ""
     scheme = "http"
     fields: dict[str, str] = {}  # Header fields of each request
+    api: NesoiApi | EtcdV2Api | EtcdV3Api | ConsulApi
 
     def __init__(self, program: str, folder: Path):
         self.program = program
@@ -170,11 +172,15 @@ class Server:
                 return int(line.split()[1]) * 1024
         raise BenchError(f"{self.title} has no resident memory: it has ended.")
 
+    def reset_peak(self) -> None:
+        """Afterwards, resident_bytes("VmHWM") is the peak since now."""
+        Path(f"/proc/{self._process.pid}/clear_refs").write_text("5")
+
     def data_bytes(self) -> int:
         """The size of its folder on disk."""
         return sum(file.stat().st_blocks * 512 for file in self.folder.rglob("*") if file.is_file())
 
-    def __enter__(self) -> "Server":
+    def __enter__(self) -> Self:
         self.start()
         return self
 
