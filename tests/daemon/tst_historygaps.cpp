@@ -90,7 +90,8 @@ QJsonObject resourcesIn(const RawResponse &file)
 QStringList gapsIn(const RawResponse &file)
 {
     QStringList gaps;
-    for (const QJsonValue &gap : jsonOf(file)["gaps"_L1].toArray())
+    const QJsonArray listed = jsonOf(file)["gaps"_L1].toArray();
+    for (const QJsonValue gap : listed)
         gaps.append(gap["path"_L1].toString() + u' ' + gap["reason"_L1].toString());
     return gaps;
 }
@@ -298,7 +299,8 @@ void TestHistoryGaps::thePreviousTextIsNeverAnOlderOne()
     QCOMPARE(text.status == 404 ? problemType(text) : QByteArray::number(jsonOf(text)["zone"_L1].toInt()), previous);
     const RawResponse list = client.get("/srv/s/h/history");
     QByteArray marks;
-    for (const QJsonValue &version : QJsonDocument::fromJson(list.body).array())
+    const QJsonArray array = QJsonDocument::fromJson(list.body).array();
+    for (const QJsonValue version : array)
         marks += version["follows_gap"_L1].toBool() ? '?' : '.';
     QCOMPARE(marks, listed);
     QCOMPARE(list.field("Nesoi-History"), isIncomplete ? "incomplete"_ba : QByteArray());
