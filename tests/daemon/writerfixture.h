@@ -30,7 +30,7 @@ inline ResourcePath path(QByteArrayView text)
 }
 
 /// Collects outcomes. It can block the Writer in written(), so that all writes submitted meanwhile become one batch.
-class Collector : public WriteListener
+class Collector final : public WriteListener
 {
 public:
     void written(std::vector<WriteOutcome> &&outcomes) override
