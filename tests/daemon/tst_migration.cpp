@@ -23,6 +23,7 @@
 #include <QTest>
 
 #include <map>
+#include <tuple>
 
 #include <sqlite3.h>
 #include <sys/mount.h>
@@ -280,7 +281,7 @@ private Q_SLOTS:
             QVERIFY(QFile::remove(m_copy) && install(m_format, u"a"_s, m_file));
             QVERIFY(!isBackup || (QFile::remove(m_file + u"-wal"_s) && writeBytes(m_file, backup)));
             hasStarted = startsDespite(calls, result);
-            startsDespite(calls, result);
+            std::ignore = startsDespite(calls, result); // The next attempt meets a fault, too.
             QCOMPARE(startOnce({.file = m_file}), QString());
             QCOMPARE(contentOf(m_file), content);
             QCOMPARE(contentOf(m_copy), content);
@@ -318,7 +319,7 @@ private Q_SLOTS:
 
 private:
     /// Opens the file in another process, whose disk fails after some calls. Returns whether that has succeeded.
-    bool startsDespite(int calls, int result) const
+    [[nodiscard]] bool startsDespite(int calls, int result) const
     {
         const pid_t child = fork();
         if (child == 0) {
