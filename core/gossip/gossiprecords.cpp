@@ -25,6 +25,12 @@ constexpr int betweenComparisons = 4; // Intervals.
 constexpr MonotonicMs patience = 5000; // Without a successful comparison, the node is ready after this time.
 constexpr int maxFailures = 5; // The node is also ready after this many failed comparisons.
 
+RecordPointer withoutFields(const Record &record)
+{
+    return RecordPointer(Record::create(record.path(), record.time, record.author, record.kind, record.body(),
+                                        record.changedAt, record.client(), record.replaces));
+}
+
 /// Records that a member has all that this node had at a time, as far as the format carries it.
 void noteHeld(KnownMember &member, MonotonicMs until, WireFormat format)
 {
@@ -118,13 +124,14 @@ void GossipNode::Private::receiveRecords(const Message &message, KnownMember &se
 
 /// Returns whether the Writer needs this record. This is true only once for each record, although it comes from several
 /// members. replies: receives old tombstones that the sender lacks. Comparisons do not contain them, so they are sent
-/// directly.
+/// directly, and without fields, which may not fit into a datagram.
 bool GossipNode::Private::isNew(const RecordPointer &record, std::vector<RecordPointer> &replies)
 {
     const RecordPointer current = store.findIncludingTombstone(record->path());
     if (current && !supersedes(*record, *current)) {
-        if (current->isTombstone() && supersedes(*current, *record) && store.grace().oldFrom(*current) <= period)
-            replies.push_back(current);
+        if (current->isTombstone() && current->version() > record->version()
+            && store.grace().oldFrom(*current) <= period)
+            replies.push_back(withoutFields(*current));
         return false;
     }
     const quint64 hash = fingerprintOf(*record, WireFormat::V3).low;

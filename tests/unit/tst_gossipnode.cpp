@@ -297,6 +297,7 @@ private Q_SLOTS:
     void itIsKnownWhenEachMemberComparedLast();
     void aLateEntryOfAMemberThatHasLeftIsIgnored();
     void anOldDeletionIsSentToAMemberThatMissedIt();
+    void anOldDeletionWithLargeFieldsIsSentToo();
     void anOldDeletionIsSentAgainAfterAFullDisk();
     void equalInputsGiveEqualOutputs();
 };
@@ -783,6 +784,17 @@ void TestGossipNode::anOldDeletionIsSentToAMemberThatMissedIt()
     const ResourcePath path = startWithOldDeletion(cluster);
     QVERIFY(cluster.runUntil(5000, [&] { return !cluster[1].store->find(path); }));
     QVERIFY(!cluster[0].store->find(path));
+}
+
+void TestGossipNode::anOldDeletionWithLargeFieldsIsSentToo()
+{
+    Cluster cluster(2);
+    const ResourcePath path = *ResourcePath::fromRecordText("/app/a/schema");
+    cluster[0].store->apply(RecordPointer(Record::create(path, {2}, {7}, Record::Kind::Tombstone, {}, {}, {}, {},
+                                                         QByteArray(Record::maxFieldsSize, 'f'))));
+    cluster[1].store->apply(RecordPointer(Record::create(path, {1}, {7}, Record::Kind::Value, "{}")));
+    cluster.startAll();
+    QVERIFY(cluster.runUntil(5000, [&] { return !cluster[1].store->find(path); }));
 }
 
 void TestGossipNode::anOldDeletionIsSentAgainAfterAFullDisk()
