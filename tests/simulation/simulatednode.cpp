@@ -7,6 +7,7 @@
 #include "gossip/wirecodec.h"
 #include "store/partindex.h"
 
+#include <algorithm>
 #include <limits>
 
 namespace nesoi::simulation
@@ -228,7 +229,9 @@ void SimulatedNode::submit(WriteRequest &&request)
 /// This version has no way to write a field. So a future node makes the record aside, and adds a copy with a field.
 void SimulatedNode::addWrite(Batch &batch, WriteRequest request)
 {
-    if (m_level < futureLevel || request.operation == WriteRequest::Operation::Reap || !m_random.chance(m_fieldsChance))
+    const auto hasSamePath = [&](const Record *record) { return record->path() == request.document.path; };
+    if (m_level < futureLevel || std::ranges::any_of(batch.records(), hasSamePath)
+        || request.operation == WriteRequest::Operation::Reap || !m_random.chance(m_fieldsChance))
         return batch.add(std::move(request));
     Batch aside(batchContext());
     aside.add(std::move(request));

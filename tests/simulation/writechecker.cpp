@@ -43,7 +43,8 @@ std::optional<QByteArray> WriteChecker::objection(const QByteArray &path, const 
     const bool mayBeOld = !current || current->isTombstone() || m_returning.contains(keyOf(*current));
     for (const RecordPointer &write : m_issued.at(path)) {
         const Key key = keyOf(*write);
-        if (!m_acknowledged.contains(key) || m_lost.contains(key) || (current && !supersedes(*write, *current)))
+        if (!m_acknowledged.contains(keyWithFieldsOf(*write)) || m_lost.contains(key)
+            || (current && !supersedes(*write, *current)))
             continue;
         const bool isForgotten = deletion != m_dropped.end() && !supersedes(*write, *deletion->second);
         if (!isForgotten || !mayBeOld)

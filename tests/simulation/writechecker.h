@@ -23,7 +23,7 @@ public:
     /// Records a client's write that was accepted. It may not be on disk yet. Returns false if it is already known.
     bool issued(const RecordPointer &record);
     /// The write was acknowledged to its client.
-    void acknowledged(const Record &record) { m_acknowledged.insert(keyOf(record)); }
+    void acknowledged(const Record &record) { m_acknowledged.insert(keyWithFieldsOf(record)); }
     /// All disks that had this write were lost.
     void lost(const Record &record) { m_lost.insert(keyOf(record)); }
     /// A node dropped an old tombstone.
@@ -47,6 +47,8 @@ public:
 private:
     using Key = quint64;
     [[nodiscard]] static Key keyOf(const Record &record) { return fingerprintOf(record).low; }
+    /// A write that the disk refused may have had the same version as the next one.
+    [[nodiscard]] static Key keyWithFieldsOf(const Record &record) { return fingerprintOf(record, WireFormat::V3).low; }
 
     Writes m_issued;
     std::set<Key> m_known;
