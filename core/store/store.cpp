@@ -162,6 +162,12 @@ std::pair<RecordQueue, QByteArray> Store::allMembers(const ResourcePath &path) c
     const std::shared_lock lock(m_mutex);
     if (path.kind() == Kind::AllHooks)
         return all(m_allHooks);
+    if (path.kind() == Kind::Services) {
+        RecordQueue hosts;
+        for (const auto &[text, service] : collectionsOf(Kind::Host))
+            service.members.appendTo(hosts);
+        return {hosts, m_servicesHash.entityTag()};
+    }
     const NamedCollection *collection = collectionOf(path);
     return collection ? all(*collection) : all(NamedCollection());
 }

@@ -123,7 +123,8 @@ public:
     /// Selection.
     [[nodiscard]] QByteArray membersTag(const ResourcePath &path) const;
 
-    /// Returns all members of a collection and membersTag(), without a look at each member.
+    /// Returns all members of a collection and membersTag(), without a look at each member. For Services,
+    /// these are all hosts, ordered by the names of their services, and servicesTag().
     [[nodiscard]] std::pair<RecordQueue, QByteArray> allMembers(const ResourcePath &path) const;
     /// Returns all applications, all hosts and all web-hooks at one moment. Each queue is ordered by the bytes of the
     /// paths. tombstones: receives those of the same moment, also of unknown kinds.

@@ -38,6 +38,16 @@ class LargeResponses(TransferTest):
         self.assertEqual(connection.getresponse().status, 304)
         self.assertEqual(self.send(200, node, "HEAD", "/export").body, b"")
 
+    def test_list_services_like_a_page_does(self) -> None:
+        node = self.start_node()
+        services = {f"{'s' * 100}{suffix}": [f"{i:0120}" for i in range(7000)] for suffix in ("", "-b", "a")}
+        self.fill(node, {f"/srv/{service}/{host}": {"endpoints": {}, "name": host}
+                         for service, hosts in services.items() for host in hosts})
+        whole, page = (self.send(200, node, "GET", target) for target in ("/srv", "/srv?limit=3"))
+        self.assertEqual((whole.fields["Transfer-Encoding"], whole.fields["ETag"]), ("chunked", page.fields["ETag"]))
+        self.assertTrue(whole.json() == {service: {"hosts": hosts} for service, hosts in services.items()})
+        self.assertTrue(whole.body == page.body)
+
     def test_reach_each_client_of_a_long_poll(self) -> None:
         node = self.start_node()
         self.fill(node, LARGE)

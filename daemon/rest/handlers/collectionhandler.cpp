@@ -22,7 +22,28 @@ using Kind = ResourcePath::Kind;
 /// A response up to about this size is made at once. So it can be cached, and clients can share it.
 constexpr qsizetype maxWholeBytes = 4 * 1024 * 1024;
 
-/// Prints {"NAME": {the resource}, …}.
+/// Prints {"NAME": {"hosts": ["HOST", …]}, …} host by host.
+class ServicesPrinter
+{
+public:
+    void add(QByteArray &out, QByteArrayView service, QByteArrayView host)
+    {
+        if (service == m_service) {
+            out.append(',');
+        } else {
+            out.append(m_service.isEmpty() ? "{" : "\n    ]\n  },");
+            out.append("\n  \"").append(service).append("\": {\n    \"hosts\": [");
+            m_service = service.toByteArray();
+        }
+        out.append("\n      \"").append(host).append('"');
+    }
+    void finish(QByteArray &out) const { out.append(m_service.isEmpty() ? "{}\n" : "\n    ]\n  }\n}\n"); }
+
+private:
+    QByteArray m_service; ///< Of the last host.
+};
+
+/// Prints {"NAME": {the resource}, …}. For Services, the records are their hosts.
 class MembersSource : public BodySource
 {
 public:
@@ -41,6 +62,10 @@ public:
             if (out.size() >= enough)
                 return State::More;
             const RecordPointer record = m_members.takeFirst();
+            if (m_collection.kind() == Kind::Services) {
+                m_services.add(out, record->path().collection().name(), record->name());
+                continue;
+            }
             out.append(std::exchange(m_isFirst, false) ? '{' : ',').append("\n  \"");
             out.append(m_collection.keyOf(record->pathText())).append("\": ");
             if (m_show)
@@ -48,7 +73,10 @@ public:
             else
                 appendIndented(out, record->traits().show ? record->shownBody() : record->body());
         }
-        out.append(m_isFirst ? "{}\n" : "\n}\n");
+        if (m_collection.kind() == Kind::Services)
+            m_services.finish(out);
+        else
+            out.append(m_isFirst ? "{}\n" : "\n}\n");
         return State::Complete;
     }
 
@@ -57,6 +85,7 @@ private:
     RecordQueue m_members;
     const ShowMember m_show;
     bool m_isFirst = true;
+    ServicesPrinter m_services;
 };
 
 /// The response for a collection, and where the next page begins.
@@ -65,24 +94,17 @@ struct Representation {
     QByteArray lastName{}; ///< The last name of a page if another one follows; otherwise empty.
 };
 
-/// {"NAME": {"hosts": ["HOST", …]}, …}
-QByteArray printServices(std::span<const ServiceSummary> services)
+/// Returns the response for some services.
+Response servicesResponse(const Services &found)
 {
-    if (services.empty())
-        return "{}\n";
-    QByteArray out;
-    char separator = '{';
-    for (const ServiceSummary &service : services) {
-        out.append(separator).append("\n  \"").append(service.name).append("\": {\n    \"hosts\": ");
-        char hostSeparator = '[';
-        for (const QByteArray &host : service.hosts) {
-            out.append(hostSeparator).append("\n      \"").append(host).append('"');
-            hostSeparator = ',';
-        }
-        out.append("\n    ]\n  }");
-        separator = ',';
+    Response response{.entityTag = found.entityTag};
+    ServicesPrinter printer;
+    for (const ServiceSummary &service : found.services) {
+        for (const QByteArray &host : service.hosts)
+            printer.add(response.body, service.name, host);
     }
-    return out.append("\n}\n");
+    printer.finish(response.body);
+    return response;
 }
 
 Representation represent(const ResourcePath &collection, const std::vector<RecordPointer> &records,
@@ -114,8 +136,7 @@ Representation representAll(const Store &store, const Read &read)
 {
     if (read.path.kind() == Kind::Services) {
         const Services found = servicesFor(store, read);
-        return {{.body = printServices(found.services), .entityTag = found.entityTag},
-                found.more ? found.services.back().name : QByteArray()};
+        return {servicesResponse(found), found.more ? found.services.back().name : QByteArray()};
     }
     const Members found = read.members(store);
     return represent(read.path, found.records, found.entityTag, found.more);
@@ -154,16 +175,14 @@ QByteArray nextQuery(const Read &read, QByteArrayView lastName)
 Response wholeCollection(const Store &store, RepresentationCache &cache, const Read &read)
 {
     const ResourcePath &path = read.path;
-    const bool isOfServices = path.kind() == Kind::Services;
-    QByteArray tag = isOfServices ? store.servicesTag() : store.membersTag(path);
+    QByteArray tag = path.kind() == Kind::Services ? store.servicesTag() : store.membersTag(path);
     if (auto answer = answerConditions(read.conditions, tag))
         return *std::move(answer);
     if (QByteArray body = cache.find(path.text(), tag); !body.isNull())
         return {.body = std::move(body), .entityTag = std::move(tag)};
     // The text may be newer than the previous tag, so it has its own.
     auto [members, membersTag] = store.allMembers(path);
-    Response fresh
-        = isOfServices ? representAll(store, read).response : membersResponse(path, members, std::move(membersTag));
+    Response fresh = membersResponse(path, members, std::move(membersTag));
     if (!fresh.source)
         cache.insert(path.text(), fresh.entityTag, fresh.body);
     return fresh;
@@ -209,7 +228,7 @@ Response membersResponse(const ResourcePath &collection, const RecordQueue &memb
     qsizetype size = 0;
     for (RecordQueue rest = members; !rest.isEmpty() && size <= maxWholeBytes;) {
         const RecordPointer record = rest.takeFirst();
-        size += record->body().size() * 5 / 4 + record->pathText().size();
+        size += record->pathText().size() + (collection.kind() == Kind::Services ? 0 : record->body().size() * 5 / 4);
     }
     MembersSource source(collection, members, show);
     if (size > maxWholeBytes) {
