@@ -124,6 +124,10 @@ class Restores(TransferTest):
             self.assertEqual(self.send(400, new, "POST", "/restore", body).json()["type"], "urn:nesoi:problem:bad-backup")
         self.assert_holds(new, {})
 
+    def test_empty_backup_is_no_success(self) -> None:
+        filled, self.node = self.node, self.start_with_key()
+        self.assertIn("older backup", self.send(400, filled, "POST", "/restore", self.back_up()).json()["detail"])
+
     def test_open_node_says_that_it_takes_no_tokens(self) -> None:
         self.node.put("/tokens/ci", {"allow": {}})
         response = self.send(200, self.start_node(), "POST", "/restore", self.back_up())

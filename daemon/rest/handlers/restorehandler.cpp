@@ -107,7 +107,11 @@ std::optional<Problem> Restore::read(Spool &file)
     });
     if (problem || error)
         return problem ? *problem : Problem{400, "bad-backup", error->sentence.toUtf8()};
-    if (!m_hasSelected && (m_options.prunes || m_options.paths.front() != "/"))
+    if (m_rows == 0)
+        return Problem{400, "bad-backup",
+                       "The backup is empty. A node that has lost its disk also backs up its new state: take an older "
+                       "backup."};
+    if (!m_hasSelected)
         return Problem{404, "not-found",
                        "The backup has nothing at this path: check the path, or take another backup."};
     if (m_hasSkippedTokens)
