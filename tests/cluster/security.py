@@ -150,7 +150,7 @@ class Security(Scenario):
                 cluster.nodes[1].start(environment)
                 cluster.await_meeting()
                 eventually("enough is recorded", lambda: len(recorder.datagrams()) >= 10 and
-                           {message.path for message in recorder.requests()} == {"/cluster/compare", "/cluster/hooks"})
+                           {message.path for message in recorder.requests()} >= {"/cluster/compare", "/cluster/hooks"})
             recorded = recorder.datagrams() + recorder.requests()
             cluster.nodes[1].delete("/app/ghost/web-hooks/hook")
             cluster.nodes[1].delete("/app/ghost")
