@@ -33,12 +33,12 @@ ExportError noExport(QByteArray version = {})
 }
 
 /// Explains a file that does not begin with a brace.
-ExportError noObject(QByteArrayView beginning)
+ExportError noObject(QByteArrayView beginning, TextPosition origin)
 {
     if (beginning.startsWith("SQLite format 3"))
         return syntaxError(
             {400, "bad-export", "This is a backup, not an export: use `nesoi restore` or POST /restore."});
-    ExportError error = syntaxError(parseCanonicalObject(beginning, 1).error());
+    ExportError error = syntaxError(parseCanonicalObject(beginning, 1, KeyOrder::Sorted, origin).error());
     if (error.problem.type == "not-an-object")
         error.problem.detail = "Send what GET /export has returned: a JSON object. Exports of other programs, such "
                                "as the list of `consul kv export`, cannot be imported.";
@@ -62,8 +62,8 @@ ExportReader::ExportReader(Input input, qint64 maxMemberBytes)
 std::optional<ExportError> ExportReader::read(const Visit &visit)
 {
     std::optional<ExportError> error;
-    if (skipSpace(false) != '{')
-        error = noObject(m_buffer);
+    if (skipSpace(true) != '{')
+        error = noObject(m_buffer, m_position);
     else
         error = readObject([&](const QByteArray &key) { return readTopLevel(key, visit); });
     if (!error && skipSpace(true) >= 0)

@@ -26,13 +26,17 @@ namespace
 
 constexpr qsizetype inputFree = 4096; ///< Bytes of each request that do not count towards the shared budget.
 constexpr qsizetype outputFree = 4096; ///< Responses up to this size are sent even if the budget is exhausted.
-/// What a BodySource counts in the budget. Besides its part, it may keep replaced resources in memory.
-constexpr qint64 sourceCharge = 4 * 1024 * 1024;
 /// Maximum time for one client's pipelined requests before other clients come.
 constexpr auto maxTurn = std::chrono::milliseconds(5);
 constexpr qint64 uploadStep = 256 * 1024; ///< An Upload has the time of a request for each this many bytes.
 constexpr int lingerMs = 2000;
 constexpr qsizetype lingerBytes = 4 * 1024 * 1024;
+
+/// Returns what a BodySource counts in the budget. Besides its part, it may keep replaced resources in memory.
+qint64 sourceCharge(const HttpLimits &limits)
+{
+    return std::min<qint64>(4 * 1024 * 1024, limits.maxOutputBuffered / 4);
+}
 
 Refusal refusalOf(const Problem &problem)
 {
@@ -579,9 +583,11 @@ void HttpConnection::setTcpUserTimeout() const
 bool HttpConnection::isBeyondBudget(const Response &response) const
 {
     const HttpBudget &budget = m_worker.m_budget;
-    const qint64 size = m_source ? std::min(sourceCharge, budget.limits.maxOutputBuffered / 2) : response.body.size();
-    return size > outputFree && !m_headOnly
-        && budget.outputBuffered.load(std::memory_order_relaxed) + size > budget.limits.maxOutputBuffered;
+    const qint64 buffered = budget.outputBuffered.load(std::memory_order_relaxed);
+    if (m_source) // They last long, so they leave a quarter to other responses.
+        return buffered + sourceCharge(budget.limits) > budget.limits.maxOutputBuffered / 4 * 3;
+    return response.body.size() > outputFree && !m_headOnly
+        && buffered + response.body.size() > budget.limits.maxOutputBuffered;
 }
 
 void HttpConnection::startSending(QByteArray head, QByteArray body)
@@ -620,7 +626,7 @@ void HttpConnection::transmit()
 
 void HttpConnection::chargeOutput()
 {
-    const qint64 more = m_outgoing.left() + (m_source ? sourceCharge : 0) - m_outputCharged;
+    const qint64 more = m_outgoing.left() + (m_source ? sourceCharge(m_worker.m_budget.limits) : 0) - m_outputCharged;
     if (more == 0)
         return;
     m_outputCharged += more;

@@ -64,9 +64,9 @@ class LargeResponses(TransferTest):
             self.assertTrue(json.loads(stream.read().partition(b"\r\n\r\n")[2])["resources"] == LARGE)
 
     def test_too_many_are_refused_before_they_begin(self) -> None:
-        node = self.start_node("--max-output-buffered", "10M")
+        node = self.start_node("--max-output-buffered", "20M")
         self.fill(node, LARGE)
-        connections = [self.begin(node, "GET", "/export") for _ in range(2)]
+        connections = [self.begin(node, "GET", "/export") for _ in range(3)]
         responses = [connection.getresponse() for connection in connections]
         self.assertEqual(self.send(503, node, "GET", "/export").fields["Retry-After"], "1")
         self.send(200, node, "GET", "/export?path=/app/a000000")
