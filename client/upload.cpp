@@ -196,6 +196,7 @@ bool isOldNode(EventLoop &loop, Nodes nodes)
 struct Attempt {
     HttpResponse response;
     bool mayHaveWritten = false;
+    bool needsRepeatHint = false;
     bool allowsNextNode = false;
 };
 
@@ -225,7 +226,11 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
     };
     Attempt attempt{.response = reader.resultOf(sendAndWait(loop, nodes, std::move(request)))};
     HttpResponse &response = attempt.response;
+    // A node says itself what it has written. Other errors may come from a proxy.
+    const bool isUnclear = response.status == 0
+        || (response.status >= 500 && response.body.find("urn:nesoi:problem:") == std::string::npos);
     attempt.mayHaveWritten = isSent && !upload.isDryRun && (response.status == 0 || response.status >= 500);
+    attempt.needsRepeatHint = attempt.mayHaveWritten && isUnclear;
     attempt.allowsNextNode = isUnavailable(response) && !reader.hasChanges();
     if ((response.status == 404 || response.status == 413) && isOldNode(loop, nodes)) {
         attempt.allowsNextNode = true;
@@ -233,7 +238,8 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
         if (upload.target.starts_with("/restore"))
             response.error = node + " is too old to restore a backup. Upgrade nesoid.";
         else
-            response.hint = node + " is too old for larger files. Upgrade nesoid.";
+            response.hint = node + (response.status == 413 ? " is too old for larger files." : " is too old to import.")
+                + " Upgrade nesoid.";
     }
     return attempt;
 }
@@ -256,6 +262,7 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
                 log("Warning: the list lacks what the first attempt has written, if anything.");
             return Success;
         }
+        const bool needsRepeatHint = mayHaveWritten || attempt.needsRepeatHint;
         mayHaveWritten |= attempt.mayHaveWritten;
         if (attempt.allowsNextNode && triedNodes < nodes.urls.size()) {
             log(problemOf(response) + " The next node is tried.");
@@ -266,7 +273,7 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
             log("Warning: " + response.warning);
         if (upload.printsJson && response.status != 0)
             printBody(response.body);
-        log(problemOf(response) + (mayHaveWritten ? ' ' + std::string(repeatHint) : ""));
+        log(problemOf(response) + (needsRepeatHint ? ' ' + std::string(repeatHint) : ""));
         if (response.hasUnreadableFile)
             return WrongUsage;
         return response.status == 0 || isUnavailable(response) ? NoNode : Failure;
