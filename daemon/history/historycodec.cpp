@@ -255,7 +255,8 @@ QByteArray encode(const ScanResponse &response)
 {
     const auto &[page, bounds] = response;
     Encoder out;
-    for (const HybridTime time : {bounds.since, bounds.oldest, bounds.forgotten, bounds.forgottenHosts})
+    for (const HybridTime time :
+         {bounds.since, bounds.oldest, bounds.forgotten, bounds.forgottenHosts, bounds.lostAfter, bounds.lostUntil})
         out.fixed64(time.ticks);
     out.byte(bounds.isCopied ? 1 : 0);
     out.varint(page.reached);
@@ -271,7 +272,8 @@ std::optional<ScanResponse> decodeScanResponse(QByteArrayView bytes)
     Decoder in(bytes);
     ScanResponse response;
     auto &[page, bounds] = response;
-    for (HybridTime *time : {&bounds.since, &bounds.oldest, &bounds.forgotten, &bounds.forgottenHosts}) {
+    for (HybridTime *time : {&bounds.since, &bounds.oldest, &bounds.forgotten, &bounds.forgottenHosts,
+                             &bounds.lostAfter, &bounds.lostUntil}) {
         *time = {in.fixed64()};
         if (*time > HybridTime::max)
             in.fail();

@@ -135,8 +135,10 @@ void StateSearch::askMoreSources()
 {
     if (m_hasFailed.front())
         return m_done(Problem{503, "storage", "The data file of this node cannot be read: ask another node."});
-    const bool hasGaps = std::ranges::any_of(m_batch, &Changed::hasGap) || !forgottenDeletions().empty();
-    const bool needsMore = m_askedSources == 0 || hasGaps || (m_askedSources == 1 && !m_batch.empty());
+    const bool hasGaps = std::ranges::any_of(m_batch, &Changed::hasGap) || !generalGaps().empty();
+    // Data from before the own notes may come from a restore, which only another member has noted.
+    const bool mayLearn = !m_batch.empty() || !m_bounds.knowsFirstWrite();
+    const bool needsMore = m_askedSources == 0 || hasGaps || (m_askedSources == 1 && mayLearn);
     if (!needsMore || m_askedSources == m_plan->sources.size())
         return endBatch();
     const size_t end
@@ -220,7 +222,7 @@ void StateSearch::finish()
         std::ranges::fill(m_plan->places, TextPlace());
         m_missing = 0;
     }
-    m_plan->gaps = forgottenDeletions();
+    m_plan->gaps = generalGaps();
     if (!m_isReady)
         m_plan->gaps.push_back({"/", "node-not-ready", "This node is not ready, so it may not know all resources."});
     if (m_query.isPartial || (m_missing == 0 && m_plan->gaps.empty()))
@@ -234,7 +236,7 @@ bool StateSearch::isBeforeFirstWrite() const
     return m_bounds.knowsFirstWrite() && m_query.at < m_bounds.oldest;
 }
 
-std::vector<GeneralGap> StateSearch::forgottenDeletions() const
+std::vector<GeneralGap> StateSearch::generalGaps() const
 {
     const TombstoneGrace &grace = m_access.store.grace();
     const auto mayBeForgotten = [&](HybridTime newestDropped, qint64 periods) {
@@ -247,6 +249,10 @@ std::vector<GeneralGap> StateSearch::forgottenDeletions() const
                           "Deletions after this time are not remembered any more, so " + what
                               + " may be missing without a trace."};
     };
+    if (m_bounds.lostAfter < m_query.at && m_query.at < m_bounds.lostUntil)
+        return {{"/", "not-restored",
+                 "The data was restored from a backup at " + m_bounds.lostUntil.toUpdatedAt()
+                     + ", and this has not brought back the state of that time."}};
     if (isBeforeFirstWrite())
         return {};
     if (mayBeForgotten(m_bounds.forgotten, grace.grace))

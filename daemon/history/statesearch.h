@@ -106,7 +106,7 @@ private:
     void endBatch();
     void finish();
     [[nodiscard]] bool isBeforeFirstWrite() const;
-    [[nodiscard]] std::vector<GeneralGap> forgottenDeletions() const;
+    [[nodiscard]] std::vector<GeneralGap> generalGaps() const;
     [[nodiscard]] Problem refusal() const;
 
     HistoryAccess &m_access;

@@ -27,7 +27,7 @@ Problem badGzip()
 {
     return {400, "bad-gzip",
             "Content-Encoding is gzip, but the body is not exactly one complete gzip stream: "
-            "compress it, or leave the field out."};
+            "check that it is not cut off. If it is not compressed, leave the field out."};
 }
 
 /// Removes the first `count` bytes from the input and returns them. If the input is shorter, takes all of it.

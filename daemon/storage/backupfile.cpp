@@ -10,9 +10,11 @@
 #include "storage/orderedlog.h"
 #include "storage/schema.h"
 
+#include <QDateTime>
 #include <QFile>
 #include <QFileInfo>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <set>
@@ -134,8 +136,22 @@ std::optional<QString> copyPages(Database &source, const QString &copy, int desc
     return result == SQLITE_DONE ? std::nullopt : std::optional(QString::fromUtf8(sqlite3_errstr(result)));
 }
 
-/// Returns why the copy was not written.
-std::optional<QString> writeCopy(Database &source, const QString &copy, const std::function<bool()> &goOn)
+/// Notes when a copy was made, in microseconds since 1970. A copy of an older format stays as it is.
+bool noteTimeOfCopy(const QString &copy, qint64 time)
+{
+    auto database = Database::open(copy, SQLITE_OPEN_READWRITE, {});
+    if (!database || database->integer("PRAGMA user_version") != schema::currentVersion)
+        return database.ok();
+    std::optional<schema::Meta> meta = schema::readMeta(*database, schema::currentVersion);
+    if (!meta)
+        return true; // The check of the copy reports this.
+    meta->notedTime = std::max(meta->notedTime, time);
+    return database->run("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; BEGIN")
+        && schema::writeMeta(*database, *meta) && database->run("COMMIT");
+}
+
+/// Returns why the copy was not written. time: of the state that source reads.
+std::optional<QString> writeCopy(Database &source, qint64 time, const QString &copy, const std::function<bool()> &goOn)
 {
     const Descriptor descriptor(copy, O_WRONLY | O_CREAT | O_EXCL);
     if (descriptor.get() < 0)
@@ -145,14 +161,19 @@ std::optional<QString> writeCopy(Database &source, const QString &copy, const st
     // With these bytes in its header, readers of the copy create no write-ahead log
     // (https://www.sqlite.org/fileformat2.html, 1.3.3).
     constexpr off_t journalModeOffset = 18;
-    if (pwrite(descriptor.get(), "\1\1", 2, journalModeOffset) != 2 || fsync(descriptor.get()) != 0)
+    if (pwrite(descriptor.get(), "\1\1", 2, journalModeOffset) != 2)
+        return qt_error_string(errno);
+    if (!noteTimeOfCopy(copy, time))
+        return u"its time cannot be noted"_s;
+    if (fsync(descriptor.get()) != 0)
         return qt_error_string(errno);
     return std::nullopt;
 }
 
 } // namespace
 
-std::optional<StorageError> readBackup(const QString &file, const std::function<bool(const RecordPointer &)> &visit)
+std::optional<StorageError> readBackup(const QString &file, const std::function<bool(const RecordPointer &)> &visit,
+                                       BackupNotes *notes)
 {
     if (QFileInfo(file + u"-wal"_s).size() > 0)
         return StorageError{u"The backup has a write-ahead log beside it, so it is not complete: copy it with SQLite's "
@@ -170,6 +191,12 @@ std::optional<StorageError> readBackup(const QString &file, const std::function<
         return backupError(*database);
     if (!damage->isEmpty())
         return damagedBackup(damage->simplified());
+    if (notes) {
+        const schema::Meta meta = schema::readMeta(*database, *version).value_or(schema::Meta());
+        const HybridTime newest{quint64(database->integer("SELECT coalesce(max(time), 0) FROM log").value_or(0))};
+        const qint64 noted = std::clamp<qint64>(meta.notedTime, 0, HybridTime::max.toMicroseconds());
+        *notes = {std::min(std::max(newest, HybridTime::fromMicroseconds(noted)), HybridTime::max), meta.bounds};
+    }
     if (!visit)
         return std::nullopt;
     const bool isRead = *version == 4 ? format4::visitRecords(*database, format4::defaultHistoryBytes, visit)
@@ -184,12 +211,13 @@ std::optional<StorageError> writeBackup(const QString &dataFile, const QString &
     auto source = Database::open(resolvedFileName(dataFile), SQLITE_OPEN_READONLY, {});
     if (!source)
         return source.error();
+    const qint64 time = QDateTime::currentMSecsSinceEpoch() * 1000;
     // Without a transaction, each write of the node would start the copy again.
     if (!source->run("BEGIN") || !source->integer("SELECT count(*) FROM meta"))
         return source->readError();
     const QString copy = QFileInfo(target).absoluteFilePath() + u".new"_s;
     QFile::remove(copy);
-    std::optional<QString> reason = writeCopy(*source, copy, goOn);
+    std::optional<QString> reason = writeCopy(*source, time, copy, goOn);
     if (!reason && std::rename(QFile::encodeName(copy).constData(), QFile::encodeName(target).constData()) != 0)
         reason = qt_error_string(errno);
     if (reason) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "storage/datafile.h"
+#include "storage/historybounds.h"
 #include "store/record.h"
 
 #include <QString>
@@ -14,6 +15,12 @@
 namespace nesoi
 {
 
+/// What a backup says about itself.
+struct BackupNotes {
+    HybridTime reaches; ///< It has the changes up to this time: when it was made, or else that of its newest record.
+    HistoryBounds bounds{};
+};
+
 /// Reads a backup: a copy of a data file of any released version. It may come from anywhere.
 ///
 /// First checks the whole file like a start does, so visit is not called for a damaged one. Then visits all records,
@@ -23,12 +30,14 @@ namespace nesoi
 ///
 /// Needs a few megabytes of memory, and a temporary file for sorting the paths. Writes nothing to the file or beside
 /// it. file: may be /proc/self/fd/N. It must not be a file that SQLite has open in this process. Errors do not name it.
-[[nodiscard]] std::optional<StorageError> readBackup(const QString &file,
-                                                     const std::function<bool(const RecordPointer &)> &visit);
+/// notes: if not null, set before the first visit.
+[[nodiscard]] std::optional<StorageError>
+readBackup(const QString &file, const std::function<bool(const RecordPointer &)> &visit, BackupNotes *notes = nullptr);
 
 /// Copies one state of a data file while its node writes. Can be called from any thread.
 ///
-/// The copy is as large as the data file, needs no other file, and only its owner can read it. It is written as
+/// The copy is as large as the data file, needs no other file, and only its owner can read it. In the current format,
+/// it notes when it was made. It is written as
 /// TARGET.new, synced, and then replaces the target. Only a crash leaves TARGET.new behind. goOn: called before each
 /// megabyte; returns false to give up, which is an error.
 [[nodiscard]] std::optional<StorageError> writeBackup(const QString &dataFile, const QString &target,

@@ -19,6 +19,10 @@ struct HistoryBounds {
     HybridTime forgotten{}; ///< The time of the newest dropped Tombstone of an exported resource.
     HybridTime forgottenHosts{}; ///< The same for a ShortLivedTombstone.
     bool isCopied = false; ///< The node has copied the history of the other members.
+    /// The data was lost, and a backup has brought back only the states until the first of these times. It was restored
+    /// at the second one.
+    HybridTime lostAfter = HybridTime::max;
+    HybridTime lostUntil{};
 
     /// Returns whether `oldest` is the first write of the cluster, because the notes began before it.
     [[nodiscard]] bool knowsFirstWrite() const { return since <= oldest; }
@@ -40,6 +44,8 @@ struct HistoryBounds {
         forgotten = std::max(forgotten, other.forgotten);
         forgottenHosts = std::max(forgottenHosts, other.forgottenHosts);
         isCopied = isCopied || other.isCopied;
+        lostAfter = std::min(lostAfter, other.lostAfter);
+        lostUntil = std::max(lostUntil, other.lostUntil);
     }
 
     bool operator==(const HistoryBounds &) const = default;

@@ -136,6 +136,8 @@ MetaValues valuesOf(const Meta &meta, int version)
         values["history_copied"] = meta.bounds.isCopied;
         values["history_forgotten"] = qint64(meta.bounds.forgotten.ticks);
         values["history_forgotten_hosts"] = qint64(meta.bounds.forgottenHosts.ticks);
+        values["history_lost_after"] = qint64(meta.bounds.lostAfter.ticks);
+        values["history_lost_until"] = qint64(meta.bounds.lostUntil.ticks);
         values["history_oldest"] = qint64(meta.bounds.oldest.ticks);
         values["history_since"] = qint64(meta.bounds.since.ticks);
     }
@@ -238,7 +240,9 @@ std::optional<Meta> readMeta(Database &database, int version)
                        .oldest = time("history_oldest"),
                        .forgotten = time("history_forgotten"),
                        .forgottenHosts = time("history_forgotten_hosts"),
-                       .isCopied = values["history_copied"] != 0};
+                       .isCopied = values["history_copied"] != 0,
+                       .lostAfter = time("history_lost_after"),
+                       .lostUntil = time("history_lost_until")};
     const bool isIntact = version == 4 ? stored.size() == 5 && checksum == checksumIn4(stored)
                                        : stored == valuesOf(meta, version) && checksum == checksumOf(stored);
     return isIntact && meta.node.value != 0 ? std::optional(meta) : std::nullopt;

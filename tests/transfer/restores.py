@@ -5,6 +5,7 @@
 
 import contextlib
 import sqlite3
+from datetime import UTC, datetime
 
 from patience import eventually
 from transfers import TransferTest, applications, export_of
@@ -98,9 +99,12 @@ class Restores(TransferTest):
         self.node.put("/srv/shop/web1", {"endpoints": {}, "ttl": 3600})
         self.assertEqual(self.restore(backup, "&path=/app/shop"), {"/app/shop": "replaced"})
         self.assertEqual(self.restore(backup), dict.fromkeys(["/app/gone", "/app/new", "/srv/shop/web1"], "kept"))
-        self.send(404, self.node, "POST", "/restore?path=/app/new&prune=true", backup)
+        for query in ("path=/app/new", "path=/app/shop&path=/app/new"):
+            self.assertIn(b"/app/new", self.send(404, self.node, "POST", f"/restore?prune=true&{query}", backup).body)
+        self.node.put("/tokens/new", {"allow": {}})
         self.assertEqual(self.restore(backup, "&prune=true"),
-                         {"/app/gone": "deleted", "/app/new": "deleted", "/srv/shop/web1": "kept"})
+                         {"/app/gone": "deleted", "/app/new": "deleted", "/srv/shop/web1": "kept",
+                          "/tokens/new": "kept"})
         self.assertEqual({name: app["config"] for name, app in self.node.get("/app").items()}, {"shop": 2})
 
     def test_dead_hosts_stay_dead_and_living_ones_stay(self) -> None:
@@ -123,6 +127,43 @@ class Restores(TransferTest):
         for body in (backup[:len(backup) // 2], backup.replace(b"battery", b"Battery"), export_of({}), b""):
             self.assertEqual(self.send(400, new, "POST", "/restore", body).json()["type"], "urn:nesoi:problem:bad-backup")
         self.assert_holds(new, {})
+
+    def test_misspelt_parameter_changes_nothing(self) -> None:
+        new = self.start_with_key()
+        for query in ("dry-run=true", "paths=/app/shop"):
+            self.send(400, new, "POST", f"/restore?{query}", self.back_up())
+        for query in ("dry-run=true", "dryRun=true", "path=/app/shop"):
+            self.send(400, new, "POST", f"/import?{query}", export_of(applications(1)))
+        self.assert_holds(new, {})
+
+    def test_time_between_a_backup_and_the_loss_is_a_gap(self) -> None:
+        def now() -> str:
+            return f"{datetime.now(UTC):%Y-%m-%dT%H:%M:%S.%f}"
+
+        def gaps(node, time: str) -> list:
+            return [gap["reason"] for gap in node.get(f"/history?at={time}&partial=true")["gaps"]]
+
+        saved = now()
+        self.node.kill()
+        self.node = self.start_with_key("--data-file", self.folder / f"{self.node.port}.db",
+                                        "--backup-dir", self.folder / "backups")
+        eventually("there is a backup", lambda: list(self.folder.glob("backups/nesoi-*.db")))
+        backup, lost = next(self.folder.glob("backups/nesoi-*.db")).read_bytes(), now()
+        self.send(200, self.node, "POST", "/restore", backup)
+        self.assertEqual(gaps(self.node, lost), [])
+
+        first = self.start_with_key()
+        second = self.start_with_key("--seed", f"127.0.0.1:{first.port}")
+        self.restore(backup, node=first)
+        eventually("both have the data", lambda: second.get("/export")["resources"] == first.get("/export")["resources"])
+        for node in (first, second):
+            eventually("the gap is known", lambda: gaps(node, lost) == ["not-restored"])
+            eventually("other times have none", lambda: gaps(node, saved) == gaps(node, now()) == [])
+        self.send(410, first, "GET", f"/history?at={lost}")
+
+        partly = self.start_with_key()
+        self.restore(backup, "&path=/srv", partly)
+        self.assertEqual(gaps(partly, saved), ["not-restored"])
 
     def test_empty_backup_is_no_success(self) -> None:
         filled, self.node = self.node, self.start_with_key()

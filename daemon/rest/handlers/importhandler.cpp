@@ -8,7 +8,6 @@
 #include "rest/handlers/recordhandler.h"
 #include "rest/transfer/transfers.h"
 #include "store/exportreader.h"
-#include "store/version.h"
 
 #include <utility>
 
@@ -155,7 +154,7 @@ std::optional<Problem> Import::write(Document &&document)
 bool Import::isStored(const Document &document) const
 {
     const RecordPointer current = m_node.store.find(document.path);
-    return current && textHashOf(document.path, current->body()) == textHashOf(document.path, document.text);
+    return current && haveSameContent(document.path, current->body(), document.text);
 }
 
 } // namespace
@@ -164,6 +163,12 @@ bool Import::isStored(const Document &document) const
 /// or the client must not write it, nothing is imported.
 std::optional<Response> postImport(const ApiCall &call)
 {
+    // Other unknown parameters are ignored, as in all releases. With these, a client expects less to be written.
+    for (const auto &[name, value] : call.target.query) {
+        if (name == "path" || (name.toLower().startsWith("dry") && name != "dry_run"))
+            return Response::of(
+                {400, "bad-query", "An import takes the whole file, and its only parameter is ?dry_run."});
+    }
     return call.worker.transfers.begin(call, [&node = call.node, access = call.access](Spool &file, Pass &pass) {
         return Import(node, access, pass).read(file);
     });

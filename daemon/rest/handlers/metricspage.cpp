@@ -156,7 +156,7 @@ void addReplication(const NodeContext &node, MetricsText &text)
                 double(node.unreadable.count()));
     text.single("nesoi_store_collected_total", "counter", "Tombstones that were dropped for good.",
                 double(writer.collected));
-    text.single("nesoi_history_copied", "gauge", "1 once this node has copied the history of the other members.",
+    text.single("nesoi_history_copied", "gauge", "Is 1 once this node has copied the history of the other members.",
                 node.history.isCopied());
 }
 

@@ -10,10 +10,10 @@
 #include "storage/backupfile.h"
 #include "store/expiryindex.h"
 #include "store/exportdocument.h"
-#include "store/version.h"
 
 #include <QSet>
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -24,7 +24,8 @@ namespace
 
 /// What a client has asked for.
 struct RestoreOptions {
-    std::vector<QByteArray> paths; ///< Filter paths, sorted.
+    std::vector<QByteArray> paths; ///< As the client has named them.
+    std::vector<QByteArray> withBelow; ///< withAllBelow() these.
     bool prunes = false;
     QByteArray client{}; ///< For the log, because records that return as they are do not name it.
 };
@@ -41,6 +42,8 @@ public:
         , m_options(options)
         , m_pass(pass)
     {
+        for (const QByteArray &path : options.paths)
+            m_unmatched.push_back(withAllBelow({path}));
     }
 
     [[nodiscard]] std::optional<Problem> read(Spool &file);
@@ -49,6 +52,7 @@ private:
     [[nodiscard]] std::optional<Problem> visit(const RecordPointer &record);
     [[nodiscard]] std::optional<Problem> restoreDeletion(const RecordPointer &record, const RecordPointer &current);
     [[nodiscard]] std::optional<Problem> restoreValue(const RecordPointer &record, const RecordPointer &current);
+    [[nodiscard]] std::optional<Problem> noteLoss(const Record &unknown);
     [[nodiscard]] std::optional<Problem> handleOthers();
 
     const NodeContext &m_node;
@@ -56,8 +60,11 @@ private:
     Pass &m_pass;
     qint64 m_rows = 0;
     QByteArray m_lastPath;
-    QSet<size_t> m_present; ///< Hashes of the selected paths that exist in the backup.
-    bool m_hasSelected = false;
+    QSet<size_t> m_present; ///< Hashes of the selected paths that the backup decides.
+    std::vector<std::vector<QByteArray>> m_unmatched; ///< For each path that has selected nothing yet: its filter.
+    BackupNotes m_notes;
+    /// The cluster has never seen an earlier change. Nothing once a record from before that time was found.
+    std::optional<HybridTime> m_clusterOldest = m_node.writer.historyBounds().oldest;
     bool m_hasSkippedTokens = false;
 };
 
@@ -99,21 +106,25 @@ std::optional<Problem> Restore::read(Spool &file)
     if (m_pass.isWriting())
         qCInfo(lcStorage, "Restoring a backup of %lld bytes for %s.", file.size(), m_options.client.constData());
     std::optional<Problem> problem;
-    const auto error = readBackup(*name, [&](const RecordPointer &record) {
-        problem = m_pass.advance(++m_rows);
-        if (!problem && anySelects(m_options.paths, *record))
-            problem = visit(record);
-        return !problem;
-    });
+    const auto error = readBackup(
+        *name,
+        [&](const RecordPointer &record) {
+            problem = m_pass.advance(++m_rows);
+            if (!problem && anySelects(m_options.withBelow, *record))
+                problem = visit(record);
+            return !problem;
+        },
+        &m_notes);
     if (problem || error)
         return problem ? *problem : Problem{400, "bad-backup", error->sentence.toUtf8()};
     if (m_rows == 0)
         return Problem{400, "bad-backup",
                        "The backup is empty. A node that has lost its disk also backs up its new state: take an older "
                        "backup."};
-    if (!m_hasSelected)
+    if (!m_unmatched.empty())
         return Problem{404, "not-found",
-                       "The backup has nothing at this path: check the path, or take another backup."};
+                       "The backup has nothing at " + m_unmatched.front().front()
+                           + ": check the path, or take another backup."};
     if (m_hasSkippedTokens)
         m_pass.warn("Tokens are left out, because this node has no cluster key.");
     return handleOthers();
@@ -122,7 +133,7 @@ std::optional<Problem> Restore::read(Spool &file)
 /// Takes the records of a path, the newest first.
 std::optional<Problem> Restore::visit(const RecordPointer &record)
 {
-    m_hasSelected = true;
+    std::erase_if(m_unmatched, [&record](const auto &filter) { return anySelects(filter, *record); });
     if (record->traits().needsClusterKey && m_node.tokens.isOpen()) {
         m_hasSkippedTokens = m_hasSkippedTokens || !record->isTombstone();
         return std::nullopt;
@@ -130,6 +141,8 @@ std::optional<Problem> Restore::visit(const RecordPointer &record)
     if (record->pathText() != m_lastPath) {
         m_lastPath = record->pathText().toByteArray();
         const RecordPointer current = m_node.store.findIncludingTombstone(record->path());
+        if (auto problem = current ? std::nullopt : noteLoss(*record))
+            return problem;
         if (!record->traits().isKnown) // Only its own version can tell what writing it again would mean.
             return !current || supersedes(*record, *current) ? m_pass.merge(record) : std::nullopt;
         const auto problem = record->isTombstone() ? restoreDeletion(record, current) : restoreValue(record, current);
@@ -147,6 +160,7 @@ std::optional<Problem> Restore::restoreDeletion(const RecordPointer &record, con
         return m_pass.merge(record);
     if (!record->traits().hasIssuedSecret)
         return std::nullopt; // handleOthers() decides.
+    m_present.insert(qHash(record->pathText()));
     const auto problem = m_pass.list(record->pathText(), "deleted");
     return problem ? problem : m_pass.merge(record);
 }
@@ -156,7 +170,7 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     const ResourcePath path = record->path();
     m_present.insert(qHash(record->pathText()));
     const bool exists = current && !current->isTombstone();
-    if (exists && textHashOf(path, current->body()) == textHashOf(path, record->body()))
+    if (exists && haveSameContent(path, current->body(), record->body()))
         return supersedes(*record, *current) ? m_pass.merge(record) : std::nullopt;
 
     if (!parseCanonicalObject(record->body(), maxStoredDepth))
@@ -177,10 +191,24 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     return problem || isExpired ? problem : m_pass.write(writeAgain(*record, *current));
 }
 
+/// If the backup is from before the first change that the cluster knows, the history in between is lost.
+std::optional<Problem> Restore::noteLoss(const Record &unknown)
+{
+    if (!m_clusterOldest || unknown.changedAt >= *m_clusterOldest)
+        return std::nullopt;
+    m_clusterOldest.reset();
+    const HistoryBounds &inBackup = m_notes.bounds;
+    const bool isWhole = m_options.paths.front() == "/";
+    return m_pass.mergeBounds({.forgotten = std::min(inBackup.forgotten, m_notes.reaches),
+                               .forgottenHosts = std::min(inBackup.forgottenHosts, m_notes.reaches),
+                               .lostAfter = isWhole ? std::min(inBackup.lostAfter, m_notes.reaches) : HybridTime(),
+                               .lostUntil = HybridTime::fromMicroseconds(m_node.liveness.now())});
+}
+
 /// Lists or deletes the resources that the backup lacks.
 std::optional<Problem> Restore::handleOthers()
 {
-    for (ExportRecords all(m_node.store, m_options.paths); !all.isEmpty();) {
+    for (ExportRecords all(m_node.store, m_options.withBelow); !all.isEmpty();) {
         const RecordPointer record = all.takeFirst();
         auto problem = m_pass.advance(m_rows);
         if (!problem && record && !m_present.contains(qHash(record->pathText()))) {
@@ -193,6 +221,11 @@ std::optional<Problem> Restore::handleOthers()
         if (problem)
             return problem;
     }
+    for (const RecordPointer &token : m_node.store.members(ResourcePath::tokens(), {}).records) {
+        const bool isOther = anySelects(m_options.withBelow, *token) && !m_present.contains(qHash(token->pathText()));
+        if (auto problem = isOther ? m_pass.list(token->pathText(), "kept") : std::nullopt)
+            return problem;
+    }
     return std::nullopt;
 }
 
@@ -200,7 +233,12 @@ std::optional<Problem> Restore::handleOthers()
 
 std::optional<Response> postRestore(const ApiCall &call)
 {
-    auto filter = EventFilter::of(call.target);
+    const auto isKnown = [](const auto &parameter) {
+        return parameter.first == "path" || parameter.first == "dry_run" || parameter.first == "prune";
+    };
+    if (!std::ranges::all_of(call.target.query, isKnown)) // A misspelt one would write more than the client expects.
+        return Response::of({400, "bad-query", "A restore has only the parameters ?path, ?dry_run and ?prune."});
+    const auto filter = EventFilter::of(call.target);
     const auto prunes = call.target.flag("prune");
     if (!filter || !prunes)
         return Response::of(filter ? prunes.error() : filter.error());
@@ -208,7 +246,7 @@ std::optional<Response> postRestore(const ApiCall &call)
         return Response::refusal({503, "starting",
                                   "This node has not compared its data with another member yet: ask another one, or "
                                   "try again in a second."});
-    const RestoreOptions options{withAllBelow(std::move(filter->paths)), *prunes, call.client()};
+    const RestoreOptions options{filter->paths, withAllBelow(filter->paths), *prunes, call.client()};
     return call.worker.transfers.begin(call, [&node = call.node, options](Spool &file, Pass &pass) {
         return Restore(node, options, pass).read(file);
     });

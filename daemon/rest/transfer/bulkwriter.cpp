@@ -39,6 +39,12 @@ std::optional<Problem> BulkWriter::addHistory(const RecordPointer &record)
     return added(m_history.emplace_back(record)->body().size());
 }
 
+std::optional<Problem> BulkWriter::mergeBounds(const HistoryBounds &bounds)
+{
+    m_writer.mergeHistoryBounds(bounds, begin());
+    return wait();
+}
+
 std::optional<Problem> BulkWriter::added(qint64 bytes)
 {
     m_bytes += bytes;

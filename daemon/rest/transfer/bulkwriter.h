@@ -29,6 +29,8 @@ public:
     [[nodiscard]] std::optional<Problem> merge(const RecordPointer &record);
     /// Stores an old version, after all that was added before.
     [[nodiscard]] std::optional<Problem> addHistory(const RecordPointer &record);
+    /// Stores these bounds at once, before all that is added later.
+    [[nodiscard]] std::optional<Problem> mergeBounds(const HistoryBounds &bounds);
     /// Writes the rest.
     [[nodiscard]] std::optional<Problem> flush();
 

@@ -3,6 +3,9 @@
 
 #include "rest/transfer/pass.h"
 
+#include "resource/hookregistration.h"
+#include "store/version.h"
+
 namespace nesoi
 {
 
@@ -17,6 +20,13 @@ Problem doesNotFit(qint64 maxStorage)
 }
 
 } // namespace
+
+bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayView right)
+{
+    if (path.kind() == ResourceKind::Hook) // Those of the preview may lack `_seen`.
+        return shownHook(left) == shownHook(right) && parseHook(left).secret == parseHook(right).secret;
+    return textHashOf(path, left) == textHashOf(path, right);
+}
 
 Pass::Pass(const NodeContext &node, const Progress &progress)
     : m_node(node)
@@ -82,6 +92,11 @@ std::optional<Problem> Pass::addHistory(const RecordPointer &record)
 {
     m_hasWrites = true;
     return m_writer ? m_writer->addHistory(record) : std::nullopt;
+}
+
+std::optional<Problem> Pass::mergeBounds(const HistoryBounds &bounds)
+{
+    return m_writer ? m_writer->mergeBounds(bounds) : std::nullopt;
 }
 
 std::optional<Problem> Pass::count(const ResourcePath &path, QByteArrayView body)

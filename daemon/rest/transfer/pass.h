@@ -20,6 +20,9 @@ struct TransferReport {
     QByteArray warning{};
 };
 
+/// Returns whether two stored texts of a resource differ only in what nodes have added.
+[[nodiscard]] bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayView right);
+
 /// One reading of the file of an import or a restore. The first pass only checks the file and counts; if that finds no
 /// fault, the second one writes. Both run the same code, so nothing but the file has to be kept in between.
 ///
@@ -48,6 +51,7 @@ public:
     [[nodiscard]] std::optional<Problem> write(WriteRequest &&request);
     [[nodiscard]] std::optional<Problem> merge(const RecordPointer &record);
     [[nodiscard]] std::optional<Problem> addHistory(const RecordPointer &record);
+    [[nodiscard]] std::optional<Problem> mergeBounds(const HistoryBounds &bounds);
 
 private:
     Pass(const NodeContext &node, const Progress &progress);
