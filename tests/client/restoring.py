@@ -89,7 +89,9 @@ class Restoring(RestoreTest):
         self.assertEqual(list(self.node.get("/tokens")), ["changed"])
 
     def test_paths_select_and_prune_deletes(self):
-        self.node.put("/app/other", {"config": 1})
+        for name in ("other", "new"):
+            self.node.put(f"/app/{name}", {"config": 1})
+        self.node.request("DELETE", "/app/new")  # A path of which the backup knows nothing is refused.
         self.back_up()
         for name in ("shop", "other", "new", "newer"):
             self.node.put(f"/app/{name}", {"config": "bad"})

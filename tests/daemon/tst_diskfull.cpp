@@ -49,6 +49,7 @@ private Q_SLOTS:
 
     void aWriteIsRefusedWithTheReason();
     void readsGoOn();
+    void anImportLeavesTheSpaceToTheDataFile();
     void saysThatItIsNotReady();
     void recoversByItself();
     void keepsWhatItAcknowledged();
@@ -164,6 +165,14 @@ void TestDiskFull::readsGoOn()
     QCOMPARE(statusOf(request("GET", "/app/a" + QByteArray::number(m_acknowledged.size() - 1))),
              404); // The refused one.
     QCOMPARE(statusOf(request("GET", "/app")), 200);
+}
+
+void TestDiskFull::anImportLeavesTheSpaceToTheDataFile()
+{
+    const QByteArray file = R"({"nesoi_export": 1, "resources": {}})";
+    QCOMPARE(statusOf(request("POST", "/import", file + QByteArray(1'900'000, ' '))), 507);
+    QCOMPARE(statusOf(request("POST", "/import", file)), 200);
+    QCOMPARE(statusOf(put("after")), 201);
 }
 
 void TestDiskFull::saysThatItIsNotReady()

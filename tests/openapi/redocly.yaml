@@ -7,3 +7,4 @@ extends:
 rules:
   # /srv/{name}/web-hooks/{hook} and /srv/{name}/{host}/history do not overlap: no host has the name web-hooks.
   no-ambiguous-paths: off
+  operation-2xx-response: off # POST /cluster/catch-up only refuses.

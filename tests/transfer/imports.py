@@ -57,7 +57,8 @@ class Faults(TransferTest):
         for body, fields, kind in [(file[:-1], {}, "bad-json"),
                                    (file[:-100], {}, "bad-json"),
                                    (file[:-2] + b',"/app/z":{"name":"z"}}}', {}, "missing-member"),
-                                   (file[:-2] + b',"/app/a000000":{"name":"a000000","config":1}}}', {}, "duplicate-key"),
+                                   (file[:-2] + b',"/app/a000000":{"name":"a000000","config":1}}}', {},
+                                    "duplicate-key"),
                                    (gzip.compress(file)[:-1], {"Content-Encoding": "gzip"}, "bad-gzip"),
                                    (b"SQLite format 3\0" + file, {}, "bad-export")]:
             self.assertEqual(self.send(400, node, "POST", "/import", body, fields).json()["type"],

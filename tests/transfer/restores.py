@@ -125,7 +125,8 @@ class Restores(TransferTest):
     def test_damaged_backup_changes_nothing(self) -> None:
         backup, new = self.back_up(), self.start_with_key()
         for body in (backup[:len(backup) // 2], backup.replace(b"battery", b"Battery"), export_of({}), b""):
-            self.assertEqual(self.send(400, new, "POST", "/restore", body).json()["type"], "urn:nesoi:problem:bad-backup")
+            self.assertEqual(self.send(400, new, "POST", "/restore", body).json()["type"],
+                             "urn:nesoi:problem:bad-backup")
         self.assert_holds(new, {})
 
     def test_misspelt_parameter_changes_nothing(self) -> None:
@@ -155,7 +156,7 @@ class Restores(TransferTest):
         first = self.start_with_key()
         second = self.start_with_key("--seed", f"127.0.0.1:{first.port}")
         self.restore(backup, node=first)
-        eventually("both have the data", lambda: second.get("/export")["resources"] == first.get("/export")["resources"])
+        eventually("both are equal", lambda: second.get("/export")["resources"] == first.get("/export")["resources"])
         for node in (first, second):
             eventually("the gap is known", lambda: gaps(node, lost) == ["not-restored"])
             eventually("other times have none", lambda: gaps(node, saved) == gaps(node, now()) == [])

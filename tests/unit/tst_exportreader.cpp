@@ -20,7 +20,7 @@ QByteArray split(const QByteArray &file, qsizetype partSize, qint64 maxMemberByt
 {
     qsizetype position = 0;
     const auto input = [&] {
-        const QByteArray part = file.mid(position, position == 0 ? std::max<qsizetype>(3, partSize) : partSize);
+        QByteArray part = file.mid(position, position == 0 ? std::max<qsizetype>(3, partSize) : partSize);
         position += part.size();
         return part;
     };

@@ -145,7 +145,7 @@ std::optional<Problem> Restore::visit(const RecordPointer &record)
             return problem;
         if (!record->traits().isKnown) // Only its own version can tell what writing it again would mean.
             return !current || supersedes(*record, *current) ? m_pass.merge(record) : std::nullopt;
-        const auto problem = record->isTombstone() ? restoreDeletion(record, current) : restoreValue(record, current);
+        auto problem = record->isTombstone() ? restoreDeletion(record, current) : restoreValue(record, current);
         if (problem || !current || !supersedes(*current, *record))
             return problem;
     }
