@@ -374,7 +374,6 @@ void Node::Private::makeContext(std::function<void()> leave)
     context = std::make_unique<NodeContext>(NodeContext{.store = store,
                                                         .writer = *writer,
                                                         .dataFile = options.dataFile,
-                                                        .clock = clock,
                                                         .representations = representations,
                                                         .budget = budget,
                                                         .gossip = *gossip,

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "gossip/changecounter.h"
 #include "http/httpmetrics.h"
 #include "http/httpworker.h"
 #include "live/eventbuffer.h"
@@ -28,8 +29,6 @@ namespace nesoi
 {
 
 class BackupService;
-class ChangeCounter;
-class ClusterClock;
 class CompareServer;
 class DnsServer;
 class EndpointPolicy;
@@ -59,7 +58,6 @@ struct NodeContext {
     Store &store;
     Writer &writer;
     const QString &dataFile; ///< Options::dataFile.
-    ClusterClock &clock;
     RepresentationCache &representations;
     const HttpBudget &budget;
     GossipService &gossip;
