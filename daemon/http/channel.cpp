@@ -145,7 +145,7 @@ void Channel::close()
         return;
     sendCloseNotify();
     m_tls.reset();
-    ::close(std::exchange(m_descriptor, -1)); // This also removes it from epoll.
+    ::close(std::exchange(m_descriptor, -1));
 }
 
 } // namespace nesoi

@@ -770,6 +770,7 @@ void HttpConnection::close()
 {
     if (isClosed())
         return;
+    m_worker.unwatch(*this);
     m_channel.close();
     m_source.reset();
     m_responder.reset();

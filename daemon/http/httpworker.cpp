@@ -256,6 +256,12 @@ void HttpWorker::watch(HttpConnection &connection, quint32 events, bool first) c
               connection.descriptor(), &event);
 }
 
+/// Closing the descriptor is not enough: epoll reports the socket as long as a starting child process has a copy.
+void HttpWorker::unwatch(const HttpConnection &connection) const
+{
+    epoll_ctl(connection.isHandshaking() ? m_handshakes : m_epoll, EPOLL_CTL_DEL, connection.descriptor(), nullptr);
+}
+
 void HttpWorker::handshakeEnded(HttpConnection &connection, quint32 events) const
 {
     epoll_ctl(m_handshakes, EPOLL_CTL_DEL, connection.descriptor(), nullptr);

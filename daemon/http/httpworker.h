@@ -108,6 +108,7 @@ private:
     // For HttpConnection
     [[nodiscard]] bool servesOnlyOne() const;
     void watch(HttpConnection &connection, quint32 events, bool first) const;
+    void unwatch(const HttpConnection &connection) const;
     void handshakeEnded(HttpConnection &connection, quint32 events) const;
     void forget(HttpConnection &connection);
     [[nodiscard]] QByteArrayView date();

@@ -5,7 +5,9 @@
 #include "nodeprocess.h"
 #include "rawclient.h"
 
+#include <QDir>
 #include <QFile>
+#include <QScopeGuard>
 #include <QTest>
 
 #include <algorithm>
@@ -299,6 +301,17 @@ QByteArray bodyOf(const std::optional<RawResponse> &response)
     return response ? response->body : QByteArray();
 }
 
+/// Returns whether an epoll instance of this process reports events for this descriptor.
+bool isWatched(int descriptor)
+{
+    const QFileInfoList files = QDir(QStringLiteral("/proc/self/fdinfo")).entryInfoList(QDir::Files);
+    return std::ranges::any_of(files, [descriptor](const QFileInfo &info) {
+        QFile file(info.filePath());
+        return file.open(QIODevice::ReadOnly)
+            && file.readAll().simplified().contains("tfd: " + QByteArray::number(descriptor) + ' ');
+    });
+}
+
 qint64 residentBytes()
 {
     QFile file(QStringLiteral("/proc/self/statm"));
@@ -322,6 +335,7 @@ private Q_SLOTS:
     void http10IsEndedByTheConnection();
     void headIsAnsweredWithoutAStream();
     void closesAfterAStreamWhereTheClientAsked();
+    void aClosedSocketIsForgottenWhileAChildProcessHasACopy();
 
     void aRestIsKeptUntilItIsRead();
     void whatIsSentBehindALargeBeginningComesBehindIt();
@@ -454,6 +468,19 @@ void TestHttpWorker::closesAfterAStreamWhereTheClientAsked()
     QCOMPARE(readChunk(client), "hello");
     QCOMPARE(readChunk(client), "");
     QCOMPARE(client.waitForEnd(), RawClient::End::Closed);
+}
+
+void TestHttpWorker::aClosedSocketIsForgottenWhileAChildProcessHasACopy()
+{
+    Stage stage;
+    std::optional<RawClient> client = stage.connect();
+    QCOMPARE(bodyOf(client->request("GET", "/first")), "/first");
+    QVERIFY(isWatched(stage.newestSocket));
+    const int copy = dup(stage.newestSocket);
+    const auto closeCopy = qScopeGuard([copy] { close(copy); });
+    client.reset();
+    QTRY_COMPARE(stage.budget.connections.load(), 0);
+    QVERIFY(!isWatched(stage.newestSocket));
 }
 
 void TestHttpWorker::aRestIsKeptUntilItIsRead()
