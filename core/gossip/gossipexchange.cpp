@@ -31,6 +31,7 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     KnownMember *sender = members.reportHeartbeat(head.sender, head.generation, head.heartbeat, false, now);
     if (!sender)
         return;
+    hasMetMember = true;
     members.updateAddress(*sender, from);
     if (head.kind == MessageKind::Ack) {
         const auto answeredAt = static_cast<qint64>(head.sentAtUs);

@@ -171,7 +171,8 @@ std::vector<Member> GossipNode::members(MonotonicMs now) const
                               .state = d->hasLeft ? MemberState::Left : MemberState::Alive,
                               .clockOffsetMs = 0,
                               .vote = d->own.vote,
-                              .level = d->self.level}};
+                              .level = d->self.level,
+                              .startedAtMs = d->own.startedAtMs}};
     if (d->comparedHeartbeat)
         list.front().comparedAgoMs = static_cast<qint64>(d->heartbeat - *d->comparedHeartbeat) * d->settings.intervalMs;
     for (const auto &member : d->members.all()) {
@@ -186,7 +187,8 @@ std::vector<Member> GossipNode::members(MonotonicMs now) const
                                        .phi = member->state == MemberState::Left ? 0 : member->detector.phi(now),
                                        .vote = member->details.vote,
                                        .level = member->level,
-                                       .holdsUntil = needsFormat3 ? member->holdsUntil : member->holdsFormat2Until});
+                                       .holdsUntil = needsFormat3 ? member->holdsUntil : member->holdsFormat2Until,
+                                       .startedAtMs = member->details.startedAtMs});
         if (d->comparison && d->comparison->peer == member->id)
             known.partsToCompare = std::max<qsizetype>(1, d->comparison->comparison.partsLeft());
         if (const auto offset = member->clock.offsetUs())
@@ -206,6 +208,19 @@ std::vector<NetworkAddress> GossipNode::silentSeeds() const
         return d->isSeedKnown(seed) || std::ranges::any_of(d->members.all(), isThere);
     });
     return silent;
+}
+
+int GossipNode::majority() const
+{
+    const auto counts = [](const auto &member) { return member->state != MemberState::Left; };
+    return static_cast<int>(std::ranges::count_if(d->members.all(), counts) + 1) / 2 + 1;
+}
+
+bool GossipNode::isCutOff() const
+{
+    if (!d->hasMetMember)
+        return !std::ranges::all_of(d->seeds, [this](const NetworkAddress &seed) { return d->isSeedKnown(seed); });
+    return std::ranges::count_if(d->members.all(), &KnownMember::isLive) + 1 < majority();
 }
 
 NodeId GossipNode::leader() const

@@ -122,6 +122,11 @@ public:
     [[nodiscard]] std::vector<Member> members(MonotonicMs now) const; ///< By id, this node included.
     /// Returns the seeds at which no live member is known.
     [[nodiscard]] std::vector<NetworkAddress> silentSeeds() const;
+    /// Returns the smallest number that is more than half of the members that have not left. Dead members and this
+    /// node are included.
+    [[nodiscard]] int majority() const;
+    /// Returns whether fewer members than majority() are live, or this node has seeds and has never met a member.
+    [[nodiscard]] bool isCutOff() const;
     [[nodiscard]] NodeId leader() const; ///< 0 while the members do not agree.
     /// Returns how far the cluster's time is ahead of this node's wall clock, in microseconds. The cluster's time is
     /// the median of all wall clocks.

@@ -111,6 +111,7 @@ struct GossipNode::Private {
     quint64 heartbeat = 0;
     bool hasLeft = false;
     Membership members;
+    bool hasMetMember = false;
     std::optional<Duplicate> duplicate;
     bool hasIdConflict = false;
     NodeId leader;

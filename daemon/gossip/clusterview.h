@@ -24,6 +24,8 @@ struct ClusterView {
     GossipNode::Statistics gossip;
     double clockOffsetMs = 0; ///< How far the cluster's time is ahead of this node's wall clock.
     MonotonicMs upSince = 0; ///< GossipNode::upSince().
+    int majority = 1; ///< GossipNode::majority().
+    bool isCutOff = false; ///< GossipNode::isCutOff().
 
     /// Returns whether this node is the leader and may act as one.
     [[nodiscard]] bool isLeading() const { return isReady && leader == self; }

@@ -273,6 +273,8 @@ void GossipLoop::publish()
     view->gossip.refusedVersion += m_format1Datagrams;
     view->clockOffsetMs = static_cast<double>(m_gossip->clusterOffsetUs()) / 1000;
     view->upSince = std::min(m_startedAt, m_gossip->upSince());
+    view->majority = m_gossip->majority();
+    view->isCutOff = m_gossip->isCutOff();
     m_published = now;
     m_logger.note(*view, now);
     const bool isReady = view->isReady;
