@@ -73,6 +73,7 @@ public:
     /// Returns whether the list names this tag of a resource. A null tag means that the resource does not exist.
     [[nodiscard]] bool matches(QByteArrayView tag) const;
 
+    [[nodiscard]] bool isAny() const { return m_any; } ///< "*"
     /// Replaces each tag by its firstPart().
     void keepFirstParts();
 

@@ -4,7 +4,6 @@
 #include "storage/writer.h"
 
 #include "logging.h"
-#include "storage/batch.h"
 #include "storage/diskhealth.h"
 #include "storage/logmaintenance.h"
 #include "store/expiryindex.h"
@@ -52,10 +51,11 @@ Problem stoppingProblem()
 
 using Done = std::function<void(bool isOnDisk)>;
 
-/// Other nodes' records.
+/// Other nodes' records, or a job that adds about one.
 struct Merge {
-    std::vector<RecordPointer> records;
+    std::vector<RecordPointer> records{};
     Done done;
+    Batch::Job job{};
 };
 
 /// A write that is not a record, with a transaction of its own.
@@ -135,6 +135,7 @@ struct Writer::Private {
     void applyToStore(const Batch &batch);
     void count(const Batch &batch);
     void publish(size_t answered, qint64 bytes = 0);
+    void add(Merge &&merge);
     void add(DiskHealth::Operation operation, Done done = {});
 
     Store &store;
@@ -293,19 +294,21 @@ std::optional<WriteOutcome> Writer::submit(WriteRequest &&request, SubmitMode mo
     return std::move(replies.front().outcome);
 }
 
+std::optional<Problem> Writer::refusal() const
+{
+    if (const auto error = d->disk.errorIfHanging())
+        return storageProblem(*error);
+    return isStopping() ? std::optional(stoppingProblem()) : std::nullopt;
+}
+
+void Writer::addToBatch(Batch::Job job, std::function<void(bool isOnDisk)> done)
+{
+    d->add(Merge{.done = std::move(done), .job = std::move(job)});
+}
+
 void Writer::merge(std::vector<RecordPointer> &&records, std::function<void(bool isOnDisk)> done)
 {
-    {
-        const std::lock_guard lock(d->mutex);
-        if (!d->stopping && (done || d->inbox.merges.size() < maxMerges)) {
-            d->inbox.merges.push_back({std::move(records), std::move(done)});
-            d->isUrgent = true;
-            d->wake.notify_one();
-            return;
-        }
-    }
-    if (done)
-        done(false);
+    d->add(Merge{.records = std::move(records), .done = std::move(done)});
 }
 
 void Writer::addHistory(std::vector<RecordPointer> &&records, std::function<void(bool isOnDisk)> done)
@@ -481,7 +484,7 @@ std::span<Merge> Writer::Private::firstMerges(std::span<Merge> merges) const
     size_t records = 0;
     size_t size = 0;
     for (; size < merges.size() && records < size_t(settings.maxBatch); ++size)
-        records += merges[size].records.size();
+        records += merges[size].job ? 1 : merges[size].records.size();
     return merges.first(size);
 }
 
@@ -499,6 +502,8 @@ std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requ
     for (const Merge &merge : merges) {
         for (const RecordPointer &record : merge.records)
             batch.add(record);
+        if (merge.job)
+            merge.job(batch);
     }
     const bool isOnDisk = commit(batch);
     publish(batch.requests(), bytes);
@@ -512,7 +517,7 @@ std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requ
 /// Writes a batch. Returns whether all of it is on disk and in the Store.
 bool Writer::Private::commit(Batch &batch)
 {
-    counters.refused += batch.requests() - batch.writes();
+    counters.refused += batch.refused();
     counters.stale += batch.stale();
     if (batch.isEmpty())
         return true;
@@ -526,8 +531,8 @@ bool Writer::Private::commit(Batch &batch)
     counters.commitSeconds += std::chrono::duration<double>(taken).count();
     isQuick = !error && taken < quickCommit;
     if (error) {
-        counters.refused -= batch.requests() - batch.writes();
-        counters.failed += batch.requests();
+        counters.refused -= batch.refused();
+        counters.failed += batch.writes() + batch.refused();
         batch.fail(storageProblem(*error));
         return false;
     }
@@ -553,7 +558,7 @@ void Writer::Private::count(const Batch &batch)
 {
     const size_t records = batch.records().size();
     counters.writes += batch.writes();
-    counters.merged += records - batch.writes();
+    counters.merged += batch.merged();
     ++counters.batches;
     const auto bucket = std::lower_bound(std::begin(batchBounds), std::end(batchBounds), int(records));
     ++counters.batchBuckets[bucket - std::begin(batchBounds)];
@@ -570,6 +575,21 @@ void Writer::Private::publish(size_t answered, qint64 bytes)
         refreshes.written(SteadyClock::now());
     queued -= qsizetype(answered);
     queuedBytes -= bytes;
+}
+
+void Writer::Private::add(Merge &&merge)
+{
+    {
+        const std::lock_guard lock(mutex);
+        if (!stopping && (merge.done || inbox.merges.size() < maxMerges)) {
+            inbox.merges.push_back(std::move(merge));
+            isUrgent = true;
+            wake.notify_one();
+            return;
+        }
+    }
+    if (merge.done)
+        merge.done(false);
 }
 
 /// Adds a call. Drops it if too many are waiting, because the disk hangs.

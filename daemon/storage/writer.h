@@ -6,13 +6,13 @@
 #include "clocks.h"
 #include "gossip/networkaddress.h"
 #include "hooks/checkpoint.h"
-#include "resource/document.h"
 #include "result.h"
 #include "storage/historybounds.h"
 #include "storage/refreshbatcher.h"
 #include "storage/sqlitelog.h"
-#include "store/entitytag.h"
+#include "store/batch.h"
 #include "store/store.h"
+#include "store/writerequest.h"
 
 #include <QString>
 
@@ -24,54 +24,6 @@
 
 namespace nesoi
 {
-
-class WriteListener;
-
-/// A write that a client requests.
-struct WriteRequest {
-    enum class Operation : quint8 {
-        Put, ///< Create or replace.
-        Create, ///< Create only; a 409 Problem if it exists.
-        Delete, ///< A 404 Problem if it does not exist.
-        Reap, ///< The same, for a dead host. A refresh that another node has accepted meanwhile wins.
-    };
-    [[nodiscard]] bool isDeletion() const { return operation == Operation::Delete || operation == Operation::Reap; }
-
-    Operation operation = Operation::Put;
-    Document document; ///< For deletions only its path is used.
-    Precondition precondition{};
-    WriteListener *listener = nullptr; ///< Receives the outcome; must outlive the Writer.
-    quint64 token = 0; ///< Chosen by the listener and returned to it.
-    QByteArray client{}; ///< Record::client.
-
-    /// How the document was made from the resource that it replaces.
-    struct Derivation {
-        RecordPointer base; ///< Null if the resource did not exist.
-        /// Makes the document again, on the thread that writes, if another write has replaced the base meanwhile.
-        std::function<Result<Document, Problem>(const RecordPointer &base)> derive;
-    };
-    std::shared_ptr<const Derivation> derivation{}; ///< Null if the client has sent the whole document.
-};
-
-/// The outcome of a write.
-struct WriteOutcome {
-    quint64 token = 0;
-    bool created = false; ///< The resource did not exist before.
-    RecordPointer record{}; ///< The current record (a tombstone after a deletion); null if there is a problem.
-    std::optional<Problem> problem{};
-    QByteArray newSecret{}; ///< Document::newSecret if the write created a token, otherwise empty.
-};
-
-/// Receives the outcomes of writes, once per batch. It is called on the Writer's thread or on the thread of another
-/// submit(), and must not block.
-class WriteListener
-{
-public:
-    virtual void written(std::vector<WriteOutcome> &&outcomes) = 0;
-
-protected:
-    ~WriteListener() = default;
-};
 
 /// Receives the changes of each commit, on the thread that wrote. It must not block.
 class CommitListener
@@ -133,6 +85,11 @@ public:
     /// Returns the outcome if it is already known. Otherwise returns nothing, and the listener receives it later. A
     /// mere refresh of a host with a ttl may wait (RefreshBatcher), so that it is written together with others.
     [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&request, SubmitMode mode = SubmitMode::Queued);
+
+    /// Returns why submit() would refuse any write now: the disk hangs, or the node is stopping.
+    [[nodiscard]] std::optional<Problem> refusal() const;
+    /// Runs a job on a later batch, in the order of the calls. done: called once, like that of merge().
+    void addToBatch(Batch::Job job, std::function<void(bool isOnDisk)> done);
 
     /// Writes other nodes' records that are newer than the local ones. done: called once with whether all of them are
     /// on disk; on the Writer's thread, or after stop() on the caller's. If too many are waiting, records without done

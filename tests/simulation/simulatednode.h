@@ -11,7 +11,7 @@
 #include "simulatedhooks.h"
 #include "simulatedlive.h"
 #include "simulatednetwork.h"
-#include "storage/batch.h"
+#include "store/batch.h"
 #include "store/hybridclock.h"
 #include "store/store.h"
 #include "timeline.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "storage/batch.h"
+#include "store/batch.h"
 
 #include "resource/token.h"
 #include "store/expiryindex.h"
@@ -91,14 +91,27 @@ void Batch::add(WriteRequest &&request)
 
 void Batch::add(const RecordPointer &record)
 {
+    if (appendIfNewer(record))
+        ++m_merged;
+    else
+        ++m_stale;
+}
+
+void Batch::addDraft(const RecordPointer &record)
+{
+    ++m_writes;
+    appendIfNewer(record);
+}
+
+bool Batch::appendIfNewer(const RecordPointer &record)
+{
     m_context.clock.observe(record->time, m_context.now);
     const bool isAccepted = m_context.acceptsTokens || !record->traits().needsClusterKey;
     const RecordPointer before = current(record->path());
-    if (!isAccepted || (before && !supersedes(*record, *before))) {
-        ++m_stale;
-        return;
-    }
+    if (!isAccepted || (before && !supersedes(*record, *before)))
+        return false;
     append(record->copy()); // The row number belongs to this node's data file.
+    return true;
 }
 
 void Batch::fail(const Problem &problem)
@@ -110,10 +123,37 @@ void Batch::fail(const Problem &problem)
 
 WriteOutcome Batch::decide(WriteRequest &request)
 {
+    WriteOutcome outcome = check(request);
+    if (outcome.problem) {
+        ++m_refused;
+        return outcome;
+    }
+    ++m_writes;
+    m_growth += growthBy(request, outcome.replaced);
+    outcome.record = append(makeRecord(request, outcome.replaced));
+    return outcome;
+}
+
+WriteOutcome Batch::draft(WriteRequest &request)
+{
+    WriteOutcome outcome = check(request);
+    if (outcome.problem)
+        return outcome;
+    Record *record = makeRecord(request, outcome.replaced);
+    // If the time comes from the replaced record and not from the clock, the next write to this path gets it, too.
+    if (outcome.replaced && record->time.ticks == outcome.replaced->time.ticks + 1)
+        record->author = {(record->author.value ^ (m_context.clock.tick(m_context.now).ticks << 1)) | 1};
+    outcome.record = RecordPointer(record);
+    return outcome;
+}
+
+/// Returns the outcome of a write, but for its record.
+WriteOutcome Batch::check(WriteRequest &request) const
+{
     const RecordPointer before = current(request.document.path);
     const RecordPointer live = before && !before->isTombstone() ? before : RecordPointer();
     if (auto problem = refusal(request, live))
-        return {.token = request.token, .problem = std::move(problem)};
+        return {.token = request.token, .problem = std::move(problem), .replaced = before};
     if (request.derivation && request.derivation->base != live) {
         auto document = request.derivation->derive(live);
         if (!document)
@@ -123,10 +163,8 @@ WriteOutcome Batch::decide(WriteRequest &request)
     const qint64 growth = growthBy(request, before);
     if (growth > 0 && m_context.store.size().stored + m_growth + growth > m_context.maxStorage)
         return {.token = request.token, .problem = storageFull()};
-    m_growth += growth;
     QByteArray newSecret = live ? QByteArray() : request.document.newSecret;
-    return {
-        .token = request.token, .created = !live, .record = write(request, before), .newSecret = std::move(newSecret)};
+    return {.token = request.token, .created = !live, .newSecret = std::move(newSecret), .replaced = before};
 }
 
 std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordPointer &live) const
@@ -135,8 +173,7 @@ std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordP
     const ResourcePath &path = request.document.path;
     if (request.isDeletion() && !live) // Conditions do not matter then (RFC 9110, 13.2.1).
         return nothingToDelete(path);
-    const bool isConditional = request.precondition.ifMatch || request.precondition.ifNoneMatch;
-    if (isConditional && !request.precondition.allowsWrite(live ? entityTag(*live) : QByteArray()))
+    if (request.isConditional() && !request.precondition.allowsWrite(live ? entityTag(*live) : QByteArray()))
         return preconditionFailed(path);
     if (request.operation == Operation::Create && live)
         return conflict(path);
@@ -154,29 +191,27 @@ qint64 Batch::growthBy(const WriteRequest &request, const RecordPointer &current
     return current ? after - storedSize(current->pathText(), current->body()) : after;
 }
 
-RecordPointer Batch::write(WriteRequest &request, const RecordPointer &current)
+Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current)
 {
-    ++m_writes;
     Document &document = request.document;
     const auto afterCurrent = current ? HybridTime{current->time.ticks + 1} : HybridTime();
     const HybridTime replaces = current ? current->changedAt : HybridTime();
     if (request.operation == WriteRequest::Operation::Reap)
-        return append(Record::create(document.path, afterCurrent, m_context.author, Record::Kind::ShortLivedTombstone,
-                                     {}, {}, "nesoi", replaces));
+        return Record::create(document.path, afterCurrent, m_context.author, Record::Kind::ShortLivedTombstone, {}, {},
+                              "nesoi", replaces);
 
     const HybridTime time = std::max(m_context.clock.tick(m_context.now), afterCurrent);
     m_context.clock.observe(time, m_context.now);
     if (request.isDeletion())
-        return append(Record::create(document.path, time, m_context.author, tombstoneOf(*current), {}, {},
-                                     request.client, replaces));
+        return Record::create(document.path, time, m_context.author, tombstoneOf(*current), {}, {}, request.client,
+                              replaces);
 
     if (document.path.traits().hasIssuedSecret && current && !current->isTombstone())
         keepSecret(document.text, current->body());
     const bool isRefresh = repeatsHost(request, current) && isWithinTtl(*current, time);
     document.stamp(time.toUpdatedAt());
-    return append(Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text,
-                                 isRefresh ? current->changedAt : time, request.client,
-                                 isRefresh ? HybridTime() : replaces));
+    return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text,
+                          isRefresh ? current->changedAt : time, request.client, isRefresh ? HybridTime() : replaces);
 }
 
 RecordPointer Batch::current(const ResourcePath &path) const

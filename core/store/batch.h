@@ -3,10 +3,13 @@
 
 #pragma once
 
-#include "storage/writer.h"
+#include "store/hybridclock.h"
+#include "store/store.h"
+#include "store/writerequest.h"
 
 #include <QHash>
 
+#include <functional>
 #include <vector>
 
 namespace nesoi
@@ -33,6 +36,8 @@ public:
         qint64 maxStorage; ///< Clients' writes that would make the stored data larger than this are refused.
         bool acceptsTokens = false; ///< The node has a cluster key.
     };
+    using Job = std::function<void(Batch &)>;
+
     explicit Batch(const Context &context);
 
     /// Adds a client's write, or refuses it.
@@ -40,9 +45,21 @@ public:
     /// Adds another node's record if it is newer than the local one.
     void add(const RecordPointer &record);
 
+    /// Like add(), but returns the outcome. It is valid only if the batch is committed.
+    [[nodiscard]] WriteOutcome decide(WriteRequest &request);
+    /// Like decide(), but only makes the record, and adds nothing. No other write gets its version.
+    [[nodiscard]] WriteOutcome draft(WriteRequest &request);
+    /// Adds the record of an earlier draft() if it is newer than the local one.
+    void addDraft(const RecordPointer &record);
+
+    /// Returns the record or tombstone that a path has after the writes so far.
+    [[nodiscard]] RecordPointer current(const ResourcePath &path) const;
+
     [[nodiscard]] bool isEmpty() const { return m_records.empty(); }
-    [[nodiscard]] size_t requests() const { return m_replies.size(); } ///< Refused ones included.
-    [[nodiscard]] size_t writes() const { return m_writes; } ///< Requests that were not refused.
+    [[nodiscard]] size_t requests() const { return m_replies.size(); } ///< Of add(), refused ones included.
+    [[nodiscard]] size_t writes() const { return m_writes; } ///< Writes of clients that were not refused.
+    [[nodiscard]] size_t refused() const { return m_refused; }
+    [[nodiscard]] size_t merged() const { return m_merged; } ///< Records of other nodes that were newer.
     [[nodiscard]] quint64 stale() const { return m_stale; } ///< Records of other nodes that were not newer.
 
     /// The records to write, in order; not shared with any other thread yet.
@@ -54,16 +71,18 @@ public:
     [[nodiscard]] std::vector<WriteReply> takeReplies() { return std::move(m_replies); }
 
 private:
-    [[nodiscard]] WriteOutcome decide(WriteRequest &request);
+    [[nodiscard]] WriteOutcome check(WriteRequest &request) const;
     [[nodiscard]] std::optional<Problem> refusal(const WriteRequest &request, const RecordPointer &live) const;
     [[nodiscard]] static qint64 growthBy(const WriteRequest &request, const RecordPointer &current);
-    [[nodiscard]] RecordPointer current(const ResourcePath &path) const;
-    [[nodiscard]] RecordPointer write(WriteRequest &request, const RecordPointer &current);
+    [[nodiscard]] Record *makeRecord(WriteRequest &request, const RecordPointer &current);
+    bool appendIfNewer(const RecordPointer &record);
     RecordPointer append(Record *record);
 
     const Context m_context;
     qint64 m_growth = 0; ///< How much clients' writes increase the stored data.
     size_t m_writes = 0;
+    size_t m_refused = 0;
+    size_t m_merged = 0;
     quint64 m_stale = 0;
     std::vector<WriteReply> m_replies;
     std::vector<Record *> m_records;

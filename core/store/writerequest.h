@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "resource/document.h"
+#include "result.h"
+#include "store/entitytag.h"
+#include "store/record.h"
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace nesoi
+{
+
+class WriteListener;
+
+/// A write that a client requests.
+struct WriteRequest {
+    enum class Operation : quint8 {
+        Put, ///< Create or replace.
+        Create, ///< Create only; a 409 Problem if it exists.
+        Delete, ///< A 404 Problem if it does not exist.
+        Reap, ///< The same, for a dead host. A refresh that another node has accepted meanwhile wins.
+    };
+    [[nodiscard]] bool isDeletion() const { return operation == Operation::Delete || operation == Operation::Reap; }
+    [[nodiscard]] bool isConditional() const { return precondition.ifMatch || precondition.ifNoneMatch; }
+
+    Operation operation = Operation::Put;
+    Document document; ///< For deletions only its path is used.
+    Precondition precondition{};
+    WriteListener *listener = nullptr; ///< Receives the outcome; must outlive the Writer.
+    quint64 token = 0; ///< Chosen by the listener and returned to it.
+    QByteArray client{}; ///< Record::client.
+
+    /// How the document was made from the resource that it replaces.
+    struct Derivation {
+        RecordPointer base; ///< Null if the resource did not exist.
+        /// Makes the document again, on the thread that writes, if another write has replaced the base meanwhile.
+        std::function<Result<Document, Problem>(const RecordPointer &base)> derive;
+    };
+    std::shared_ptr<const Derivation> derivation{}; ///< Null if the client has sent the whole document.
+};
+
+/// Who has checked the condition of a write.
+enum class DecidedBy : quint8 { None, Leader, Node };
+
+/// The outcome of a write.
+struct WriteOutcome {
+    quint64 token = 0;
+    bool created = false; ///< The resource did not exist before.
+    RecordPointer record{}; ///< The current record (a tombstone after a deletion); null if there is a problem.
+    std::optional<Problem> problem{};
+    QByteArray newSecret{}; ///< Document::newSecret if the write created a token, otherwise empty.
+    RecordPointer replaced{}; ///< The record or tombstone that the write has found; null if there was none.
+    DecidedBy decidedBy = DecidedBy::None;
+    int copies = 0; ///< How many disks have the write or a later one; 0: the client has not asked.
+};
+
+/// Receives the outcomes of writes, once per batch. It is called on the Writer's thread or on the thread of another
+/// submit(), and must not block.
+class WriteListener
+{
+public:
+    virtual void written(std::vector<WriteOutcome> &&outcomes) = 0;
+
+protected:
+    ~WriteListener() = default;
+};
+
+} // namespace nesoi
