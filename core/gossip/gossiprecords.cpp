@@ -5,6 +5,7 @@
 
 #include "gossip/gossipnode_p.h"
 #include "gossip/wirecodec.h"
+#include "store/revocation.h"
 #include "store/store.h"
 
 #include <algorithm>
@@ -132,7 +133,10 @@ bool GossipNode::Private::isNew(const RecordPointer &record, std::vector<RecordP
         if (current->isTombstone() && current->version() > record->version()
             && store.grace().oldFrom(*current) <= period)
             replies.push_back(withoutFields(*current));
-        return false;
+        // An outdated version of a token may show that a secret was deleted.
+        if (record->pathKind() != ResourceKind::Token || self.level == 0
+            || deriveRevocations(store, {&record, 1}).empty())
+            return false;
     }
     const quint64 hash = fingerprintOf(*record, WireFormat::V3).low;
     if (recent[0].contains(hash) || recent[1].contains(hash))

@@ -17,7 +17,7 @@ namespace
 using Kind = ResourceKind;
 
 constexpr std::array<QByteArrayView, 1> addedToAll{"updated_at"};
-constexpr std::array<QByteArrayView, 2> addedToTokens{"token", "updated_at"};
+constexpr std::array<QByteArrayView, 3> addedToTokens{"revoked", "token", "updated_at"};
 constexpr std::array<QByteArrayView, 6> addedToHooks{"failing",     "failures", "last_delivery",
                                                      "last_status", "next_try", "updated_at"};
 
@@ -50,6 +50,7 @@ constexpr std::array<KindTraits, kindCount> resourceKinds{{
      .hasIssuedSecret = true,
      .needsClusterKey = true,
      .keepsTombstone = true},
+    {.kind = Kind::Revocation, .isKnown = false, .needsClusterKey = true, .keepsTombstone = true},
     {.kind = Kind::Unknown, .isKnown = false, .level = 1},
     {.kind = Kind::UnknownBelowTokens, .isKnown = false, .level = 1, .needsClusterKey = true, .keepsTombstone = true},
 }};

@@ -34,10 +34,11 @@ enum class ResourceKind : quint8 {
     AllHooks,
     Tokens,
     Token,
+    Revocation, ///< Of the secret of a token (store/revocation.h). Clients never see it.
     Unknown, ///< A record of a later version. Nodes store it and pass it on, but clients never see it.
     UnknownBelowTokens ///< The same; like a token, it needs a cluster key, and its tombstone stays for ever.
 };
-inline constexpr size_t kindCount = 12;
+inline constexpr size_t kindCount = 13;
 
 /// All that depends on the kind of a resource or a collection: one row of the table in kinds.cpp.
 struct KindTraits {
@@ -50,7 +51,7 @@ struct KindTraits {
     bool hasHooks = false; ///< "web-hooks" below it stands for its Hooks.
 
     // Only for records:
-    bool isKnown = true; ///< False for the records of later versions, which have no parse and no collection.
+    bool isKnown = true; ///< False for revocations and records of later versions: no parse, no collection.
     int level = 0; ///< Clients can write it only if all members have this level. Wire format 2 has only level 0.
     Parse *parse = nullptr; ///< Implements parseDocument().
     QByteArray (*show)(QByteArrayView stored, const QByteArray &newSecret) = nullptr; ///< Null: shown as stored.

@@ -12,6 +12,7 @@ namespace
 {
 
 constexpr QByteArrayView hooksSegment("web-hooks");
+constexpr QByteArrayView revocationPrefix("/tokens/_revoked.");
 constexpr qsizetype maxNameSize = 128;
 constexpr int maxUnknownSegments = 8;
 
@@ -25,6 +26,22 @@ Problem badName()
 Problem reservedHostName()
 {
     return {400, "bad-name", "Use another name for the host: \"web-hooks\" stands for the web-hooks of the service."};
+}
+
+Problem reservedTokenName()
+{
+    return {400, "bad-name", "Use another name for the token: \"_revoked.\" with 64 hexadecimal digits is reserved."};
+}
+
+bool isHexadecimalHash(QByteArrayView text)
+{
+    const auto isDigit = [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); };
+    return text.size() == 64 && std::all_of(text.begin(), text.end(), isDigit);
+}
+
+bool isRevocationPath(QByteArrayView path)
+{
+    return path.startsWith(revocationPrefix) && isHexadecimalHash(path.sliced(revocationPrefix.size()));
 }
 
 Problem notFound(QByteArray detail)
@@ -109,11 +126,15 @@ Result<ResourcePath, Problem> ResourcePath::parse(QByteArrayView decodedPath)
     const auto kind = kindAt(decodedPath);
     if (!kind)
         return kind.error();
+    if (isRevocationPath(decodedPath))
+        return reservedTokenName();
     return ResourcePath(*kind, decodedPath.toByteArray());
 }
 
 std::optional<ResourcePath> ResourcePath::fromRecordText(QByteArrayView text)
 {
+    if (isRevocationPath(text))
+        return ResourcePath(Kind::Revocation, text.toByteArray());
     if (const auto kind = kindAt(text))
         return traitsOf(*kind).parse ? std::optional(ResourcePath(*kind, text.toByteArray())) : std::nullopt;
     if (!isWithinUnknownLimits(text))
@@ -127,6 +148,13 @@ std::optional<ResourcePath> ResourcePath::fromKnownRecordText(QByteArrayView tex
     if (path && !path->isKnown())
         path.reset();
     return path;
+}
+
+std::optional<ResourcePath> ResourcePath::revocation(QByteArrayView hash)
+{
+    if (!isHexadecimalHash(hash))
+        return std::nullopt;
+    return ResourcePath(Kind::Revocation, revocationPrefix.toByteArray().append(hash));
 }
 
 bool ResourcePath::isName(QByteArrayView name)
@@ -147,7 +175,10 @@ Result<ResourcePath, Problem> ResourcePath::member(QByteArrayView name) const
         return Problem{400, "not-a-collection", "Name a collection: " + m_text + " has no members of its own."};
     if (traits().hasHooks && name == hooksSegment)
         return reservedHostName();
-    return ResourcePath(*traits().member, joined(m_text, name));
+    QByteArray text = joined(m_text, name);
+    if (isRevocationPath(text))
+        return reservedTokenName();
+    return ResourcePath(*traits().member, std::move(text));
 }
 
 QByteArrayView ResourcePath::keyOf(QByteArrayView member) const

@@ -34,6 +34,7 @@ namespace nesoi
 ///     /web-hooks                AllHooks (collection: the hooks of all subjects, which stand in their own Hooks, too)
 ///     /tokens                   Tokens (collection)
 ///     /tokens/NAME              Token
+///     /tokens/_revoked.HASH     Revocation (not from parse()). Version 0.1.0 takes it for a deleted token.
 ///     /tokens/NAME/…            UnknownBelowTokens (only from fromRecordText())
 ///     /NAME/…                   Unknown (the same): any other path of 2 to 8 names
 ///
@@ -64,6 +65,8 @@ public:
     [[nodiscard]] static ResourcePath services() { return ResourcePath(Kind::Services); }
     [[nodiscard]] static ResourcePath allHooks() { return ResourcePath(Kind::AllHooks); }
     [[nodiscard]] static ResourcePath tokens() { return ResourcePath(Kind::Tokens); }
+    /// Returns the path of a Revocation, or nothing if the hash is not 64 lower-case hexadecimal digits.
+    [[nodiscard]] static std::optional<ResourcePath> revocation(QByteArrayView hash);
 
     /// Returns the path of a member of this collection: an application of Applications, a service of Services, a host
     /// of a Service, a hook of Hooks, a token of Tokens. An invalid name, or a call on a path that is no collection, is
@@ -76,7 +79,7 @@ public:
     [[nodiscard]] Kind kind() const { return m_kind; }
     [[nodiscard]] const KindTraits &traits() const { return traitsOf(m_kind); }
     [[nodiscard]] const QByteArray &text() const { return m_text; } ///< Canonical: no trailing slash.
-    [[nodiscard]] bool isKnown() const { return traits().isKnown; } ///< False for a record of a later version.
+    [[nodiscard]] bool isKnown() const { return traits().isKnown; } ///< False for records that clients never see.
     /// Returns whether it is stored as a record of its own.
     [[nodiscard]] bool isRecord() const { return traits().parse != nullptr || !isKnown(); }
     [[nodiscard]] bool isOfHooks() const; ///< Hook, Hooks or AllHooks: shown with delivery states.

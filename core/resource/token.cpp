@@ -20,6 +20,7 @@ using Type = JsonMember::Type;
 
 constexpr int maxDepth = 3;
 constexpr QByteArrayView hashMember("_sha256");
+constexpr QByteArrayView revokedHash("\"0000000000000000000000000000000000000000000000000000000000000000\"");
 constexpr std::array<QByteArrayView, 3> clientMembers{"allow", "expires", "name"};
 
 /// Parses "YYYY-MM-DD HH:MM:SS", UTC. Returns microseconds since 1970.
@@ -106,8 +107,26 @@ void keepSecret(QByteArray &text, QByteArrayView currentText)
     const QByteArrayView hash = topLevelMember(text, hashMember);
     const QByteArrayView current = topLevelMember(currentText, hashMember);
     const qsizetype begin = hash.data() - text.constData();
-    if (!hash.isNull() && hash.size() == current.size())
+    if (!hash.isNull() && hash.size() == current.size() && current != revokedHash)
         std::memcpy(text.data() + begin, current.data(), size_t(current.size()));
+}
+
+QByteArrayView secretHashIn(QByteArrayView text)
+{
+    const QByteArrayView hash = topLevelMember(text, hashMember);
+    return hash.size() != revokedHash.size() || hash == revokedHash ? QByteArrayView() : hash.sliced(1).chopped(1);
+}
+
+QByteArray withRevokedSecret(QByteArrayView text)
+{
+    const QByteArrayView hash = topLevelMember(text, hashMember);
+    QByteArray revoked = text.toByteArray();
+    return hash.isNull() ? revoked : revoked.replace(hash.data() - text.data(), hash.size(), revokedHash);
+}
+
+bool isRevokedToken(QByteArrayView text)
+{
+    return topLevelMember(text, hashMember) == revokedHash;
 }
 
 std::optional<Token> parseToken(QByteArrayView text)
@@ -127,8 +146,9 @@ std::optional<Token> parseToken(QByteArrayView text)
             return std::nullopt;
         token.expires = *time;
     }
-    if (const JsonMember *hash = object->find(hashMember))
-        token.hash = QByteArray::fromHex(hash->string);
+    token.isRevoked = isRevokedToken(text) || object->find("revoked") != nullptr;
+    if (!token.isRevoked)
+        token.hash = QByteArray::fromHex(secretHashIn(text).toByteArray());
     return token;
 }
 
@@ -138,6 +158,8 @@ QByteArray shownToken(QByteArrayView text, const QByteArray &newSecret)
     if (!object)
         return "{}\n"; // No node stores such a text. Nothing of it may be shown.
     object->remove(hashMember);
+    if (isRevokedToken(text))
+        object->set({"revoked", Type::Boolean, "true"});
     if (!newSecret.isEmpty())
         object->set({"token", Type::String, jsonString(newSecret), newSecret});
     return object->print();

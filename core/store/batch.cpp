@@ -5,6 +5,7 @@
 
 #include "resource/token.h"
 #include "store/expiryindex.h"
+#include "store/revocation.h"
 
 namespace nesoi
 {
@@ -108,10 +109,26 @@ bool Batch::appendIfNewer(const RecordPointer &record)
     m_context.clock.observe(record->time, m_context.now);
     const bool isAccepted = m_context.acceptsTokens || !record->traits().needsClusterKey;
     const RecordPointer before = current(record->path());
-    if (!isAccepted || (before && !supersedes(*record, *before)))
+    if (!isAccepted)
         return false;
+    if (before && !supersedes(*record, *before)) {
+        if (record->pathKind() == ResourceKind::Token)
+            m_seenBelowTokens.push_back(record);
+        return false;
+    }
     append(record->copy()); // The row number belongs to this node's data file.
     return true;
+}
+
+void Batch::addRevocations(std::span<const RecordPointer> others)
+{
+    m_seenBelowTokens.insert(m_seenBelowTokens.end(), others.begin(), others.end());
+    if (m_seenBelowTokens.empty())
+        return;
+    for (const RecordPointer &record : deriveRevocations(m_context.store, m_seenBelowTokens)) {
+        if (appendIfNewer(record))
+            m_derived.push_back(m_owned.back());
+    }
 }
 
 void Batch::fail(const Problem &problem)
@@ -163,7 +180,8 @@ WriteOutcome Batch::check(WriteRequest &request) const
     const qint64 growth = growthBy(request, before);
     if (growth > 0 && m_context.store.size().stored + m_growth + growth > m_context.maxStorage)
         return {.token = request.token, .problem = storageFull()};
-    QByteArray newSecret = live ? QByteArray() : request.document.newSecret;
+    const bool keepsSecret = live && !(live->traits().hasIssuedSecret && isRevokedToken(live->body()));
+    QByteArray newSecret = keepsSecret ? QByteArray() : request.document.newSecret;
     return {.token = request.token, .created = !live, .newSecret = std::move(newSecret), .replaced = before};
 }
 
@@ -225,6 +243,8 @@ RecordPointer Batch::append(Record *record)
     RecordPointer pointer(record);
     m_records.push_back(record);
     m_owned.push_back(pointer);
+    if (record->traits().needsClusterKey)
+        m_seenBelowTokens.push_back(pointer);
     m_pending.insert(record->path(), pointer);
     return pointer;
 }

@@ -10,6 +10,7 @@
 #include <QHash>
 
 #include <functional>
+#include <span>
 #include <vector>
 
 namespace nesoi
@@ -52,6 +53,12 @@ public:
     /// Adds the record of an earlier draft() if it is newer than the local one.
     void addDraft(const RecordPointer &record);
 
+    /// Adds the records that follow from the versions of tokens in the batch, also from outdated ones
+    /// (deriveRevocations()). Call it last. others: further versions, such as those in the data file.
+    void addRevocations(std::span<const RecordPointer> others = {});
+    /// The records that addRevocations() has added. They are the last ones of records().
+    [[nodiscard]] const std::vector<RecordPointer> &derived() const { return m_derived; }
+
     /// Returns the record or tombstone that a path has after the writes so far.
     [[nodiscard]] RecordPointer current(const ResourcePath &path) const;
 
@@ -87,6 +94,8 @@ private:
     std::vector<WriteReply> m_replies;
     std::vector<Record *> m_records;
     std::vector<RecordPointer> m_owned; ///< Owns the records of m_records.
+    std::vector<RecordPointer> m_seenBelowTokens; ///< Added records, and those that were not newer.
+    std::vector<RecordPointer> m_derived;
     QHash<ResourcePath, RecordPointer> m_pending; ///< The current record of a path once the batch is committed.
 };
 

@@ -4,6 +4,7 @@
 #include "store/store.h"
 
 #include "resource/document.h"
+#include "resource/token.h"
 
 #include <algorithm>
 
@@ -27,6 +28,11 @@ QByteArrayView collectionText(QByteArrayView path)
 qint64 storedSizeOf(const Record &record)
 {
     return storedSize(record.pathText(), record.body()) + record.fields().size();
+}
+
+bool isRevocationTombstone(const RecordPointer &record)
+{
+    return record && record->pathKind() == Kind::Revocation && record->isTombstone();
 }
 
 bool isEverything(const Selection &selection)
@@ -116,6 +122,13 @@ RecordPointer Store::findIncludingTombstone(const ResourcePath &path) const
     const std::shared_lock lock(m_mutex);
     RecordPointer live = findLive(path);
     return live ? live : m_tombstones.find(path.text());
+}
+
+RecordPointer Store::firstWithSameSecret(const ResourcePath &token) const
+{
+    const std::shared_lock lock(m_mutex);
+    const auto found = m_firstWithSecret.find(token);
+    return found == m_firstWithSecret.end() ? RecordPointer() : found->second;
 }
 
 Members Store::members(const ResourcePath &path, const Selection &selection) const
@@ -232,6 +245,8 @@ Change Store::apply(const RecordPointer &record)
     const std::unique_lock lock(m_mutex);
     const RecordPointer live = findLive(record->path());
     const RecordPointer current = live ? live : m_tombstones.find(record->pathText());
+    if (record->pathKind() == Kind::Token)
+        noteSecret(record, current);
     if (current && !supersedes(*record, *current))
         return {Change::Kind::Stale, current, current};
 
@@ -241,6 +256,7 @@ Change Store::apply(const RecordPointer &record)
     m_size.stored += storedSizeOf(*record);
     if (current)
         m_size.stored -= storedSizeOf(*current);
+    m_size.revocations += int(isRevocationTombstone(record)) - int(isRevocationTombstone(current));
     if (record->isTombstone()) {
         if (live)
             removeFromCollections(live);
@@ -285,6 +301,9 @@ void Store::drop(std::span<const RecordPointer> records)
             continue;
         m_parts.remove(*record);
         m_size.stored -= storedSizeOf(*record);
+        m_size.revocations -= int(isRevocationTombstone(record));
+        if (record->pathKind() == Kind::Token)
+            m_firstWithSecret.erase(record->path());
     }
 }
 
@@ -315,7 +334,7 @@ Store::Size Store::size() const
     const std::shared_lock lock(m_mutex);
     Size size = m_size;
     size.services = std::ssize(collectionsOf(Kind::Host));
-    size.tombstones = m_tombstones.size();
+    size.tombstones = m_tombstones.size() - size.revocations;
     return size;
 }
 
@@ -393,6 +412,22 @@ void Store::count(const Record &live, qsizetype by)
                                                            : m_size.unknown;
     kind += by;
     m_size.bytes += by * live.body().size();
+}
+
+/// Updates m_firstWithSecret with a new or outdated version of a token. current: before it is applied.
+void Store::noteSecret(const RecordPointer &token, const RecordPointer &current)
+{
+    const QByteArrayView hash = secretHashIn(token->body());
+    if (current && !hash.isEmpty() && hash == secretHashIn(current->body())) {
+        RecordPointer &first = m_firstWithSecret.at(token->path());
+        if (supersedes(*first, *token))
+            first = token;
+    } else if (!current || supersedes(*token, *current)) {
+        if (hash.isEmpty())
+            m_firstWithSecret.erase(token->path());
+        else
+            m_firstWithSecret.insert_or_assign(token->path(), token);
+    }
 }
 
 bool isRefresh(const Change &change)

@@ -40,6 +40,7 @@ struct Change {
 /// The changes that became visible at once.
 struct Commit {
     std::vector<Change> changes{}; ///< In the order in which they were written.
+    std::vector<RecordPointer> derived{}; ///< Records among them that other nodes may lack: Batch::derived().
 
     // Added by Liveness:
     std::vector<RecordPointer> expired{}; ///< Hosts that died: their records are unchanged.
@@ -116,6 +117,8 @@ public:
     [[nodiscard]] bool holds(const ResourcePath &path) const;
     /// Returns the current record at a path like find(), or the tombstone if the resource was deleted.
     [[nodiscard]] RecordPointer findIncludingTombstone(const ResourcePath &path) const;
+    /// Returns the earliest known version of a token that has its present secret, or null if it has no secret.
+    [[nodiscard]] RecordPointer firstWithSameSecret(const ResourcePath &token) const;
 
     /// Returns the members of Applications, a Service, Hooks, AllHooks or Tokens.
     [[nodiscard]] Members members(const ResourcePath &path, const Selection &selection) const;
@@ -169,6 +172,7 @@ public:
     [[nodiscard]] quint64 changesOf(const ResourcePath &subject) const;
     struct Size {
         qsizetype applications = 0, services = 0, hosts = 0, hooks = 0, tokens = 0, tombstones = 0;
+        qsizetype revocations = 0; ///< They do not count as tombstones.
         qsizetype unknown = 0; ///< Live records of later versions.
         qint64 bytes = 0; ///< Total size of the live bodies.
         qint64 stored = 0; ///< Sum of storedSize() over all records, including tombstones, and their fields.
@@ -196,6 +200,7 @@ private:
     void addToCollections(const RecordPointer &record, const RecordPointer &replaced);
     void removeFromCollections(const RecordPointer &record);
     void count(const Record &live, qsizetype by);
+    void noteSecret(const RecordPointer &token, const RecordPointer &current);
 
     const TombstoneGrace m_grace;
     mutable WritePreferringMutex m_mutex;
@@ -204,6 +209,7 @@ private:
     CollectionHash m_servicesHash;
     Collection<textOf> m_allHooks; ///< All web-hooks.
     SortedRecords<textOf> m_tombstones;
+    std::map<ResourcePath, RecordPointer> m_firstWithSecret; ///< For firstWithSameSecret().
     mutable PartIndex m_parts;
     Size m_size;
 };

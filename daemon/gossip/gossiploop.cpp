@@ -139,6 +139,10 @@ void GossipLoop::committed(const Commit &commit)
             if (change.after->author == author && m_committed.size() < maxCommitted)
                 m_committed.push_back(change.after);
         }
+        for (const RecordPointer &record : commit.derived) {
+            if (record->author != author && m_committed.size() < maxCommitted)
+                m_committed.push_back(record);
+        }
         if (!wasEmpty || m_committed.empty())
             return;
     }

@@ -84,7 +84,8 @@ bool onlyRefreshes(const WriteRequest &request, const Store &store)
 std::vector<RecordPointer> tokensIn(const Store &store)
 {
     std::vector<RecordPointer> tokens = store.members(ResourcePath::tokens(), {}).records;
-    std::ranges::copy(store.unknownRecords(ResourceKind::UnknownBelowTokens), std::back_inserter(tokens));
+    for (const ResourceKind kind : {ResourceKind::Revocation, ResourceKind::UnknownBelowTokens})
+        std::ranges::copy(store.unknownRecords(kind), std::back_inserter(tokens));
     std::ranges::copy_if(store.tombstones(), std::back_inserter(tokens),
                          [](const RecordPointer &tombstone) { return tombstone->traits().needsClusterKey; });
     return tokens;
@@ -131,6 +132,7 @@ struct Writer::Private {
     void writeAll(Work &&work);
     [[nodiscard]] std::span<Merge> firstMerges(std::span<Merge> merges) const;
     [[nodiscard]] std::vector<WriteReply> writeBatch(std::span<WriteRequest> requests, std::span<Merge> merges = {});
+    [[nodiscard]] Batch::Context batchContext();
     [[nodiscard]] bool commit(Batch &batch);
     void applyToStore(const Batch &batch);
     void count(const Batch &batch);
@@ -193,12 +195,15 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
     const auto begin = SteadyClock::now();
     HybridClock hybridClock;
     HybridTime latest;
+    std::vector<RecordPointer> tokenVersions;
     SqliteLog::Settings fileSettings = logSettings;
     fileSettings.now = HybridTime::fromMicroseconds(clock.now());
     auto log = SqliteLog::open(fileSettings, [&](const RecordPointer &record) {
         hybridClock.observe(record->time, clock.now());
         if (record->time <= HybridTime::max)
             latest = std::max(latest, record->time);
+        if (record->pathKind() == ResourceKind::Token && logSettings.hasClusterKey)
+            tokenVersions.push_back(record);
         return store.apply(record);
     });
     if (!log)
@@ -216,6 +221,11 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
         d.disk.run([&] { return d.log->drop(tokens); });
         store.drop(tokens);
     }
+    // Version 0.1.0 has written no revocations, and has accepted edits that undo a deletion.
+    Batch revocations(d.batchContext());
+    revocations.addRevocations(tokenVersions);
+    if (!d.commit(revocations))
+        return *d.disk.error();
     d.publish(0);
 
     const std::chrono::duration<double, std::milli> taken = SteadyClock::now() - begin;
@@ -491,12 +501,7 @@ std::span<Merge> Writer::Private::firstMerges(std::span<Merge> merges) const
 std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requests, std::span<Merge> merges)
 {
     const qint64 bytes = bytesOf(requests);
-    Batch batch({.store = store,
-                 .clock = clock,
-                 .now = clusterClock.now(),
-                 .author = author,
-                 .maxStorage = settings.maxStorage,
-                 .acceptsTokens = acceptsTokens});
+    Batch batch(batchContext());
     for (WriteRequest &request : requests)
         batch.add(std::move(request));
     for (const Merge &merge : merges) {
@@ -505,6 +510,7 @@ std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requ
         if (merge.job)
             merge.job(batch);
     }
+    batch.addRevocations();
     const bool isOnDisk = commit(batch);
     publish(batch.requests(), bytes);
     for (const Merge &merge : merges) {
@@ -512,6 +518,16 @@ std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requ
             merge.done(isOnDisk);
     }
     return batch.takeReplies();
+}
+
+Batch::Context Writer::Private::batchContext()
+{
+    return {.store = store,
+            .clock = clock,
+            .now = clusterClock.now(),
+            .author = author,
+            .maxStorage = settings.maxStorage,
+            .acceptsTokens = acceptsTokens};
 }
 
 /// Writes a batch. Returns whether all of it is on disk and in the Store.
@@ -544,7 +560,7 @@ bool Writer::Private::commit(Batch &batch)
 /// Applies the records to the Store and calls the listeners. The records are already on disk.
 void Writer::Private::applyToStore(const Batch &batch)
 {
-    Commit committed;
+    Commit committed{.derived = batch.derived()};
     committed.changes.reserve(batch.records().size());
     for (Record *record : batch.records()) {
         committed.changes.push_back(store.apply(RecordPointer(record)));

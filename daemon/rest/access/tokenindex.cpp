@@ -40,6 +40,11 @@ void add(TokenIndex::Snapshot &tokens, const Record &record)
                   record.name().toByteArray().constData());
         return;
     }
+    if (token->isRevoked)
+        qCWarning(lcAccess,
+                  "The token %s has no valid secret, because it was changed on one node and deleted or created on "
+                  "another one. Delete it, or write it again to get a new secret.",
+                  record.name().toByteArray().constData());
     const auto pointer = std::make_shared<const Token>(*token);
     if (token->name == anonymousToken)
         tokens.anonymous = pointer;

@@ -10,6 +10,7 @@
 #include "storage/backupfile.h"
 #include "store/expiryindex.h"
 #include "store/exportdocument.h"
+#include "store/revocation.h"
 
 #include <QSet>
 
@@ -149,6 +150,9 @@ std::optional<Problem> Restore::visit(const RecordPointer &record)
         if (problem || !current || !supersedes(*current, *record))
             return problem;
     }
+    // An old version of a token may show that a secret was deleted. It replaces nothing.
+    if (auto problem = record->traits().hasIssuedSecret && m_pass.isWriting() ? m_pass.merge(record) : std::nullopt)
+        return problem;
     return record->isRefresh() ? std::nullopt : m_pass.addHistory(record);
 }
 
@@ -180,7 +184,7 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     const bool isExpired = ttl && record->time.toMicroseconds() + *ttl < m_node.liveness.now();
     const QByteArrayView change = isExpired ? "expired" : exists ? "replaced" : "created";
     if (!current || supersedes(*record, *current)) {
-        const auto problem = m_pass.list(path.text(), change);
+        const auto problem = m_pass.list(path.text(), isSecretRevoked(m_node.store, *record) ? "revoked" : change);
         return problem ? problem : m_pass.merge(record);
     }
     if (record->traits().hasIssuedSecret && isRevoked(*record, *current))

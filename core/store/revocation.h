@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "store/record.h"
+
+#include <span>
+#include <vector>
+
+// The newest write of a token wins, so an edit can undo a deletion. This must not bring the secret back.
+//
+// A secret is revoked if a later version of its token has another secret or none. A node that sees two such versions,
+// in any order, writes a revocation: a tombstone that is named by the hash of the secret, and stays for ever. If a
+// token has a revoked secret, the node also writes a version of it without this secret.
+//
+// Both records are made only from the versions that cause them. So all nodes that see these make the same records.
+
+namespace nesoi
+{
+
+class Store;
+
+/// Returns the revocation of a token's secret, or null if the record is no token with a secret. deletion: the version
+/// that ends the secret.
+[[nodiscard]] RecordPointer revocationOf(const Record &token, const Record &deletion);
+
+/// Returns whether the record is a token whose secret the store knows to be revoked.
+[[nodiscard]] bool isSecretRevoked(const Store &store, const Record &token);
+
+/// Returns the records that the store needs because of the seen ones: revocations, and tokens without their revoked
+/// secret. seen: new or outdated records of any kind, in any order. The store need not have them yet.
+[[nodiscard]] std::vector<RecordPointer> deriveRevocations(const Store &store, std::span<const RecordPointer> seen);
+
+} // namespace nesoi
