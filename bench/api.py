@@ -6,7 +6,7 @@
 import base64
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from email.message import Message
 from urllib.parse import quote_plus
 
@@ -33,6 +33,10 @@ class NesoiApi:
 
     def put(self, path: str, text: str) -> Request:
         return Request("PUT", f"/{path}", text.encode(), "application/json")
+
+    def swap(self, path: str, text: str, tag: str) -> Request:
+        """Writes only if the current version has this tag."""
+        return replace(self.put(path, text), fields={"If-Match": tag})
 
     def get(self, path: str) -> Request:
         return Request("GET", f"/{path}")
@@ -62,6 +66,9 @@ class EtcdV2Api:
     def put(self, path: str, text: str) -> Request:
         return Request("PUT", f"/v2/keys/{path}", b"value=" + quote_plus(text).encode(),
                        "application/x-www-form-urlencoded")
+
+    def swap(self, path: str, text: str, tag: str) -> Request:
+        return self.put(f"{path}?prevIndex={tag}", text)
 
     def get(self, path: str) -> Request:
         return Request("GET", f"/v2/keys/{path}")
@@ -99,6 +106,13 @@ class EtcdV3Api:
 
     def put(self, path: str, text: str) -> Request:
         return self._post("put", {"key": _base64(path), "value": _base64(text)})
+
+    def swap(self, path: str, text: str, tag: str) -> Request:
+        """The response has the replaced pair, as in v2. Otherwise it would not name its key."""
+        put = {"key": _base64(path), "value": _base64(text), "prev_kv": True}
+        request = self._post("txn", {"compare": [{"key": _base64(path), "target": "MOD", "mod_revision": None}],
+                                     "success": [{"requestPut": put}]})
+        return replace(request, body=request.body.replace(b":null", f":{tag}".encode()))
 
     def get(self, path: str) -> Request:
         return self._post("range", {"key": _base64(path), **self._consistency})

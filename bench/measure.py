@@ -57,6 +57,12 @@ def repeat_many(server: Server, requests: Path, connections: int, seconds: int) 
     return _wrk(server, "many.lua", "/", [str(requests), str(threads)], connections, seconds)
 
 
+def repeat_checked(server: Server, requests: Path, operation: str, connections: int, seconds: int) -> Sample:
+    """Sends writes that need other nodes, and checks each response: see agreement.lua."""
+    arguments = [str(requests), str(min(WRK_THREADS, connections)), server.key, operation]
+    return _wrk(server, "agreement.lua", "/", arguments, connections, seconds)
+
+
 def write_requests(file: Path, server: Server, requests: Sequence[Request]) -> None:
     """For repeat_many()."""
     with file.open("wb") as out:

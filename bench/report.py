@@ -7,6 +7,7 @@ import operator
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
+import agreement
 import backups
 import clusters
 import live
@@ -140,6 +141,8 @@ WATCHER_ROWS = {"half": "half of them have the response", "last": "all have it",
 
 REDIS_GOAL = 1.0  # times Redis' rate
 WATCHERS_GOAL = 4.0  # times as fast as Consul
+AGREEMENT_MUST = 1.0  # times the rate of etcd's faster API
+COPIES_GOAL = 2.0  # the same
 
 
 SECURE_ROWS = (
@@ -192,7 +195,8 @@ class Report:
     def __init__(self, medians: dict[str, dict[str, Sample]], large: dict[str, Large],
                  cluster: dict[str, Numbers], hooks: dict[str, Numbers], live: dict[str, Numbers],
                  busy: dict[str, Numbers], secure: dict[str, Numbers], million: dict[str, Large],
-                 watchers: dict[str, Numbers], baseline: dict[str, Numbers], backup: dict[str, dict[str, Numbers]]):
+                 watchers: dict[str, Numbers], baseline: dict[str, Numbers], backup: dict[str, dict[str, Numbers]],
+                 agreement: dict[str, dict[str, Sample]]):
         self._medians = medians
         self._large = large
         self._clusters = cluster
@@ -204,6 +208,7 @@ class Report:
         self._watchers = watchers
         self._baseline = baseline
         self._backup = backup
+        self._agreement = agreement
         self.missed_goals: list[str] = []
         self.missed: list[str] = []  # musts that were measured and not reached
         self.text = "\n".join(self._tables())
@@ -232,6 +237,12 @@ class Report:
             lines += ["", f"Clusters of {clusters.SIZE}:", ""]
             lines += _table(["", *(TITLES[key] for key in kinds), "must", "reached?"],
                             [self._cluster_row(row, kinds, self._clusters) for row in CLUSTER_ROWS])
+        if self._agreement:
+            lines += ["", f"Writes a second that need other members of a cluster of {clusters.SIZE}, in turns of "
+                          f"{agreement.TURN} s, and their p99:", ""]
+            lines += _table(["", *(kind.title for kind in clusters.KINDS), "nesoid ÷ the faster", "must", "reached?",
+                             "goal", "reached?"],
+                            [self._agreement_row(title) for title in self._agreement])
         if self._hooks:
             lines += ["", f"Web-hooks of a cluster of {clusters.SIZE}:", ""]
             lines += _table(["", *(TITLES[key] for key in webhooks.KINDS), "must", "reached?", "goal", "reached?"],
@@ -284,6 +295,18 @@ class Report:
         return [title, *(f"{rates[kind.key]:,.0f} /s" if kind.key in rates else NONE for kind in BUSY_SERVERS),
                 f"{ratio:.2f}" if ratio else NONE, f"≥ {REDIS_GOAL:g}",
                 self._verdict(f"{title}: beside Redis", [ratio >= REDIS_GOAL if ratio else None], is_goal=True)]
+
+    def _agreement_row(self, title: str) -> list[str]:
+        results = self._agreement[title]
+        samples = [results.get(kind.key) for kind in clusters.KINDS]
+        rivals = [sample.rate for key, sample in results.items() if key in RIVALS]
+        ratio = results["nesoid"].rate / max(rivals) if rivals and "nesoid" in results else None
+        goals = [COPIES_GOAL] if title.startswith(agreement.OPERATIONS["copies"]) else []
+        return [title, *(f"{_rate_cell(sample)}, {sample.p99:.1f} ms" if sample else NONE for sample in samples),
+                f"{ratio:.2f}" if ratio else NONE,
+                f"≥ {AGREEMENT_MUST:g}", self._verdict(title, [ratio >= AGREEMENT_MUST if ratio else None]),
+                f"≥ {COPIES_GOAL:g}" if goals else NONE,
+                self._verdict(title, [ratio >= goal if ratio else None for goal in goals], is_goal=True)]
 
     def _baseline_row(self, load: str) -> list[str]:
         numbers, title = self._baseline[load], _load_title(load)

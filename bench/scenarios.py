@@ -16,6 +16,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from statistics import median, quantiles
 
+from agreement import agreement_steps, measure_agreement
 from api import Request
 from backups import backup_steps, measure_backups
 from clusters import KINDS as CLUSTER_KINDS
@@ -172,6 +173,10 @@ def cluster(plan: Plan) -> dict[str, Numbers]:
     return {kind.key: measure_cluster(kind, plan.programs[kind.key], plan.work / "cluster", plan.rounds, plan.seconds,
                                       plan.progress, plan.is_quick)
             for kind in CLUSTER_KINDS if kind.key in plan.programs}
+
+
+def agreement(plan: Plan) -> dict[str, dict[str, Sample]]:
+    return measure_agreement(plan.programs, plan.work / "agreement", plan.rounds, plan.states, plan.progress)
 
 
 def hooks(plan: Plan) -> dict[str, Numbers]:
@@ -401,6 +406,7 @@ def steps(plan: Plan, names: list[str]) -> int:
             "large": count(*STORES) * (1 + plan.rounds), "million": count(*STORES) * (1 + plan.rounds),
             "watchers": count(*STORES, Baseline) * plan.rounds * WATCHER_ROUNDS,
             "cluster": sum(steps_of(kind.key) for kind in CLUSTER_KINDS if kind.key in plan.programs),
+            "agreement": agreement_steps(plan.programs, plan.rounds, plan.states),
             "hooks": hook_steps(plan.programs), "live": live_steps(plan.programs),
             "backup": backup_steps(plan.programs, plan.states),
             "busy": loads * plan.rounds * count(*BUSY_SERVERS), "baseline": loads * 4 * _baseline_rounds(plan),
@@ -409,5 +415,5 @@ def steps(plan: Plan, names: list[str]) -> int:
 
 
 SCENARIOS = {"get": get, "put": put, "service": service, "large": large, "million": million, "cluster": cluster,
-             "hooks": hooks, "live": live, "watchers": watchers, "busy": busy, "baseline": baseline, "secure": secure,
-             "backup": backup}
+             "agreement": agreement, "hooks": hooks, "live": live, "watchers": watchers, "busy": busy,
+             "baseline": baseline, "secure": secure, "backup": backup}
