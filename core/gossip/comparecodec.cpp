@@ -21,6 +21,7 @@ enum class MessageType : quint8 { Request = 1, Response = 2 };
 constexpr qsizetype maxComparedBodySize = qsizetype(1)
     << 31; // A body as large as --max-body allows grows when it is printed.
 constexpr qsizetype fingerprintSize = 16;
+constexpr quint8 lacksDataBit = 1; // In the flags of a response.
 
 void putHead(Encoder &out, WireFormat format, MessageType kind, quint64 cluster)
 {
@@ -119,6 +120,8 @@ QByteArray encode(const CompareResponse &response, quint64 cluster)
     }
     out.varint(response.completed);
     encodeRecordList(out, response.records, response.format);
+    if (response.format != WireFormat::V2)
+        out.byte(response.lacksData ? lacksDataBit : 0);
     return out.take();
 }
 
@@ -134,6 +137,7 @@ std::optional<CompareResponse> decodeCompareResponse(QByteArrayView bytes, quint
     RecordList list = decodeRecordList(in, maxComparedBodySize, *format);
     response.records = std::move(list.records);
     response.skippedRecords = list.skipped;
+    response.lacksData = *format != WireFormat::V2 && !in.atEnd() && (in.byte() & lacksDataBit) != 0;
     if (!hasReadAll(in, *format) || response.parts.size() > PartIndex::partCount)
         return std::nullopt;
     return response;

@@ -115,6 +115,7 @@ std::optional<CompareRequest> Comparison::next() const
 
 std::vector<RecordPointer> Comparison::take(CompareResponse &&response)
 {
+    m_isComplete = m_isComplete && !response.lacksData;
     if (!m_knowsParts) {
         m_knowsParts = true;
         m_respondedAt = response.at;

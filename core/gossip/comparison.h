@@ -40,6 +40,7 @@ struct CompareResponse {
     std::vector<RecordPointer> records{}; ///< Records that the requesting node lacks.
     WireFormat format = WireFormat::V2; ///< That of the request.
     size_t skippedRecords = 0; ///< Records of a received response that this version cannot store.
+    bool lacksData = false; ///< The responder lacks the cluster's data. Only format 3 carries this.
 };
 
 /// Returns the response to a request. Its records take at most maxBytes, unless it is a single larger record. Can be
@@ -63,7 +64,7 @@ public:
     [[nodiscard]] std::vector<RecordPointer> take(CompareResponse &&response);
 
     [[nodiscard]] bool hasFailed() const { return m_hasFailed; } ///< The responses made no progress.
-    [[nodiscard]] bool isComplete() const { return m_isComplete; } ///< It covers all parts.
+    [[nodiscard]] bool isComplete() const { return m_isComplete; } ///< It covers all parts of a node with the data.
     [[nodiscard]] MonotonicMs respondedAt() const { return m_respondedAt; } ///< CompareResponse::at of the first one.
     [[nodiscard]] WireFormat format() const { return m_format; }
     [[nodiscard]] bool hasSkipped() const { return m_hasSkipped; } ///< Some records could not be stored.
@@ -73,7 +74,7 @@ private:
     const Store &m_store;
     const qint64 m_period;
     const WireFormat m_format;
-    const bool m_isComplete;
+    bool m_isComplete;
     bool m_knowsParts;
     bool m_hasFailed = false;
     bool m_hasSkipped = false;

@@ -42,7 +42,9 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     updateEntries(message);
     receiveRecords(message, *sender);
     handleComparisonStatus(message, *sender);
-    const std::optional<bool> isEqual = compareState(message, *sender);
+    if (!hasData)
+        seekData(message, *sender);
+    const std::optional<bool> isEqual = hasData ? compareState(message, *sender) : std::nullopt;
     if (head.kind == MessageKind::Syn || (head.kind == MessageKind::Ack && !message.entries.empty()))
         respond(from, message, isEqual);
 }

@@ -51,7 +51,7 @@ GossipNode::Private::Private(GossipIdentity identity, GossipSettings nodeSetting
           .priority = minPriority, // Until it is ready.
           .startedAtMs = static_cast<quint64>(self.startedAtMs),
           .isAdvertised = self.isAdvertised,
-          .version = VersionAndLevel{self.version, self.level}.toText()}
+          .version = VersionAndLevel{self.version, self.level, data}.toText()}
     , members(membershipSettings(settings))
 {
 }
@@ -63,8 +63,9 @@ GossipNode::GossipNode(GossipIdentity self, GossipSettings settings, const Store
 
 GossipNode::~GossipNode() = default;
 
-void GossipNode::setSeeds(std::vector<NetworkAddress> seeds)
+void GossipNode::setSeeds(std::vector<NetworkAddress> seeds, bool hasUnresolved)
 {
+    d->hasUnresolvedSeed = hasUnresolved;
     d->seeds = std::move(seeds);
     std::erase_if(d->seedOwners,
                   [this](const auto &owner) { return std::ranges::find(d->seeds, owner.first) == d->seeds.end(); });
@@ -93,6 +94,7 @@ void GossipNode::tick(MonotonicMs now, qint64 wallMicroseconds)
     if (now >= d->nextRound)
         d->beginRound();
     d->compareAnnounced();
+    d->considerBeginning();
     d->updateReadiness();
     d->vote();
     d->pushDetails();
@@ -219,7 +221,7 @@ int GossipNode::majority() const
 bool GossipNode::isCutOff() const
 {
     if (!d->hasMetMember)
-        return !std::ranges::all_of(d->seeds, [this](const NetworkAddress &seed) { return d->isSeedKnown(seed); });
+        return !d->areSeedsKnown();
     return std::ranges::count_if(d->members.all(), &KnownMember::isLive) + 1 < majority();
 }
 
@@ -312,12 +314,13 @@ void GossipNode::Private::sendSynTo(NodeId peer, bool isUrgent)
         sendSynTo(member->address, formatFor(peer), isUrgent);
 }
 
-/// The first datagram also has the fingerprint of all records.
+/// The first datagram also has the fingerprint of all records, unless this node lacks the data.
 void GossipNode::Private::sendSynTo(const NetworkAddress &address, WireFormat format, bool isUrgent)
 {
     const MessageHeader head = header(MessageKind::Syn, format);
-    std::optional<StoreState> state{
-        {.period = period, .fingerprint = store.fingerprint(period, format).low, .isUrgent = isUrgent}};
+    std::optional<StoreState> state;
+    if (hasData || (proposesCluster && format != WireFormat::V2))
+        state = {.period = period, .fingerprint = store.fingerprint(period, format).low, .isUrgent = isUrgent};
     std::vector<DigestPart> parts = splitDigest(digest({}), settings.mtu - encodedSize(head));
     const size_t first = parts.size() > maxDigestDatagrams ? randomBelow(parts.size()) : 0;
     for (size_t i = 0; i < std::min(parts.size(), maxDigestDatagrams); ++i) {
@@ -353,6 +356,12 @@ bool GossipNode::Private::isSeedKnown(const NetworkAddress &seed) const
         return owner->second == self.id || (member && member->isLive());
     }
     return false;
+}
+
+bool GossipNode::Private::areSeedsKnown() const
+{
+    return !hasUnresolvedSeed
+        && std::ranges::all_of(seeds, [this](const NetworkAddress &seed) { return isSeedKnown(seed); });
 }
 
 /// Probes suspect members.
@@ -396,7 +405,7 @@ bool GossipNode::Private::mayVote(const std::vector<Candidate> &candidates) cons
     if (own.vote != NodeId() || now - firstTick.value_or(now) >= patienceIntervals * settings.intervalMs)
         return true;
     if (candidates.size() == 1)
-        return std::ranges::all_of(seeds, [this](const NetworkAddress &seed) { return isSeedKnown(seed); });
+        return areSeedsKnown();
     return std::ranges::all_of(candidates, [this](const Candidate &voter) {
         const KnownMember *wanted = members.find(voter.vote);
         return voter.vote == NodeId() || voter.vote == self.id
@@ -477,11 +486,12 @@ std::vector<NodeId> GossipNode::Private::format3Peers() const
     return peers;
 }
 
-/// Returns whether a live member speaks format 3, or its level is not known yet.
+/// Returns whether a live member with the data speaks format 3, or its level is not known yet.
 bool GossipNode::Private::mayHaveFormat3Peer() const
 {
     return self.level > 0 && std::ranges::any_of(members.all(), [](const auto &member) {
-               return member->isLive() && (member->level > 0 || member->details.revision == 0);
+               return member->isLive() && member->data == DataState::Complete
+                   && (member->level > 0 || member->details.revision == 0);
            });
 }
 

@@ -23,6 +23,13 @@ namespace nesoi
 
 class Store;
 
+/// When a node that lacks the cluster's data may begin a cluster, because it finds no live member with data.
+enum class BeginAlone : quint8 {
+    Never,
+    IfEmpty, ///< Only if neither it nor a live member has ever found such a member.
+    Always, ///< Also with a part of the data.
+};
+
 struct GossipSettings {
     QByteArray cluster{"nesoi"}; ///< Datagrams of a cluster with another name are ignored and counted.
     int intervalMs = 500; ///< Between two rounds.
@@ -30,6 +37,7 @@ struct GossipSettings {
     double phiThreshold = 8; ///< 8: a mistake "once in a hundred million" (Hayashibara et al., 2004).
     qint64 forgetAfterMs = 24 * 3600 * 1000; ///< Dead and departed members are forgotten after this time.
     int priority = 0; ///< Priority of this node in the election; the highest wins. −1000…1000.
+    BeginAlone beginAlone = BeginAlone::IfEmpty;
 };
 
 /// The identity of this node.
@@ -42,6 +50,7 @@ struct GossipIdentity {
     bool isAdvertised = false;
     QByteArray version; ///< Version of the software, at most 24 bytes.
     int level = currentLevel; ///< Only tests have another one.
+    bool hasData = true; ///< GossipNode::hasData() at the start (kept in its data file).
 };
 
 struct OutgoingDatagram {
@@ -73,7 +82,8 @@ public:
     ~GossipNode();
 
     /// Sets addresses to try while no other member is known, and occasionally afterwards.
-    void setSeeds(std::vector<NetworkAddress> seeds);
+    /// hasUnresolved: the address of a further seed is not known yet. That seed counts as silent.
+    void setSeeds(std::vector<NetworkAddress> seeds, bool hasUnresolved = false);
     /// Sets whether the disk accepts writes and the process is running normally. If not, this node does not lead and
     /// does not compare.
     void setHealthy(bool isHealthy);
@@ -113,9 +123,15 @@ public:
     /// Returns whether an older process has the same id because the data file was copied. The node must then continue
     /// under a new id.
     [[nodiscard]] bool takeIdConflict();
+    /// Returns whether the data file must be marked as having the cluster's data. Call dataMarked() afterwards.
+    [[nodiscard]] bool takeDataToMark();
+    void dataMarked(bool isOnDisk);
 
     // ---- What is known
 
+    /// Returns whether the data file has once been compared with a member that had the cluster's data, or has begun the
+    /// cluster. Until then the node is not ready, and must not serve clients. It never becomes false again.
+    [[nodiscard]] bool hasData() const;
     /// Returns whether this node has compared with a live member since its start, or found none in time. A member
     /// of level 0 counts only if no newer one is alive.
     [[nodiscard]] bool isReady() const;

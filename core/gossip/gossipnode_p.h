@@ -18,8 +18,11 @@ namespace nesoi
 {
 
 /// The implementation of GossipNode. gossipnode.cpp contains what happens at certain times (rounds, probes, votes),
-/// gossipexchange.cpp what happens when a datagram arrives, and gossiprecords.cpp how records spread.
+/// gossipexchange.cpp what happens when a datagram arrives, gossiprecords.cpp how records spread, and
+/// gossipjoining.cpp how a new node gets the data.
 struct GossipNode::Private {
+    static constexpr MonotonicMs patience = 5000; ///< How long a node waits for silent seeds after its start.
+
     Private(GossipIdentity identity, GossipSettings nodeSettings, const Store &nodeStore, Random randomNumbers);
 
     // ---- Time
@@ -31,6 +34,7 @@ struct GossipNode::Private {
     void sendSynTo(NodeId peer, bool isUrgent = false);
     void sendSynsToSeeds();
     [[nodiscard]] bool isSeedKnown(const NetworkAddress &seed) const;
+    [[nodiscard]] bool areSeedsKnown() const;
     void sendProbes();
     void vote();
     [[nodiscard]] bool mayVote(const std::vector<Candidate> &candidates) const;
@@ -71,6 +75,14 @@ struct GossipNode::Private {
     void begin(NodeId peer, const std::set<quint16> &parts);
     void endComparison(bool isFinished);
 
+    // ---- Joining
+    [[nodiscard]] bool hasWaitedForSeeds() const;
+    [[nodiscard]] bool isSource(const KnownMember &member) const;
+    void seekData(const Message &message, KnownMember &sender);
+    void considerBeginning();
+    void noteClusterFound();
+    void publishDataState();
+
     // ---- Formats
     [[nodiscard]] WireFormat formatFor(NodeId member) const;
     [[nodiscard]] std::vector<NodeId> format3Peers() const;
@@ -107,6 +119,11 @@ struct GossipNode::Private {
     const Random random;
     const quint64 cluster; ///< clusterHash().
 
+    DataState data = self.hasData ? DataState::Complete : DataState::None;
+    bool hasData = self.hasData; ///< The data is complete, and the data file says so.
+    bool isMarking = false; ///< Between takeDataToMark() and dataMarked().
+    bool proposesCluster = false; ///< All seeds have responded, and no member has data.
+
     MemberDetails own;
     quint64 heartbeat = 0;
     bool hasLeft = false;
@@ -118,6 +135,7 @@ struct GossipNode::Private {
     std::optional<quint64> votedRevision; ///< Membership::revision() at the last vote.
 
     std::vector<NetworkAddress> seeds;
+    bool hasUnresolvedSeed = false;
     std::map<NetworkAddress, NodeId> seedOwners; ///< The members that responded from these addresses.
 
     MonotonicMs now = 0;

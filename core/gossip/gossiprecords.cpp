@@ -23,7 +23,6 @@ constexpr size_t maxRelayed = 64;
 constexpr size_t maxRecent = 200'000;
 constexpr size_t maxAnnouncing = 64; // Members.
 constexpr int betweenComparisons = 4; // Intervals.
-constexpr MonotonicMs patience = 5000; // Without a successful comparison, the node is ready after this time.
 constexpr int maxFailures = 5; // The node is also ready after this many failed comparisons.
 
 RecordPointer withoutFields(const Record &record)
@@ -185,6 +184,8 @@ void GossipNode::Private::handleComparisonStatus(const Message &message, KnownMe
 /// heartbeatThen: when the comparison began.
 void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format, NodeId peer)
 {
+    if (data != DataState::Complete)
+        return;
     if (format == WireFormat::V2 && mayHaveFormat3Peer())
         return turnToFormat3(peer);
     comparedHeartbeat = heartbeatThen;
@@ -222,7 +223,7 @@ void GossipNode::Private::compareWith(NodeId peer, bool isUrgent)
 /// Fetches large records as soon as they are announced.
 void GossipNode::Private::compareAnnounced()
 {
-    if (comparison || !isHealthy || announced.empty())
+    if (comparison || !isHealthy || !hasData || announced.empty())
         return;
     auto next = announced.extract(announced.begin());
     begin(next.key(), next.mapped());
@@ -231,7 +232,7 @@ void GossipNode::Private::compareAnnounced()
 void GossipNode::Private::begin(NodeId peer, const std::set<quint16> &parts)
 {
     const KnownMember *member = members.find(peer);
-    if (!member || !member->isLive() || !member->canBeReached())
+    if (!member || !member->isLive() || !member->canBeReached() || (!hasData && !isSource(*member)))
         return;
     if (parts.empty()) {
         nextComparison = now + betweenComparisons * settings.intervalMs;
@@ -297,6 +298,7 @@ void GossipNode::Private::endComparison(bool isFinished)
         ++statistics.comparisons;
         if (ended.comparison.isComplete()) {
             const WireFormat format = ended.comparison.format();
+            data = DataState::Complete;
             noteCompared(ended.heartbeat, format, ended.peer);
             if (const KnownMember *member = members.find(ended.peer); member && !hasLeft)
                 send(member->address,
@@ -310,13 +312,13 @@ void GossipNode::Private::endComparison(bool isFinished)
 
 void GossipNode::Private::updateReadiness()
 {
-    const bool hasWaited
-        = waitsSince && now - *waitsSince >= patience && (members.peers().empty() || failedComparisons >= maxFailures);
-    const bool isAlone = waitsSince && members.all().empty()
-        && std::ranges::all_of(seeds, [this](const NetworkAddress &seed) { return isSeedKnown(seed); });
-    if (hasWaited || isAlone)
+    const auto lacksData = [this](NodeId peer) { return members.find(peer)->data != DataState::Complete; };
+    const bool hasWaited = waitsSince && now - *waitsSince >= patience
+        && (failedComparisons >= maxFailures || std::ranges::all_of(members.peers(), lacksData));
+    const bool isAlone = waitsSince && members.all().empty() && areSeedsKnown();
+    if (hasData && (hasWaited || isAlone))
         waitsSince.reset();
-    isReady = isHealthy && firstTick && !waitsSince;
+    isReady = hasData && isHealthy && firstTick && !waitsSince;
     const int priority = isReady ? settings.priority : minPriority;
     if (own.priority == priority)
         return;
@@ -342,9 +344,9 @@ bool GossipNode::isHandedOver() const
 {
     const std::vector<NodeId> &peers = d->members.peers();
     const auto held = d->store.needsFormat3(d->period) ? &KnownMember::holdsUntil : &KnownMember::holdsFormat2Until;
-    return peers.empty() || std::ranges::any_of(peers, [&](NodeId peer) {
-               return d->handsOverSince && d->members.find(peer)->*held > *d->handsOverSince;
-           });
+    return !d->hasData || peers.empty() || std::ranges::any_of(peers, [&](NodeId peer) {
+        return d->handsOverSince && d->members.find(peer)->*held > *d->handsOverSince;
+    });
 }
 
 } // namespace nesoi

@@ -16,6 +16,8 @@ namespace
 {
 
 constexpr QByteArrayView levelMark(" L");
+constexpr QByteArrayView noneMark(" new");
+constexpr QByteArrayView partialMark(" part");
 constexpr qsizetype maxLevelDigits = 3;
 constexpr qsizetype maxNamedMembers = 5;
 
@@ -36,12 +38,19 @@ VersionAndLevel VersionAndLevel::parse(const QByteArray &text)
     if (digits.isEmpty() || digits.size() > maxLevelDigits
         || !std::ranges::all_of(digits, [](char c) { return c >= '0' && c <= '9'; }))
         return {.version = text};
-    return {.version = text.first(mark), .level = digits.toInt()};
+    const QByteArray version = text.first(mark);
+    if (version.endsWith(noneMark))
+        return {version.chopped(noneMark.size()), digits.toInt(), DataState::None};
+    if (version.endsWith(partialMark))
+        return {version.chopped(partialMark.size()), digits.toInt(), DataState::Partial};
+    return {.version = version, .level = digits.toInt()};
 }
 
 QByteArray VersionAndLevel::toText() const
 {
-    const QByteArray suffix = level == 0 ? QByteArray() : levelMark.toByteArray() + QByteArray::number(level);
+    QByteArray suffix = level == 0 ? QByteArray() : levelMark.toByteArray() + QByteArray::number(level);
+    if (level > 0 && data != DataState::Complete)
+        suffix.prepend(data == DataState::None ? noneMark : partialMark);
     return version.left(MemberDetails::maxVersionSize - suffix.size()) + suffix;
 }
 

@@ -20,14 +20,22 @@ namespace nesoi
 ///  1. Speaks wire format 3. Stores unknown kinds of records and unknown fields, and passes them on.
 constexpr int currentLevel = 1;
 
+/// How much of the cluster's data a node has.
+enum class DataState : quint8 {
+    Complete, ///< Its data file has been compared once, or has begun the cluster.
+    None, ///< It has a new data file, and has seen no sign of a cluster with data.
+    Partial, ///< It has found a cluster with data, and has not finished its first comparison.
+};
+
 /// What MemberDetails::version contains.
 struct VersionAndLevel {
     QByteArray version; ///< Of the software.
     int level = 0; ///< 0…999.
+    DataState data = DataState::Complete; ///< Level 0 cannot tell another one.
 
     /// Accepts any text. Without a suffix such as " L1", the level is 0.
     [[nodiscard]] static VersionAndLevel parse(const QByteArray &text);
-    /// Returns a text of at most 32 bytes, such as "0.2.0 L1". The version is shortened if necessary.
+    /// Returns a text of at most 32 bytes, such as "0.2.0 L1" or "0.2.0 new L1". The version is shortened if necessary.
     [[nodiscard]] QByteArray toText() const;
 
     bool operator==(const VersionAndLevel &) const = default;

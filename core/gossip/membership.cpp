@@ -111,7 +111,9 @@ bool Membership::updateDetails(const MemberDetails &details, MonotonicMs now)
     if (!member || details.generation != member->generation || details.revision <= member->details.revision)
         return false;
     member->details = details;
-    member->level = VersionAndLevel::parse(details.version).level;
+    const VersionAndLevel told = VersionAndLevel::parse(details.version);
+    member->level = told.level;
+    member->data = told.data;
     if (details.isAdvertised || !member->hasSourceAddress)
         member->address = details.address;
     else

@@ -5,6 +5,7 @@
 
 #include "gossip/clockfilter.h"
 #include "gossip/digest.h"
+#include "gossip/level.h"
 #include "gossip/member.h"
 #include "gossip/message.h"
 #include "gossip/phidetector.h"
@@ -39,6 +40,8 @@ struct KnownMember {
     MonotonicMs holdsUntil = -1; ///< It has everything that this node had at this time.
     MonotonicMs holdsFormat2Until = -1; ///< The same for all that format 2 carries.
     int level = 0; ///< From its latest details, also if these were of an earlier generation.
+    DataState data = DataState::Complete; ///< From its details. Also Complete while they are not known.
+    bool proposesCluster = false; ///< It has sent a fingerprint. Only relevant if it lacks the data.
 
     [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }
     [[nodiscard]] bool canBeReached() const { return address.port != 0; }

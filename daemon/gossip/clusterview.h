@@ -18,6 +18,7 @@ struct ClusterView {
     NodeId self;
     quint64 generation = 0; ///< Of this node.
     NodeId leader; ///< 0 while the members do not agree.
+    bool hasData = true; ///< GossipNode::hasData().
     bool isReady = false; ///< GossipNode::isReady().
     std::vector<Member> members; ///< By id, this node included.
     bool isOpen = true; ///< This node has no cluster key.

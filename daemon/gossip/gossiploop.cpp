@@ -20,7 +20,6 @@ namespace
 {
 
 constexpr int ticksAnInterval = 10;
-constexpr int patienceIntervals = 10; // Maximum time to wait for the look-up of seeds.
 constexpr int maintenanceMs = 1000;
 constexpr MonotonicMs viewLifetime = 100;
 constexpr MonotonicMs handOverLimit = 10'000;
@@ -67,19 +66,6 @@ void GossipLoop::start()
     useSeeds();
     m_transport->start();
     m_maintenance->start(maintenanceMs);
-    if (m_seeds->isReady()) {
-        beginTicking();
-    } else {
-        connect(m_seeds, &SeedResolver::ready, this, &GossipLoop::beginTicking);
-        QTimer::singleShot(patienceIntervals * m_setup.settings.intervalMs, this, &GossipLoop::beginTicking);
-    }
-}
-
-/// Starts the timer. A node without known seeds elects itself at once, so the seeds must be set before.
-void GossipLoop::beginTicking()
-{
-    if (m_hasLeft || m_tick->isActive())
-        return;
     m_tick->setTimerType(Qt::PreciseTimer);
     m_tick->start(std::max(1, m_setup.settings.intervalMs / ticksAnInterval));
     tick();
@@ -199,7 +185,7 @@ void GossipLoop::useSeeds()
     std::vector<NetworkAddress> seeds = m_seeds->addresses();
     const std::vector<NetworkAddress> &others = m_knownAddresses.addresses();
     seeds.insert(seeds.end(), others.begin(), others.end());
-    m_gossip->setSeeds(std::move(seeds));
+    m_gossip->setSeeds(std::move(seeds), m_seeds->hasUnresolved());
 }
 
 // ---- What the socket and the clock bring
@@ -269,6 +255,7 @@ void GossipLoop::publish()
     view->self = m_id;
     view->generation = m_writer.generation();
     view->leader = m_gossip->leader();
+    view->hasData = m_gossip->hasData();
     view->isReady = m_gossip->isReady();
     view->members = m_gossip->members(now);
     m_setup.security.noteOldKeys(view->members, m_id, now);

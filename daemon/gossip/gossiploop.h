@@ -57,7 +57,6 @@ private:
     [[nodiscard]] std::unique_ptr<GossipNode> newNode() const;
     void useSeeds();
 
-    void beginTicking();
     void tick();
     void setClusterClock();
     void handOverWhenPossible();

@@ -21,7 +21,8 @@ namespace nesoi
 namespace
 {
 
-constexpr int lookUpAgainMs = 30'000;
+constexpr int roundMs = 1000;
+constexpr int roundsForKnownNames = 30;
 
 QString hostOf(const QString &seed)
 {
@@ -58,10 +59,9 @@ void SeedResolver::start(const QStringList &seeds)
         else
             m_names.append(seed);
     }
-    m_unasked = {m_names.cbegin(), m_names.cend()};
     if (m_names.isEmpty())
         return;
-    m_again.start(lookUpAgainMs);
+    m_again.start(roundMs);
     lookUp();
 }
 
@@ -75,10 +75,16 @@ std::vector<NetworkAddress> SeedResolver::addresses() const
     return all;
 }
 
+bool SeedResolver::hasUnresolved() const
+{
+    return !std::ranges::all_of(m_names, [this](const QString &name) { return m_found.contains(name); });
+}
+
 void SeedResolver::lookUp()
 {
+    m_rounds = (m_rounds + 1) % roundsForKnownNames;
     for (const QString &name : std::as_const(m_names)) {
-        if (!m_inFlight.insert(name).second)
+        if ((m_found.contains(name) && m_rounds != 0) || !m_inFlight.insert(name).second)
             continue;
         const auto look = [name, receiver = m_receiver] {
             Found result = find(name);
@@ -111,8 +117,6 @@ void SeedResolver::found(const QString &seed, const Found &result)
 {
     m_inFlight.erase(seed);
     note(seed, result);
-    if (m_unasked.erase(seed) != 0 && m_unasked.empty())
-        Q_EMIT ready();
 }
 
 void SeedResolver::note(const QString &seed, const Found &result)
@@ -121,7 +125,8 @@ void SeedResolver::note(const QString &seed, const Found &result)
     if (addresses.empty()) {
         if (m_complaints.insert(seed).second)
             qCWarning(lcGossip, "The seed %ls was not found (%ls). It is looked up again every %d s.",
-                      qUtf16Printable(seed), qUtf16Printable(result.error), lookUpAgainMs / 1000);
+                      qUtf16Printable(seed), qUtf16Printable(result.error),
+                      m_found.contains(seed) ? roundsForKnownNames : 1);
         return;
     }
     m_complaints.erase(seed);

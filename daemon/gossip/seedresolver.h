@@ -20,6 +20,7 @@ namespace nesoi
 {
 
 /// Resolves --seed values to addresses. Host names are looked up again every 30 s, because their addresses may change.
+/// A name that was never found is looked up each second.
 /// If a name is no longer found, its previous addresses stay: the failure of a name server must not split the cluster.
 ///
 /// It asks the system instead of QHostInfo, which caches names for 60 s.
@@ -34,12 +35,11 @@ public:
     void start(const QStringList &seeds); ///< As in Options: isSeed().
     [[nodiscard]] std::vector<NetworkAddress> addresses() const; ///< Addresses that were found so far.
 
-    /// Returns whether each name was looked up once, found or not.
-    [[nodiscard]] bool isReady() const { return m_unasked.empty(); }
+    /// Returns whether a name has no address yet.
+    [[nodiscard]] bool hasUnresolved() const;
 
 Q_SIGNALS:
     void changed(); ///< addresses() has changed.
-    void ready(); ///< Emitted after start() when isReady() becomes true.
 
 private:
     /// A look-up may take longer than this object lives.
@@ -59,11 +59,11 @@ private:
     std::vector<NetworkAddress> m_numeric;
     QStringList m_names; ///< "HOST:PORT".
     QHash<QString, std::vector<NetworkAddress>> m_found; ///< By name.
-    std::set<QString> m_unasked; ///< Names whose first look-up has not finished.
     std::set<QString> m_complaints; ///< Names whose failed look-up was already logged.
     std::set<QString> m_inFlight; ///< Names that are being looked up.
     std::shared_ptr<Receiver> m_receiver;
     QTimer m_again;
+    int m_rounds = 0; ///< Calls of lookUp(), modulo those between two look-ups of a known name.
 };
 
 /// The latest addresses of members, at most maxAddresses, from this run and earlier ones. They serve as additional
