@@ -105,6 +105,7 @@ GossipSettings gossipSettings(const Options &options)
     settings.intervalMs = options.gossipIntervalMs;
     settings.mtu = options.gossipMtu - Envelope::maxOverhead;
     settings.priority = options.priority;
+    settings.beginAlone = options.beginAlone;
     return settings;
 }
 
@@ -206,6 +207,8 @@ Result<quint16, QString> Node::start()
     if (const auto error = d->listenForDns())
         return *error;
     connect(d->gossip.get(), &GossipService::ready, this, &Node::ready);
+    for (const auto &worker : d->workers) // For requests that wait for the data.
+        connect(d->gossip.get(), &GossipService::ready, this, [waiting = worker.get()] { waiting->wake(); });
     connect(d->hooks.get(), &HookService::stopped, d->gossip.get(), &GossipService::leave);
     d->makeBackups();
     d->makeContext([this] { QMetaObject::invokeMethod(this, &Node::stop, Qt::QueuedConnection); });
@@ -284,7 +287,8 @@ std::optional<QString> Node::Private::open()
         = Writer::open({.file = options.dataFile,
                         .historyBytes = options.historyBytes,
                         .hasClusterKey = !security.keys()->isEmpty(),
-                        .mayLoseKey = options.isOpen},
+                        .mayLoseKey = options.isOpen,
+                        .joinsCluster = !options.seeds.isEmpty() || options.beginAlone == BeginAlone::Never},
                        {.maxStorage = options.maxStorage > 0 ? options.maxStorage : defaultMaxStorage()}, store, clock);
     if (!opened)
         return opened.error().sentence;
@@ -341,7 +345,8 @@ std::optional<QString> Node::Private::listenForDns()
 {
     if (options.dnsPort == 0)
         return std::nullopt;
-    dns = std::make_unique<DnsServer>(std::make_unique<DnsZone>(store, *liveness, options.dnsDomain));
+    dns = std::make_unique<DnsServer>(
+        std::make_unique<DnsZone>(store, *liveness, options.dnsDomain, [this] { return gossip->view()->hasData; }));
     const auto port = static_cast<quint16>(options.dnsPort);
     const QString endpoint = Endpoint{options.address, port}.toString();
     if (const auto error = dns->listen(options.address, port))

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "endpoint.h"
+#include "gossip/gossipnode.h"
 #include "http/httplimits.h"
 #include "logging.h"
 #include "network.h"
@@ -32,6 +33,7 @@ struct Options {
     QString dataFile;
 
     QStringList seeds; ///< "HOST:PORT", "ADDRESS:PORT" or "[ADDRESS]:PORT" each: isSeed().
+    BeginAlone beginAlone = BeginAlone::IfEmpty;
     /// Where other nodes reach this node, if not at its address; port 0: its own port.
     std::optional<Endpoint> advertise;
     QByteArray cluster{"nesoi"}; ///< Only nodes with the same name talk to each other. 1…64 of [0-9A-Za-z._-].

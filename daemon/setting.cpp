@@ -376,6 +376,13 @@ const std::vector<Setting> &settings()
          u"A node through which this one finds the cluster. May be given several times. Most clusters need nothing"
          " but this."_s,
          seedAddress(), Repeatable},
+        {"Cluster"_L1, "begin-alone"_L1, "WHEN"_L1,
+         u"Whether a node without the cluster's data may begin a cluster if it finds no member with data: never,"
+         " if-empty, or always (also with a part of the data)."_s,
+         choice(&Options::beginAlone,
+                {{u"never"_s, BeginAlone::Never},
+                 {u"if-empty"_s, BeginAlone::IfEmpty},
+                 {u"always"_s, BeginAlone::Always}})},
         {"Cluster"_L1, "advertise"_L1, "ADDRESS"_L1,
          u"Address (or ADDRESS:PORT) at which other nodes reach this one, if it is not where it listens."_s,
          advertisedAddress()},

@@ -120,8 +120,8 @@ QByteArray encode(const CompareResponse &response, quint64 cluster)
     }
     out.varint(response.completed);
     encodeRecordList(out, response.records, response.format);
-    if (response.format != WireFormat::V2)
-        out.byte(response.lacksData ? lacksDataBit : 0);
+    if (response.format != WireFormat::V2 && response.lacksData)
+        out.byte(lacksDataBit);
     return out.take();
 }
 

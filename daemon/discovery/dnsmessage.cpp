@@ -179,7 +179,8 @@ QByteArray DnsResponse::finish(Code code)
     constexpr char isResponse = char(0x80);
     constexpr char isAuthoritative = 0x04;
     constexpr char keptBits = 0x79; // The operation, and whether the client wants recursion.
-    m_message[2] = char((m_message[2] & keptBits) | isResponse | (code == Code::Refused ? 0 : isAuthoritative));
+    const bool knowsZone = code != Code::Refused && code != Code::ServerFailure;
+    m_message[2] = char((m_message[2] & keptBits) | isResponse | (knowsZone ? isAuthoritative : 0));
     m_message[3] = char(code);
     const quint16 counts[]
         = {quint16(m_questionSize > 0 ? 1 : 0), m_answers, m_authorities, quint16(m_additionals + (m_hasEdns ? 1 : 0))};

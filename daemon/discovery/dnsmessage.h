@@ -17,7 +17,14 @@ namespace nesoi
 namespace dns
 {
 enum class Type : quint16 { A = 1, Soa = 6, Aaaa = 28, Srv = 33, Opt = 41 };
-enum class Code : quint8 { NoError = 0, FormatError = 1, NoSuchName = 3, NotImplemented = 4, Refused = 5 };
+enum class Code : quint8 {
+    NoError = 0,
+    FormatError = 1,
+    ServerFailure = 2,
+    NoSuchName = 3,
+    NotImplemented = 4,
+    Refused = 5
+};
 constexpr qsizetype headSize = 12;
 constexpr qsizetype maxUdp = 1232; ///< Larger datagrams may be fragmented and lost.
 constexpr qsizetype maxTcp = 65'535;

@@ -50,9 +50,10 @@ QHostAddress fromHex(const QByteArray &digits)
 
 } // namespace
 
-DnsZone::DnsZone(const Store &store, const Liveness &liveness, QByteArray domain)
+DnsZone::DnsZone(const Store &store, const Liveness &liveness, QByteArray domain, std::function<bool()> hasData)
     : m_store(store)
     , m_liveness(liveness)
+    , m_hasData(std::move(hasData))
     , m_domain(std::move(domain))
     , m_domainLabels(m_domain.split('.'))
     , m_random(std::random_device()())
@@ -79,6 +80,8 @@ QByteArray DnsZone::answer(const DnsQuery &query, qsizetype maxSize)
     const qsizetype below = labels.size() - m_domainLabels.size();
     if (below < 0 || labels.mid(below) != m_domainLabels)
         return DnsResponse(query, maxSize).finish(Code::Refused);
+    if (m_hasData && !m_hasData()) // Resolvers then ask another server, and do not after NXDOMAIN.
+        return DnsResponse(query, maxSize).finish(Code::ServerFailure);
     labels.resize(below);
     const QByteArray kind = labels.isEmpty() ? QByteArray() : labels.takeLast();
     if (kind != "srv" && kind != "master" && kind != "addr")

@@ -11,6 +11,7 @@
 #include <QByteArray>
 #include <QCache>
 
+#include <functional>
 #include <memory>
 #include <random>
 #include <vector>
@@ -29,8 +30,8 @@ namespace nesoi
 class DnsZone
 {
 public:
-    /// domain: in lower case.
-    DnsZone(const Store &store, const Liveness &liveness, QByteArray domain);
+    /// domain: in lower case. hasData: returns whether the node has the cluster's data; null: it has.
+    DnsZone(const Store &store, const Liveness &liveness, QByteArray domain, std::function<bool()> hasData = {});
 
     enum class Transport : quint8 {
         Tcp,
@@ -61,6 +62,7 @@ private:
 
     const Store &m_store;
     const Liveness &m_liveness;
+    const std::function<bool()> m_hasData;
     const QByteArray m_domain;
     const QByteArrayList m_domainLabels;
     std::minstd_rand m_random;

@@ -18,6 +18,8 @@ namespace
 {
 
 constexpr MonotonicMs refusedPause = 60'000;
+constexpr MonotonicMs firstDataWarning = 10'000;
+constexpr MonotonicMs dataWarningPause = 60'000;
 
 QByteArray nameOf(const Member &member)
 {
@@ -55,8 +57,30 @@ void ClusterLogger::note(const ClusterView &view, MonotonicMs now)
         = [&view](NodeId id) { return std::ranges::find(view.members, id, &Member::id) == view.members.end(); };
     std::erase_if(m_states, [&isGone](const auto &known) { return isGone(known.first); });
     std::erase_if(m_wrongClocks, isGone);
+    noteData(view, now);
     noteLeader(view);
     noteRefused(view.gossip, now);
+}
+
+void ClusterLogger::noteData(const ClusterView &view, MonotonicMs now)
+{
+    if (view.hasData) {
+        if (!std::exchange(m_warnsOfDataAt, std::nullopt))
+            return;
+        if (view.gossip.comparisons > 0)
+            qCInfo(lcGossip, "This node has copied the cluster's data.");
+        else
+            qCInfo(lcGossip, "This node has found no member with data, and begins a cluster.");
+    } else if (!m_warnsOfDataAt) {
+        m_warnsOfDataAt = now + firstDataWarning;
+    } else if (now >= *m_warnsOfDataAt
+               && std::ranges::count(view.members, 0, &Member::partsToCompare) == std::ssize(view.members)) {
+        m_warnsOfDataAt = now + dataWarningPause;
+        qCWarning(
+            lcGossip,
+            "This node lacks the cluster's data and refuses requests. Check that it reaches a member with data by "
+            "UDP and TCP. If there is none, start it once with --begin-alone always.");
+    }
 }
 
 /// Suspicions are logged only at debug level, because they happen on every busy machine now and then.

@@ -9,6 +9,7 @@
 #include <atomic>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <set>
 
 namespace nesoi
@@ -27,6 +28,7 @@ public:
 private:
     void noteState(const Member &member);
     void noteClock(const Member &member);
+    void noteData(const ClusterView &view, MonotonicMs now);
     void noteLeader(const ClusterView &view);
     void noteRefused(const GossipNode::Statistics &gossip, MonotonicMs now);
 
@@ -35,6 +37,7 @@ private:
     GossipNode::Statistics m_refused; ///< The counts that were logged last.
     MonotonicMs m_logsRefusedAt = 0;
     NodeId m_leader;
+    std::optional<MonotonicMs> m_warnsOfDataAt; ///< Set while the node lacks the cluster's data.
 };
 
 /// Counts the messages of other nodes that cannot be read, and logs the reason once a minute for each sender address.

@@ -23,12 +23,14 @@ CompareServer::CompareServer(const QByteArray &cluster, const Store &store)
 {
 }
 
-std::optional<QByteArray> CompareServer::respond(QByteArrayView request) const
+std::optional<QByteArray> CompareServer::respond(QByteArrayView request, bool hasData) const
 {
     const auto decoded = decodeCompareRequest(request, m_cluster);
     if (!decoded)
         return std::nullopt;
-    return encode(respondToComparison(*decoded, m_store, maxResponseBytes, monotonicMilliseconds()), m_cluster);
+    CompareResponse response = respondToComparison(*decoded, m_store, maxResponseBytes, monotonicMilliseconds());
+    response.lacksData = !hasData;
+    return encode(response, m_cluster);
 }
 
 } // namespace nesoi

@@ -22,7 +22,7 @@ public:
     CompareServer(const QByteArray &cluster, const Store &store);
 
     /// Returns nothing if the request is malformed, of another version, or from a node of another cluster.
-    [[nodiscard]] std::optional<QByteArray> respond(QByteArrayView request) const;
+    [[nodiscard]] std::optional<QByteArray> respond(QByteArrayView request, bool hasData) const;
 
 private:
     const quint64 m_cluster;

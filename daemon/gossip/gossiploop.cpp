@@ -36,6 +36,7 @@ GossipLoop::GossipLoop(GossipSetup setup, std::unique_ptr<UdpTransport> transpor
     , m_startedAtMs(wallMicroseconds() / 1000)
     , m_startedAt(monotonicMilliseconds())
     , m_id(writer.nodeId())
+    , m_hasData(writer.hadData())
     , m_gossip(newNode())
     , m_transport(transport.release())
     , m_seeds(new SeedResolver(this))
@@ -162,7 +163,8 @@ std::unique_ptr<GossipNode> GossipLoop::newNode() const
                             .startedAtMs = m_startedAtMs,
                             .address = m_setup.address,
                             .isAdvertised = m_setup.isAdvertised,
-                            .version = buildVersion()};
+                            .version = buildVersion(),
+                            .hasData = m_hasData};
     return std::make_unique<GossipNode>(std::move(identity), m_setup.settings, m_store,
                                         [] { return QRandomGenerator::global()->generate64(); });
 }
@@ -223,6 +225,8 @@ void GossipLoop::flush()
         m_writer.merge(std::move(records));
     for (const OutgoingComparison &comparison : m_gossip->takeComparisons())
         compare(comparison);
+    if (m_gossip->takeDataToMark())
+        markData();
     m_wantsCommits.store(m_gossip->hasPeers(), std::memory_order_relaxed);
 }
 
@@ -244,6 +248,21 @@ void GossipLoop::compare(const OutgoingComparison &comparison)
         else
             m_writer.merge(std::move(records), written);
         flush();
+    });
+}
+
+/// The node serves only after the mark is on disk. Otherwise a restart would take writes of clients for a partial copy.
+void GossipLoop::markData()
+{
+    m_writer.markData([this, id = m_id](bool isOnDisk) {
+        const auto goOn = [this, id, isOnDisk] {
+            m_hasData = m_hasData || isOnDisk;
+            if (id != m_id || m_hasLeft)
+                return;
+            m_gossip->dataMarked(isOnDisk);
+            publish();
+        };
+        QMetaObject::invokeMethod(this, goOn, Qt::QueuedConnection);
     });
 }
 

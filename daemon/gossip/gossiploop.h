@@ -64,6 +64,7 @@ private:
     void flush(); ///< Performs the actions that GossipNode has requested.
     void pushCommitted();
     void compare(const OutgoingComparison &comparison);
+    void markData();
     void changeId();
     void publish();
 
@@ -77,6 +78,7 @@ private:
     const qint64 m_startedAtMs; ///< Wall clock.
     const MonotonicMs m_startedAt;
     NodeId m_id;
+    bool m_hasData; ///< The data file has the mark.
     std::unique_ptr<GossipNode> m_gossip;
     UdpTransport *m_transport; ///< A child object like the others, so they move to the thread together with this one.
     SeedResolver *m_seeds;

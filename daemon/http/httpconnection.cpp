@@ -116,7 +116,8 @@ void HttpConnection::onEvents(quint32 events)
     const bool isReset = (events & (EPOLLHUP | EPOLLERR)) != 0 && m_state != State::Reading;
     const bool hasLeft = (events & EPOLLRDHUP) != 0 && m_state == State::Streaming;
     if (isReset || hasLeft) {
-        checkDeadline(Clock::now()); // Counts a slow reader that the kernel has given up first.
+        if (m_state != State::Postponed)
+            checkDeadline(Clock::now()); // Counts a slow reader that the kernel has given up first.
         close();
         return;
     }
@@ -126,7 +127,7 @@ void HttpConnection::onEvents(quint32 events)
     }
     if ((events & (EPOLLIN | EPOLLHUP | EPOLLERR)) == 0)
         return;
-    if (m_state == State::Handling || m_state == State::Sending || m_state == State::Streaming) {
+    if (m_state != State::Reading && m_state != State::Lingering) {
         watch(m_watched & ~static_cast<quint32>(EPOLLIN)); // A pipelined request waits in the kernel.
         if (m_state == State::Handling && m_channel.isHalfClosed())
             m_worker.m_handler->clientHalfClosed(m_id);
@@ -238,6 +239,33 @@ std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &
     return m_worker.m_server->deliver(head, std::cref(handler));
 }
 
+/// Lets a request wait if the handler wants this. Returns whether it does.
+bool HttpConnection::postpone(const RequestHead &head)
+{
+    if (!m_worker.m_handler->isStarting() || m_wasPostponed || m_worker.m_draining)
+        return false;
+    std::optional<Clock::time_point> until;
+    if (const auto target = Target::parse(head.target))
+        route(head, *target, {}, [&](const Request &request) { until = m_worker.m_handler->postpone(request); });
+    if (!until)
+        return false;
+    m_state = State::Postponed;
+    m_wasPostponed = true;
+    m_unfinished = false;
+    m_deadline = *until;
+    m_worker.m_hasPostponed = true;
+    return true;
+}
+
+void HttpConnection::resumeIfPostponed()
+{
+    if (m_state != State::Postponed)
+        return;
+    m_state = State::Reading;
+    watch(EPOLLIN);
+    resume();
+}
+
 /// Returns what the route of a request allows, with at least the usual size of a body.
 Allowance HttpConnection::allowance(const RequestHead &head)
 {
@@ -281,6 +309,8 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
         refuse({400, "https-required", "This node needs HTTPS: begin its address with https://."}, Refusal::Tls, rest);
         return false;
     }
+    if (postpone(*head))
+        return false;
     const bool isComplete = !head->isChunked && rest.size() >= head->size + head->contentLength;
     if (!isComplete) {
         if (const auto problem = refusal(*head)) {
@@ -369,6 +399,7 @@ void HttpConnection::sendContinue()
 bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std::shared_ptr<Spool> spool)
 {
     m_unfinished = false;
+    m_wasPostponed = false;
     Upload upload{std::move(spool), head.isGzip};
     if (std::exchange(head.isGzip, false) && !body.isEmpty()) {
         const auto decompressed = decompressGzip(body, allowance(head).maxBody);
@@ -454,7 +485,8 @@ void HttpConnection::chargeInput()
     if (more == 0)
         return;
     const qint64 total = m_worker.m_budget.inputBuffered.fetch_add(more, std::memory_order_relaxed) + more;
-    if (more > 0 && total > m_worker.m_budget.limits.maxInputBuffered && m_state == State::Reading)
+    const bool isUnhandled = m_state == State::Reading || m_state == State::Postponed;
+    if (more > 0 && total > m_worker.m_budget.limits.maxInputBuffered && isUnhandled)
         refuse(overloaded("Too many large requests are being received at once: try again in a second."),
                Refusal::InputBudget, unfinishedRequest());
 }
@@ -736,6 +768,11 @@ void HttpConnection::linger()
 
 void HttpConnection::checkDeadline(Clock::time_point now)
 {
+    if (m_state == State::Postponed) {
+        if (now >= m_deadline || !m_worker.m_handler->isStarting())
+            resumeIfPostponed();
+        return;
+    }
     const bool waitsForApi = m_state == State::Handling
         || ((m_state == State::Streaming || (m_source && m_sourceWaits)) && m_outgoing.isEmpty());
     if (waitsForApi || now < m_deadline)
@@ -757,6 +794,7 @@ void HttpConnection::checkDeadline(Clock::time_point now)
 
 void HttpConnection::drain()
 {
+    resumeIfPostponed();
     if (m_state == State::Handshaking)
         close();
     if (m_state == State::Reading && !m_unfinished)

@@ -68,6 +68,7 @@ public:
     void turnAway();
 
     void checkDeadline(Clock::time_point now);
+    void resumeIfPostponed();
 
     /// Closes the connection as soon as no request is in flight, because the node is stopping.
     void drain();
@@ -80,6 +81,7 @@ private:
     enum class State : quint8 {
         Handshaking, ///< The handshake of TLS is not finished.
         Reading, ///< Waiting for a request or the rest of one.
+        Postponed, ///< The request stays in the input for now (RequestHandler::postpone()).
         Handling, ///< The API is handling the request.
         Sending, ///< The client has not read the whole response yet.
         /// The API sends parts of the response over time. The client may not have read the previous part yet.
@@ -102,6 +104,7 @@ private:
     template <typename Receive>
     std::unique_ptr<HttpServer::Responder> route(const RequestHead &head, const Target &target, QByteArrayView body,
                                                  Receive receive, Upload upload = {});
+    [[nodiscard]] bool postpone(const RequestHead &head);
     [[nodiscard]] Allowance allowance(const RequestHead &head);
     [[nodiscard]] std::optional<Problem> refusal(const RequestHead &head);
     [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body, std::shared_ptr<Spool> spool = {});
@@ -155,6 +158,7 @@ private:
     /// RequestHandler::writable() must be called when the client has taken all data of the stream.
     bool m_mustReportWritable = false;
     bool m_continueSent = false;
+    bool m_wasPostponed = false; ///< A request waits only once.
     bool m_hasYielded = false; ///< Other connections come first, before the rest of m_input.
     bool m_unfinished = false; ///< A part of a request has arrived, so a deadline applies.
 

@@ -224,6 +224,11 @@ void HttpWorker::takeMessages()
         for (HttpConnection *connection : connections())
             connection->drain();
     }
+    if (m_hasPostponed && !m_handler->isStarting()) {
+        m_hasPostponed = false;
+        for (HttpConnection *connection : connections())
+            connection->resumeIfPostponed();
+    }
     m_handler->woken();
 }
 

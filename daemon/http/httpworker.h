@@ -138,6 +138,7 @@ private:
     std::vector<std::unique_ptr<HttpConnection>> m_closedConnections;
     std::vector<quint64> m_disconnected; ///< Tokens that were not yet passed to RequestHandler::clientDisconnected().
     quint64 m_lastId = 0;
+    bool m_hasPostponed = false; ///< A connection may have a postponed request.
     bool m_draining = false;
     bool m_stopping = false;
     std::unique_ptr<char[]> m_readBuffer;

@@ -62,10 +62,17 @@ struct Allowance {
 class RequestHandler
 {
 public:
+    using Clock = std::chrono::steady_clock;
+
     virtual ~RequestHandler() = default;
 
     /// Returns the rules for QHttpServer. Called once. It tries them in this order.
     [[nodiscard]] virtual std::vector<RouteRule> rules() const { return {}; }
+    /// Returns whether requests may have to wait. When it is false, all go on: after HttpWorker::wake(), or within half
+    /// a second.
+    [[nodiscard]] virtual bool isStarting() { return false; }
+    /// Returns until when a request waits at most; nothing: not at all. Called first, and only while isStarting().
+    [[nodiscard]] virtual std::optional<Clock::time_point> postpone(const Request &) { return std::nullopt; }
     /// Called before the body is read, if the request needs more than HttpLimits allow.
     [[nodiscard]] virtual Allowance allowance(const Request &) const { return {}; }
     /// Returns why a request is refused, judging by its head alone. Called before the client has sent the whole body,
@@ -82,8 +89,6 @@ public:
     // HttpWorker calls none of these functions, nor handle(), from within its own answer(), stream() and endStream(),
     // because their caller may be iterating over exchanges. Before the handler is destroyed, each open exchange is
     // answered or reported by clientDisconnected().
-
-    using Clock = std::chrono::steady_clock;
 
     /// The client of an open exchange or of a stream has disconnected. Called once for each, at the end of the current
     /// iteration of the event loop. A client of a stream counts as disconnected when it half-closes the connection

@@ -66,6 +66,24 @@ EventStreams::Callbacks RestApi::streamCallbacks()
             .endStream = [this](quint64 token) { m_worker.endStream(token); }};
 }
 
+/// Returns whether the node lacks the cluster's data, and the request needs it. Tokens are data, too.
+bool RestApi::lacksDataFor(const Request &request, const RouteMatch &match)
+{
+    if (m_gate.isOpen())
+        return false;
+    if (request.rule && match.route && DataGate::needsData(*match.route))
+        return true;
+    const auto access
+        = m_access.authorize(request, match.route ? match.route->access : Access::AnyToken, match.resource);
+    return !access && access.error().status == 401;
+}
+
+std::optional<RestApi::Clock::time_point> RestApi::postpone(const Request &request)
+{
+    return lacksDataFor(request, matchRoute(request.rule, request.target.path)) ? std::optional(m_gate.endOfWait())
+                                                                                : std::nullopt;
+}
+
 Allowance RestApi::allowance(const Request &request) const
 {
     if (!request.rule)
@@ -90,6 +108,8 @@ std::optional<Problem> RestApi::refuse(const Request &request)
 
 Result<TokenPointer, Problem> RestApi::checkAccess(const Request &request, const RouteMatch &match)
 {
+    if (lacksDataFor(request, match))
+        return DataGate::problem();
     return m_access.check(request, match.route ? match.route->access : Access::AnyToken, match.resource);
 }
 

@@ -6,6 +6,7 @@
 #include "http/requesthandler.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/access/crossorigin.h"
+#include "rest/datagate.h"
 #include "rest/handlers/searchhandler.h"
 #include "rest/nodecontext.h"
 #include "rest/routes.h"
@@ -29,6 +30,8 @@ public:
     RestApi(const NodeContext &node, HttpWorker &worker);
 
     [[nodiscard]] std::vector<RouteRule> rules() const override { return routeRules(); }
+    [[nodiscard]] bool isStarting() override { return !m_gate.isOpen(); }
+    [[nodiscard]] std::optional<Clock::time_point> postpone(const Request &request) override;
     [[nodiscard]] Allowance allowance(const Request &request) const override;
     [[nodiscard]] std::optional<Problem> refuse(const Request &request) override;
     std::optional<Response> handle(const Request &request, Handling &handling) override;
@@ -43,12 +46,14 @@ public:
 
 private:
     [[nodiscard]] Result<TokenPointer, Problem> checkAccess(const Request &request, const RouteMatch &match);
+    [[nodiscard]] bool lacksDataFor(const Request &request, const RouteMatch &match);
     [[nodiscard]] Response respondWithoutRoute(const Request &request, const RouteMatch &match) const;
     [[nodiscard]] LongPolls::Callbacks longPollCallbacks();
     [[nodiscard]] EventStreams::Callbacks streamCallbacks();
 
     const NodeContext &m_node;
     HttpWorker &m_worker;
+    DataGate m_gate{m_node};
     AccessControl m_access;
     Clock::time_point m_nextAccessCheck{}; ///< When to look for clients whose tokens have changed.
     CrossOrigin m_crossOrigin;

@@ -132,6 +132,8 @@ MetaValues valuesOf(const Meta &meta, int version)
     MetaValues values{{"deleted_rows", meta.deletedRows},   {"generation", qint64(meta.generation)},
                       {"has_key", meta.hasClusterKey},      {"last_seq", meta.lastSequence},
                       {"node_id", qint64(meta.node.value)}, {"noted_time", meta.notedTime}};
+    if (meta.lacksData)
+        values["lacks_data"] = 1;
     if (version > 10) {
         values["history_copied"] = meta.bounds.isCopied;
         values["history_forgotten"] = qint64(meta.bounds.forgotten.ticks);
@@ -235,6 +237,7 @@ std::optional<Meta> readMeta(Database &database, int version)
               .deletedRows = values["deleted_rows"],
               .notedTime = values["noted_time"],
               .hasClusterKey = values["has_key"] != 0};
+    meta.lacksData = version > 10 && values.contains("lacks_data");
     if (version > 10)
         meta.bounds = {.since = time("history_since"),
                        .oldest = time("history_oldest"),

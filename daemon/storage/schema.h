@@ -40,6 +40,7 @@ struct Meta {
     qint64 notedTime = 0; ///< Microseconds since 1970; 0: never noted.
     bool hasClusterKey = false; ///< The last node with this file had one.
     HistoryBounds bounds{};
+    bool lacksData = false; ///< The file has never had the cluster's data. Only then the table has this key.
 };
 
 /// Returns nothing if the table is incomplete or its checksum does not match.

@@ -61,15 +61,15 @@ qint64 fileSize(const QByteArray &file)
 }
 
 /// The content of a new data file.
-std::optional<StorageError> fillNew(const QString &file, const QByteArray &vfs)
+std::optional<StorageError> fillNew(const QString &file, const SqliteLog::Settings &settings)
 {
-    auto opened = Database::open(file, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, vfs);
+    auto opened = Database::open(file, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, settings.vfs);
     if (!opened)
         return opened.error();
     Database database = *std::move(opened);
     if (!database.run("BEGIN IMMEDIATE") || !schema::create(database)
-        || !schema::writeMeta(database, {.node = randomNodeId()}) || !database.run("COMMIT")
-        || !database.run("PRAGMA journal_mode = WAL"))
+        || !schema::writeMeta(database, {.node = randomNodeId(), .lacksData = settings.joinsCluster})
+        || !database.run("COMMIT") || !database.run("PRAGMA journal_mode = WAL"))
         return database.writeError();
     return std::nullopt;
 }
@@ -201,7 +201,7 @@ Result<std::unique_ptr<SqliteLog>, StorageError> SqliteLog::open(const Settings 
 
     std::optional<StorageError> error = refuseStrayLog(d.file);
     if (!error && !QFileInfo::exists(d.file))
-        error = createFile(d.file, [&](const QString &name) { return fillNew(name, settings.vfs); });
+        error = createFile(d.file, [&](const QString &name) { return fillNew(name, settings); });
     if (!error)
         error = d.openExisting(settings.vfs);
     if (!error && d.version != schema::currentVersion)
@@ -522,6 +522,17 @@ std::optional<StorageError> SqliteLog::changeNodeId(NodeId id)
     return d->commit(d->begin() && schema::writeMeta(*d->database, d->meta));
 }
 
+std::optional<StorageError> SqliteLog::markData()
+{
+    schema::Meta after = d->meta;
+    after.lacksData = false;
+    if (auto error = d->commit(d->begin() && d->database->run("DELETE FROM meta WHERE key = 'lacks_data'")
+                               && schema::writeMeta(*d->database, after)))
+        return error;
+    d->meta = after;
+    return std::nullopt;
+}
+
 std::optional<StorageError> SqliteLog::noteTime(qint64 microseconds)
 {
     d->meta.notedTime = microseconds;
@@ -713,6 +724,11 @@ NodeId SqliteLog::nodeId() const
 quint64 SqliteLog::generation() const
 {
     return d->meta.generation;
+}
+
+bool SqliteLog::hasData() const
+{
+    return !d->meta.lacksData;
 }
 
 qint64 SqliteLog::notedTime() const

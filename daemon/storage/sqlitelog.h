@@ -45,6 +45,7 @@ public:
         bool mayLoseKey = false; ///< Without a key, also open the file of a node that had one.
         QByteArray vfs{}; ///< The name of a SQLite VFS (for tests of I/O errors); empty: the default.
         HybridTime now{}; ///< Becomes HistoryBounds::since of a new or migrated file.
+        bool joinsCluster = false; ///< A new file lacks the cluster's data until markData().
     };
 
     /// Applies a record to the state and returns what that changed. Called with all records, in the order in which they
@@ -71,6 +72,7 @@ public:
     [[nodiscard]] NodeId nodeId() const; ///< The member id.
     [[nodiscard]] quint64 generation() const; ///< Counts the starts, from 1.
     [[nodiscard]] qint64 notedTime() const; ///< In microseconds since 1970; 0: never noted.
+    [[nodiscard]] bool hasData() const; ///< See Settings::joinsCluster.
     [[nodiscard]] const HistoryBounds &historyBounds() const;
     [[nodiscard]] std::vector<NetworkAddress> members() const; ///< Read from the file.
     [[nodiscard]] std::vector<Checkpoint> checkpoints() const; ///< The same.
@@ -84,6 +86,7 @@ public:
     /// Deletes the rows of these records and of what they superseded.
     [[nodiscard]] std::optional<StorageError> drop(std::span<const RecordPointer> records);
     [[nodiscard]] std::optional<StorageError> changeNodeId(NodeId id);
+    [[nodiscard]] std::optional<StorageError> markData(); ///< Makes hasData() true.
     [[nodiscard]] std::optional<StorageError> noteTime(qint64 microseconds); ///< Since 1970.
     [[nodiscard]] std::optional<StorageError> mergeHistoryBounds(const HistoryBounds &bounds);
     /// Replaces members().

@@ -147,6 +147,7 @@ struct Writer::Private {
     const std::unique_ptr<SqliteLog> log;
     // State of the data file when it was opened:
     const quint64 generation = log->generation();
+    const bool hadData = log->hasData();
     const std::vector<NetworkAddress> members = log->members();
     std::vector<Checkpoint> checkpoints = log->checkpoints();
     qint64 notedTime = log->notedTime();
@@ -335,6 +336,16 @@ HistoryBounds Writer::historyBounds() const
 {
     const std::lock_guard lock(d->mutex);
     return d->historyBounds;
+}
+
+void Writer::markData(std::function<void(bool isOnDisk)> done)
+{
+    d->add([this] { return d->log->markData(); }, std::move(done));
+}
+
+bool Writer::hadData() const
+{
+    return d->hadData;
 }
 
 void Writer::changeNodeId(NodeId id)

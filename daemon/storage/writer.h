@@ -105,6 +105,10 @@ public:
     void mergeHistoryBounds(const HistoryBounds &bounds, std::function<void(bool isOnDisk)> done);
     [[nodiscard]] HistoryBounds historyBounds() const;
 
+    /// Marks the data file as having the cluster's data. done: called once, like that of merge().
+    void markData(std::function<void(bool isOnDisk)> done);
+    [[nodiscard]] bool hadData() const; ///< Whether the data file had this mark at the start.
+
     /// Changes the member id, because another process has the same one.
     void changeNodeId(NodeId id);
     /// Saves the addresses of other members as additional seeds for the next start. Replaces the previous ones.

@@ -51,14 +51,15 @@ public:
     /// Returns the token of a request that is allowed, or why it is refused. A refused request is logged.
     [[nodiscard]] Result<TokenPointer, Problem> check(const Request &request, Access needed,
                                                       const std::optional<ResourcePath> &resource);
+    /// The same without the log.
+    [[nodiscard]] Result<TokenPointer, Problem> authorize(const Request &request, Access needed,
+                                                          const std::optional<ResourcePath> &resource);
 
     /// Returns whether a token is still valid and has the same rules as before.
     [[nodiscard]] bool isCurrent(const TokenPointer &token);
 
 private:
     [[nodiscard]] bool isMisdirected(const Request &request) const;
-    [[nodiscard]] Result<TokenPointer, Problem> authorize(const Request &request, Access needed,
-                                                          const std::optional<ResourcePath> &resource);
     [[nodiscard]] TokenPointer findToken(const QByteArray &authorization);
     [[nodiscard]] bool isValid(const TokenPointer &token) const;
     void update();

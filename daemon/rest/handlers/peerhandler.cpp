@@ -4,6 +4,7 @@
 #include "access/peersecurity.h"
 #include "clocks.h"
 #include "gossip/compareserver.h"
+#include "gossip/gossipservice.h"
 #include "gossip/hostaddress.h"
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
@@ -62,7 +63,8 @@ std::optional<Response> passTo(Service &service, const ApiCall &call, const char
 std::optional<Response> postComparison(const ApiCall &call)
 {
     return openRequest(call, [&](const PeerSecurity::IncomingRequest &opened) {
-        return respond(opened, call.node.compare.respond(opened.content), "bad-comparison");
+        const bool hasData = call.node.gossip.view()->hasData;
+        return respond(opened, call.node.compare.respond(opened.content, hasData), "bad-comparison");
     });
 }
 

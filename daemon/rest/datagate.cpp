@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/datagate.h"
+
+#include "gossip/gossipservice.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// A node with silent seeds begins alone after five seconds. A client that came with its start must not fail then.
+constexpr auto dataWaitAfterStart = std::chrono::seconds(7);
+/// Later the node may lack the data for long, and the client is better off with another one.
+constexpr auto minDataWait = std::chrono::seconds(1);
+
+} // namespace
+
+bool DataGate::isOpen()
+{
+    m_isOpen = m_isOpen || m_node.gossip.view()->hasData;
+    return m_isOpen;
+}
+
+DataGate::Clock::time_point DataGate::endOfWait() const
+{
+    return std::max(m_node.startedAt + dataWaitAfterStart, Clock::now() + minDataWait);
+}
+
+bool DataGate::needsData(const Route &route)
+{
+    switch (route.access) {
+    case Access::Everybody:
+    case Access::EverybodyWithoutTls:
+    case Access::Members:
+    case Access::AnyToken:
+    case Access::Metrics:
+        return false;
+    default:
+        return !QByteArrayView(route.pattern).startsWith("/cluster/");
+    }
+}
+
+Problem DataGate::problem()
+{
+    return {503, "no-data",
+            "This node does not have the cluster's data yet: ask another one, or try again in a second."};
+}
+
+} // namespace nesoi
