@@ -26,11 +26,14 @@ add_executable(nesoi
 
     # nesoi run
     applicationwatch.cpp
+    changesignal.cpp
     configuration.cpp
     environment.cpp
     filewriter.cpp
     jobcontrol.cpp
     keeper.cpp
+    masterelection.cpp
+    masterrule.cpp
     offline.cpp
     processtable.cpp
     processtree.cpp

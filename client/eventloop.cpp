@@ -260,6 +260,7 @@ void HttpTransfer::readHead()
     m_response.contentType = field("Content-Type");
     m_response.etag = field("ETag");
     m_response.warning = field("Nesoi-Warning");
+    m_response.isCutOff = std::string(field("Nesoi-Cut-Off")) == "true";
 }
 
 void HttpTransfer::finish(CURLcode result)

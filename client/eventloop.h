@@ -113,6 +113,7 @@ struct HttpResponse {
     std::string warning; ///< The field Nesoi-Warning
     std::string hint; ///< A sentence that the client adds to a refusal
     std::string localAddress; ///< The address of this machine on the connection
+    bool isCutOff = false; ///< The field Nesoi-Cut-Off: the node sees no majority of its cluster.
     bool isFinal = false; ///< The request must not go to another node, as when a part of the body has been used.
     bool hasUnreadableFile = false; ///< The error is that of HttpRequest::file.
 };

@@ -101,6 +101,11 @@ void Registration::setVersions(Json versions)
     if (versions == m_versions)
         return;
     m_versions = std::move(versions);
+    checkSoon();
+}
+
+void Registration::checkSoon()
+{
     if (m_checkTimer.isActive())
         m_checkTimer.start(0s);
 }
@@ -143,7 +148,8 @@ void Registration::processCheck(const HttpResponse &response)
 
 void Registration::sendHeartbeat()
 {
-    if (m_request.isInFlight())
+    m_isHeartbeatDue = m_request.isInFlight();
+    if (m_isHeartbeatDue)
         return;
     HttpRequest request;
     request.timeout = std::max(m_interval, 1000ms);
@@ -167,7 +173,13 @@ void Registration::sendHeartbeat()
     request.url = m_path;
     request.body = document();
     m_mayBeRegistered = true;
-    m_request.send(std::move(request), [this](const HttpResponse &response) { processHeartbeat(response); });
+    m_request.send(std::move(request), [this, sentAt = Clock::now()](const HttpResponse &response) {
+        if (m_observer)
+            m_observer->responded(response, sentAt);
+        if (m_isHeartbeatDue)
+            checkSoon();
+        processHeartbeat(response);
+    });
 }
 
 void Registration::processHeartbeat(const HttpResponse &response)
@@ -335,6 +347,8 @@ std::string Registration::document() const
     // `nesoi put` warns about hosts without this marker. An attribute of the user with its name stays.
     if (m_options.usesApplications && m_options.attributes.find("nesoi_files") == nullptr)
         own["nesoi_files"] = 1;
+    if (m_observer)
+        own.update(m_observer->attributes());
     ConfigValue document = m_options.attributes;
     if (const Result<ConfigValue, SyntaxError> members = parseStrictJson(toText(own)))
         applyMergePatch(document, *members);

@@ -8,7 +8,9 @@
 #include "nodes.h"
 
 #include <functional>
+#include <optional>
 #include <string>
+#include <utility>
 
 namespace nesoi
 {
@@ -22,6 +24,12 @@ struct HostOptions {
     Json endpoints = Json::object(); ///< URIs by name. This machine's address is added to those without a host.
     std::string check; ///< URL with http, https or tcp; empty: the program is always considered healthy
     int ttl = 10; ///< In seconds
+};
+
+/// Adds attributes to the heartbeats, and gets their responses.
+struct HeartbeatObserver {
+    std::function<Json()> attributes; ///< Called for each heartbeat; returns an object
+    std::function<void(const HttpResponse &, Clock::time_point sentAt)> responded;
 };
 
 /// Returns an endpoint with the address if it has no host, such as "http://:8080/" or ":9100".
@@ -40,6 +48,11 @@ public:
 
     /// Sets the attribute `using`: the versions of the applications that the program uses.
     void setVersions(Json versions);
+
+    void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
+
+    /// Makes the next check and its heartbeat now, unless the checks are stopped.
+    void checkSoon();
 
     /// Stops the checks, deletes the host and calls the function: after two seconds at the latest, and at once if the
     /// host is not registered. The function of an earlier call is not called any more.
@@ -65,6 +78,7 @@ private:
     std::string m_path; ///< "/srv/SERVICE/HOST"
     std::chrono::milliseconds m_interval; ///< Between two checks
     Json m_versions;
+    std::optional<HeartbeatObserver> m_observer;
     HttpTransfer m_check;
     NodeRequest m_request; ///< The heartbeat or the deletion
     Timer m_checkTimer;
@@ -72,6 +86,7 @@ private:
     Clock::time_point m_startedAt;
     Clock::time_point m_checkedAt;
     bool m_mayBeRegistered = false; ///< A node may have the host.
+    bool m_isHeartbeatDue = false; ///< A check has succeeded while a request was in flight.
     std::string m_etag; ///< Condition for the next write; empty: it replaces every entry
     std::string m_writtenAt; ///< `updated_at` of the last heartbeat; empty if its response is missing
     bool m_wasOverwritten = false; ///< The last heartbeat has replaced the entry of another writer.

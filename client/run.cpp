@@ -3,8 +3,10 @@
 
 #include "run.h"
 #include "applicationwatch.h"
+#include "changesignal.h"
 #include "environment.h"
 #include "jobcontrol.h"
+#include "masterelection.h"
 #include "output.h"
 #include "processtree.h"
 
@@ -16,6 +18,7 @@
 #include <functional>
 #include <list>
 #include <random>
+#include <tuple>
 #include <utility>
 
 namespace nesoi
@@ -25,9 +28,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-
-/// After this time, a program gets the signal of --on-change although it shows no handler.
-constexpr std::chrono::seconds maxHandlerWait = 10s;
 
 Clock::duration seconds(double count)
 {
@@ -67,7 +67,8 @@ private:
     void processChange();
     void applyChange();
     void restartProgram();
-    void signalChange();
+    void publishVersions();
+    void signalRole();
     void startProgram();
     void stopProgram();
     void exitWith(int code);
@@ -81,16 +82,16 @@ private:
     EventLoop m_loop;
     std::list<ApplicationWatch> m_applications;
     std::optional<Registration> m_registration;
+    std::optional<MasterElection> m_election;
     ProcessTree m_tree;
     Timer m_splay;
-    Timer m_signalRetry;
+    ChangeSignal m_changeSignal;
+    ChangeSignal m_roleSignal;
     Timer m_drain;
     State m_state = State::Waiting;
     bool m_restarts = false; ///< Whether the program starts again when it has ended
     bool m_isTerminating = false; ///< SIGTERM has come.
     bool m_hasPendingChange = false; ///< A configuration was applied, and --on-change has not happened yet.
-    std::optional<Clock::time_point> m_signalDue; ///< Set while the program shows no handler for a change
-    Clock::time_point m_signalRiskEnd; ///< Until then, the signal for a change may end the program.
     int m_programExitCode = 0;
     std::optional<int> m_exitCode;
 };
@@ -101,13 +102,18 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
     , m_tree(
           m_loop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); })
     , m_splay(m_loop, [this] { applyChange(); })
-    , m_signalRetry(m_loop, [this] { signalChange(); })
+    , m_changeSignal(m_loop, m_tree, m_options.signal, "configuration", [this] { publishVersions(); })
+    , m_roleSignal(m_loop, m_tree, m_options.roleSignal, "role", [] {})
     , m_drain(m_loop, [this] { m_tree.terminate(); })
 {
     for (const RunOptions::Application &application : m_options.applications)
         m_applications.emplace_back(m_loop, m_nodes, application, m_options, [this] { processChange(); });
-    if (m_options.host)
-        m_registration.emplace(m_loop, m_nodes, *m_options.host);
+    if (!m_options.host)
+        return;
+    Registration &registration = m_registration.emplace(m_loop, m_nodes, *m_options.host);
+    if (m_options.elects)
+        m_election.emplace(m_loop, m_nodes, registration, *m_options.host, m_options.roleFile,
+                           [this] { signalRole(); });
 }
 
 int Supervisor::exec()
@@ -120,6 +126,10 @@ int Supervisor::exec()
     m_loop.handleSignals(signals, [this](const signalfd_siginfo &info) { handleSignal(info); });
     m_tree.collectEndedChildren(); // Those of a script that has become this process
 
+    if (const std::optional<Problem> problem = m_election ? m_election->writeRole() : std::nullopt) {
+        log(problem->text);
+        return 1;
+    }
     for (ApplicationWatch &application : m_applications)
         application.start();
     processChange();
@@ -143,7 +153,8 @@ void Supervisor::handleSignal(const signalfd_siginfo &info)
     const bool asksToEnd = signal == SIGINT || signal == SIGQUIT || (isHangUp && !isSignalIgnored(SIGHUP));
     if (asksToEnd) {
         m_restarts = false;
-        m_signalRiskEnd = {};
+        m_changeSignal.forgetLast();
+        m_roleSignal.forgetLast();
     }
     if (signal == SIGTERM)
         terminate();
@@ -192,14 +203,16 @@ void Supervisor::terminate()
 
 void Supervisor::processEndOfProgram(int code)
 {
-    if (m_state == State::Running && code == 128 + m_options.signal && Clock::now() < m_signalRiskEnd) {
+    if (m_state == State::Running && m_changeSignal.mayHaveCaused(code)) {
         log("The signal for the change has ended the program, so it is restarted. Use --on-change restart for it.");
+        m_restarts = true;
+    } else if (m_state == State::Running && m_roleSignal.mayHaveCaused(code)) {
+        log("The signal for the role has ended the program, so it is restarted. Handle it, or omit --on-role.");
         m_restarts = true;
     }
     m_programExitCode = code;
     m_state = State::Stopping;
     m_drain.stop();
-    m_signalRetry.stop();
     removeHost([] {});
 }
 
@@ -234,9 +247,9 @@ void Supervisor::applyChange()
     if (hasChanged && m_options.onChange == RunOptions::OnChange::Restart)
         restartProgram();
     else if (hasChanged && m_options.onChange == RunOptions::OnChange::Signal)
-        signalChange();
-    else if (m_registration && !m_signalRetry.isActive())
-        m_registration->setVersions(versions());
+        m_changeSignal.send();
+    else if (!m_changeSignal.isPending())
+        publishVersions();
 }
 
 void Supervisor::restartProgram()
@@ -247,26 +260,20 @@ void Supervisor::restartProgram()
     stopProgram();
 }
 
-void Supervisor::signalChange()
+void Supervisor::publishVersions()
 {
-    if (!m_tree.sendToHandlers(m_options.signal)) { // A program that is still starting would be ended by the signal.
-        if (!m_signalDue) {
-            log("The configuration has changed, but the program has no handler for the signal yet. It gets the signal "
-                "within "
-                + std::to_string(maxHandlerWait.count()) + " s.");
-            m_signalDue = Clock::now() + maxHandlerWait;
-        }
-        if (Clock::now() < *m_signalDue) {
-            m_signalRetry.start(500ms);
-            return;
-        }
-        m_tree.sendToProgram(m_options.signal);
-    }
-    m_signalRetry.stop();
-    m_signalDue.reset();
-    m_signalRiskEnd = Clock::now() + ProcessTree::maxStopTime; // Also with a handler: that of Java exits.
     if (m_registration)
         m_registration->setVersions(versions());
+}
+
+void Supervisor::signalRole()
+{
+    if (m_options.roleSignal == 0)
+        return;
+    if (m_state == State::Running)
+        m_roleSignal.send();
+    else // Without a handler, the signal would end the program before its SIGTERM.
+        std::ignore = m_tree.sendToHandlers(m_options.roleSignal);
 }
 
 void Supervisor::startProgram()
@@ -278,6 +285,8 @@ void Supervisor::startProgram()
     ProgramStart start{.command = m_options.command, .variables = variables(), .defaultSignals = {SIGTERM}};
     if (m_options.onChange == RunOptions::OnChange::Signal)
         start.defaultSignals.push_back(m_options.signal);
+    if (m_options.roleSignal != 0)
+        start.defaultSignals.push_back(m_options.roleSignal);
     if (const std::optional<StartFailure> failure = m_tree.start(std::move(start))) {
         exitWith(*failure);
         return;
@@ -285,17 +294,18 @@ void Supervisor::startProgram()
     m_state = State::Running;
     m_restarts = false;
     m_hasPendingChange = false;
-    m_signalDue.reset();
-    m_signalRiskEnd = {};
+    m_changeSignal.forgetLast();
+    m_roleSignal.forgetLast();
     if (m_registration)
         m_registration->start(versions());
+    if (m_election)
+        m_election->start();
 }
 
 /// Deletes the host, waits until clients have noticed this, and ends the program.
 void Supervisor::stopProgram()
 {
     m_state = State::Stopping;
-    m_signalRetry.stop();
     removeHost([this] { m_drain.start(seconds(m_options.drain)); });
 }
 
@@ -307,6 +317,10 @@ void Supervisor::exitWith(int code)
 
 void Supervisor::removeHost(std::function<void()> done)
 {
+    m_changeSignal.cancel();
+    m_roleSignal.cancel();
+    if (m_election)
+        m_election->stop();
     if (m_registration)
         m_registration->remove(std::move(done));
     else

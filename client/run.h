@@ -29,6 +29,9 @@ struct RunOptions {
     double splay = 0; ///< In seconds
     double drain = 0; ///< In seconds
     std::optional<HostOptions> host; ///< Set if the program is registered as a host
+    bool elects = false; ///< Whether the host takes part in the election of a master
+    std::string roleFile; ///< Empty if there is none
+    int roleSignal = 0; ///< 0 if there is none
     std::vector<std::string> command;
 };
 

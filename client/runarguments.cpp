@@ -29,20 +29,26 @@ std::optional<std::pair<std::string, std::string>> splitPair(const std::string &
     return std::pair(text.substr(0, sign), text.substr(sign + 1));
 }
 
-std::optional<Problem> readOnChange(const std::string &text, RunOptions &run)
+/// Returns 0 if the text names no signal for a change.
+int parseSignal(const std::string &text)
 {
     static const std::map<std::string, int> signals{{"HUP", SIGHUP}, {"USR1", SIGUSR1}, {"USR2", SIGUSR2}};
+    const auto signal = signals.find(text.starts_with("SIG") ? text.substr(3) : text);
+    return signal == signals.end() ? 0 : signal->second;
+}
+
+std::optional<Problem> readOnChange(const std::string &text, RunOptions &run)
+{
     if (text.empty())
         return std::nullopt;
     if (text == "restart") {
         run.onChange = RunOptions::OnChange::Restart;
         return std::nullopt;
     }
-    const auto signal = signals.find(text.starts_with("SIG") ? text.substr(3) : text);
-    if (signal == signals.end())
+    run.signal = parseSignal(text);
+    if (run.signal == 0)
         return Problem{"--on-change must be HUP, USR1, USR2 or restart, not \"" + text + "\"."};
     run.onChange = RunOptions::OnChange::Signal;
-    run.signal = signal->second;
     return std::nullopt;
 }
 
@@ -87,7 +93,8 @@ std::optional<Problem> readApplications(const std::vector<std::string> &texts, R
     }
     const std::string prefix = run.environmentPrefix.value_or("");
     if (run.applications.empty() && (!prefix.empty() || run.onChange != RunOptions::OnChange::Nothing))
-        return Problem{"--env and --on-change need an application: add --app NAME=FILE."};
+        return Problem{std::string("--env and --on-change need an application: add --app NAME=FILE.")
+                       + (run.elects ? " For a change of the role, use --on-role." : "")};
     if (!prefix.empty() && (!isName(prefix) || prefix.find_first_of(".-") != std::string::npos || prefix[0] <= '9'))
         return Problem{"--env must be the beginning of a variable's name, such as SHOP_, not \"" + prefix + "\"."};
     return std::nullopt;
@@ -118,6 +125,19 @@ std::optional<Problem> readService(RunArguments &arguments)
     if (!check.empty() && !isKnown)
         return Problem{"--check must be a URL with http, https or tcp, such as tcp://127.0.0.1:5432, not \""
                        + withoutPassword(check) + "\"."};
+    return std::nullopt;
+}
+
+std::optional<Problem> readElection(RunArguments &arguments)
+{
+    RunOptions &run = arguments.run;
+    run.roleSignal = parseSignal(arguments.onRole);
+    if (run.roleSignal == 0 && !arguments.onRole.empty())
+        return Problem{"--on-role must be HUP, USR1 or USR2, not \"" + arguments.onRole + "\"."};
+    for (const std::string key : {"election", "master"}) {
+        if (run.elects && arguments.registration.attributes.find(key) != nullptr)
+            return Problem{"--attribute cannot set \"" + key + "\": --elect sets it."};
+    }
     return std::nullopt;
 }
 
@@ -184,6 +204,19 @@ void addRunOptions(CLI::App *run, RunArguments &arguments)
         ->option_text("SECONDS")
         ->check(CLI::Range(0.0, 86400.0))
         ->needs(service);
+
+    CLI::Option *elect
+        = run->add_flag("--elect", arguments.run.elects,
+                        "The instances of the service elect one master.\nA partition of the network can make two")
+              ->needs(service);
+    CLI::Option *roleFile
+        = run->add_option("--role-file", arguments.run.roleFile,
+                          "Writes master or standby to this file before the\nprogram starts and after each change")
+              ->option_text("FILE")
+              ->needs(elect);
+    run->add_option("--on-role", arguments.onRole, "Sends HUP, USR1 or USR2 when the role has changed")
+        ->option_text("SIGNAL")
+        ->needs(roleFile);
 }
 
 std::optional<Problem> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command)
@@ -201,6 +234,8 @@ std::optional<Problem> readRunOptions(RunArguments &arguments, const std::vector
         problem = readEndpoints(arguments.endpoints, arguments.registration.endpoints);
     if (!problem)
         problem = readAttributes(arguments.attributes, arguments.registration.attributes);
+    if (!problem)
+        problem = readElection(arguments);
     if (problem)
         return problem;
     arguments.registration.labels = arguments.labels;

@@ -23,6 +23,7 @@ struct RunArguments {
     std::vector<std::string> applications; ///< "NAME" or "NAME=FILE"
     std::vector<std::string> labels;
     std::string onChange;
+    std::string onRole;
     std::string service; ///< "SERVICE" or "SERVICE/HOST"
     std::vector<std::string> endpoints; ///< "NAME=URI"
     std::vector<std::string> attributes; ///< "KEY=VALUE"

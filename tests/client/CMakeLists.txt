@@ -14,6 +14,8 @@ foreach(case
     # nesoi run
     Configuration
     Delivery
+    Election
+    Failover
     FileKinds
     Following
     ProcessTree

@@ -16,6 +16,7 @@ from pathlib import Path
 parser = argparse.ArgumentParser()
 parser.add_argument("events", type=Path)
 parser.add_argument("--config", type=Path, help="is part of each event")
+parser.add_argument("--role", type=Path, help="its text and name are part of each event; SIGUSR1 is an event")
 parser.add_argument("--list", help="a URL whose text is part of the event for SIGTERM")
 parser.add_argument("--port", type=int, help="where GET /health responds with 200 while the next file exists")
 parser.add_argument("--health", type=Path)
@@ -26,6 +27,8 @@ arguments = parser.parse_args()
 def write(event: str, **attributes) -> None:
     if arguments.config:
         attributes["config"] = json.loads(arguments.config.read_text())
+    if arguments.role:
+        attributes |= {"role": arguments.role.read_text(), "host": arguments.role.name}
     line = json.dumps({"event": event, "pid": os.getpid()} | attributes) + "\n"
     with arguments.events.open("a") as file:
         file.write(line)
@@ -49,6 +52,8 @@ def terminate(*_):
 
 
 signal.signal(signal.SIGHUP, lambda *_: write("reloaded"))
+if arguments.role:
+    signal.signal(signal.SIGUSR1, lambda *_: write("role"))
 signal.signal(signal.SIGTERM, terminate)
 if arguments.port:
     server = http.server.ThreadingHTTPServer(("127.0.0.1", arguments.port), Health)
