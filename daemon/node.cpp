@@ -105,6 +105,7 @@ GossipSettings gossipSettings(const Options &options)
     settings.intervalMs = options.gossipIntervalMs;
     settings.mtu = options.gossipMtu - Envelope::maxOverhead;
     settings.priority = options.priority;
+    settings.holdMs = options.cutOffHoldSeconds * qint64(1000);
     settings.beginAlone = options.beginAlone;
     return settings;
 }
@@ -307,7 +308,8 @@ void Node::Private::join()
                                                          .settings = gossipSettings(options),
                                                          .address = address,
                                                          .isAdvertised = options.advertise.has_value(),
-                                                         .seeds = options.seeds},
+                                                         .seeds = options.seeds,
+                                                         .isCutOff = &budget.isCutOff},
                                              std::move(transport), store, *writer, clock);
     compare = std::make_unique<CompareServer>(options.cluster, store);
     history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security, *writer);
@@ -317,7 +319,7 @@ void Node::Private::join()
                          .isHealthy = [this] { return !writer->storageError(); },
                          .write = [this](WriteRequest &&request) { std::ignore = writer->submit(std::move(request)); },
                          .noteTime = [this] { writer->noteTime(); }},
-        writer->notedTime());
+        writer->savedRoster().expiredUntil(writer->notedTime()));
     const QByteArray ownUrl = scheme() + "://" + address.toText();
     hooks = std::make_unique<HookService>(
         HookSetup{.store = store,
@@ -338,7 +340,9 @@ Liveness::Clocks Node::Private::livenessClocks() const
 {
     return {.cluster = [this] { return clock.now(); },
             .steady = steadyMicroseconds,
-            .upSince = [this] { return gossip->view()->upSince * 1000; }};
+            .upSince = [this] { return gossip->view()->upSince * 1000; },
+            .horizon = [this] { return gossip->view()->horizon; },
+            .advanceHorizon = [this] { gossip->advanceHorizon(); }};
 }
 
 std::optional<QString> Node::Private::listenForDns()
@@ -478,6 +482,7 @@ void Node::finishWhenIdle()
     if (!idle && std::chrono::steady_clock::now() < d->drainUntil)
         return;
     d->drainCheck.stop();
+    d->gossip->finish();
     d->writer->stop();
     qCInfo(lcNode, "Stopped.");
     Q_EMIT stopped();

@@ -31,15 +31,23 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     KnownMember *sender = members.reportHeartbeat(head.sender, head.generation, head.heartbeat, false, now);
     if (!sender)
         return;
-    hasMetMember = true;
+    past = Roster::Past::Named;
+    sender->heardAt = now;
     members.updateAddress(*sender, from);
     if (head.kind == MessageKind::Ack) {
         const auto answeredAt = static_cast<qint64>(head.sentAtUs);
         sender->clock.add(static_cast<qint64>(head.echoUs), answeredAt - static_cast<qint64>(head.delayUs), answeredAt,
                           now * 1000);
     }
+    const bool wasLevelKnown = sender->details.revision != 0;
     updateDetails(message);
     updateEntries(message);
+    for (const RosterEntry &dead : message.dead) {
+        if (dead.id != self.id)
+            members.addDead(dead, now);
+    }
+    if (message.range || !wasLevelKnown)
+        tellOfDead(*sender, message.range.value_or(IdRange()), message.entries);
     receiveRecords(message, *sender);
     handleComparisonStatus(message, *sender);
     if (!hasData)

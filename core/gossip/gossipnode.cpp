@@ -91,11 +91,13 @@ void GossipNode::tick(MonotonicMs now, qint64 wallMicroseconds)
     d->members.advance(now);
     d->sendProbes();
     d->pushDeaths();
+    d->removeReplaced();
     if (now >= d->nextRound)
         d->beginRound();
     d->compareAnnounced();
     d->considerBeginning();
     d->updateReadiness();
+    d->updateHold();
     d->vote();
     d->pushDetails();
 }
@@ -212,30 +214,22 @@ std::vector<NetworkAddress> GossipNode::silentSeeds() const
     return silent;
 }
 
-int GossipNode::majority() const
-{
-    const auto counts = [](const auto &member) { return member->state != MemberState::Left; };
-    return static_cast<int>(std::ranges::count_if(d->members.all(), counts) + 1) / 2 + 1;
-}
-
-bool GossipNode::isCutOff() const
-{
-    if (!d->hasMetMember)
-        return !d->areSeedsKnown();
-    return std::ranges::count_if(d->members.all(), &KnownMember::isLive) + 1 < majority();
-}
-
 NodeId GossipNode::leader() const
 {
     return d->leader;
 }
 
-/// Dead members count, too, until they are forgotten: if most nodes stop, a wrong clock must not win.
 qint64 GossipNode::clusterOffsetUs() const
 {
-    const qint64 ownAhead = d->wallUs - d->now * 1000;
+    return d->clusterOffsetUs();
+}
+
+/// Dead members count, too, until they are forgotten: if most nodes stop, a wrong clock must not win.
+qint64 GossipNode::Private::clusterOffsetUs() const
+{
+    const qint64 ownAhead = wallUs - now * 1000;
     std::vector<qint64> ahead{ownAhead};
-    for (const auto &member : d->members.all()) {
+    for (const auto &member : members.all()) {
         if (const auto offset = member->clock.offsetUs())
             ahead.push_back(*offset);
     }

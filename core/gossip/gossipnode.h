@@ -4,9 +4,11 @@
 #pragma once
 
 #include "gossip/comparison.h"
+#include "gossip/expiryhorizon.h"
 #include "gossip/level.h"
 #include "gossip/member.h"
 #include "gossip/networkaddress.h"
+#include "gossip/roster.h"
 #include "store/record.h"
 
 #include <QByteArray>
@@ -37,6 +39,7 @@ struct GossipSettings {
     double phiThreshold = 8; ///< 8: a mistake "once in a hundred million" (Hayashibara et al., 2004).
     qint64 forgetAfterMs = 24 * 3600 * 1000; ///< Dead and departed members are forgotten after this time.
     int priority = 0; ///< Priority of this node in the election; the highest wins. −1000…1000.
+    qint64 holdMs = 600'000; ///< A node that is cut off expires no host for this time; 0: it ignores cuts.
     BeginAlone beginAlone = BeginAlone::IfEmpty;
 };
 
@@ -88,6 +91,10 @@ public:
     /// does not compare.
     void setHealthy(bool isHealthy);
 
+    /// Continues with the roster() of the last run. Its members are dead until they are heard of. Call it before
+    /// tick(). notedTime: the latest time in the data file, in microseconds since 1970.
+    void restore(const Roster &roster, qint64 notedTime, MonotonicMs now, qint64 wallMicroseconds);
+
     /// Performs all due actions. Call it about ten times per interval. wallMicroseconds: since 1970.
     void tick(MonotonicMs now, qint64 wallMicroseconds);
     void receive(const NetworkAddress &from, QByteArrayView datagram, MonotonicMs now, qint64 wallMicroseconds);
@@ -96,6 +103,16 @@ public:
     void push(std::span<const RecordPointer> records, MonotonicMs now);
     /// Returns whether there is a member to push to.
     [[nodiscard]] bool hasPeers() const;
+
+    /// Records when a write of a client became part of the Store.
+    void noteWrite(MonotonicMs at);
+
+    enum class Removal : quint8 { Done, IsLive, IsUnknown };
+    /// Makes a dead member count as one that has left, on all nodes. It counts again if it returns.
+    [[nodiscard]] Removal remove(NodeId id, MonotonicMs now);
+
+    /// Probes members, so that expiryHorizon() soon reaches the present. Repeat it as long as a host waits for that.
+    void advanceHorizon(MonotonicMs now);
 
     // ---- Comparisons. At most one is in progress.
 
@@ -112,6 +129,8 @@ public:
     /// Returns whether a live member has all that this node had at the first handOver(), or no other member is alive.
     /// A member of level 0 counts only if format 2 carries all of that.
     [[nodiscard]] bool isHandedOver() const;
+    /// Returns whether this node has been in a cluster, and no other member is known to have its last write.
+    [[nodiscard]] bool hasLoneWrites() const;
     /// Tells the other members that this node leaves. Do not call tick() afterwards.
     void leave(MonotonicMs now);
 
@@ -139,10 +158,12 @@ public:
     /// Returns the seeds at which no live member is known.
     [[nodiscard]] std::vector<NetworkAddress> silentSeeds() const;
     /// Returns the smallest number that is more than half of the members that have not left. Dead members and this
-    /// node are included.
+    /// node are included. At least 2 if this node has seeds and has never met a member.
     [[nodiscard]] int majority() const;
-    /// Returns whether fewer members than majority() are live, or this node has seeds and has never met a member.
+    /// Returns whether fewer members than majority() are live.
     [[nodiscard]] bool isCutOff() const;
+    [[nodiscard]] ExpiryHorizon expiryHorizon() const;
+    [[nodiscard]] Roster roster() const; ///< To be saved when it changes, which is seldom.
     [[nodiscard]] NodeId leader() const; ///< 0 while the members do not agree.
     /// Returns how far the cluster's time is ahead of this node's wall clock, in microseconds. The cluster's time is
     /// the median of all wall clocks.

@@ -18,8 +18,8 @@ namespace nesoi
 {
 
 /// The implementation of GossipNode. gossipnode.cpp contains what happens at certain times (rounds, probes, votes),
-/// gossipexchange.cpp what happens when a datagram arrives, gossiprecords.cpp how records spread, and
-/// gossipjoining.cpp how a new node gets the data.
+/// gossipexchange.cpp what happens when a datagram arrives, gossiprecords.cpp how records spread,
+/// gossipjoining.cpp how a new node gets the data, and gossipmajority.cpp what depends on the majority.
 struct GossipNode::Private {
     static constexpr MonotonicMs patience = 5000; ///< How long a node waits for silent seeds after its start.
 
@@ -28,6 +28,7 @@ struct GossipNode::Private {
     // ---- Time
     void setTime(MonotonicMs monotonic, qint64 wallMicroseconds);
     void setTime(MonotonicMs monotonic) { setTime(monotonic, wallUs + (monotonic - now) * 1000); }
+    [[nodiscard]] qint64 clusterOffsetUs() const;
     void discountPause();
     void beginRound();
     void sendSynTo(const NetworkAddress &address, WireFormat format, bool isUrgent = false);
@@ -83,6 +84,19 @@ struct GossipNode::Private {
     void noteClusterFound();
     void publishDataState();
 
+    // ---- The majority
+    [[nodiscard]] int majority() const;
+    [[nodiscard]] bool isCutOff() const;
+    void tellOfDead(const KnownMember &to, const IdRange &range, std::span<const DigestEntry> known);
+    void remove(KnownMember &member, MonotonicMs since);
+    void removeReplaced();
+    [[nodiscard]] MonotonicMs horizon() const;
+    [[nodiscard]] bool isHolding() const;
+    void updateHold();
+    [[nodiscard]] bool hasCaughtUp() const;
+    void noteCaughtUp(quint64 heartbeatThen, NodeId peer);
+    void noteShared(MonotonicMs until, WireFormat format);
+
     // ---- Formats
     [[nodiscard]] WireFormat formatFor(NodeId member) const;
     [[nodiscard]] std::vector<NodeId> format3Peers() const;
@@ -113,6 +127,17 @@ struct GossipNode::Private {
         bool isBeingWritten = false; ///< The Writer has not finished the records of the last response.
     };
 
+    /// The time from a cut until this node has caught up with the majority.
+    struct Hold {
+        MonotonicMs since = 0;
+        MonotonicMs horizon = 0;
+        qint64 horizonClusterUs = 0; ///< Roster::heldSince.
+        MonotonicMs lastCutOff = 0; ///< The last tick without a majority.
+        quint64 heartbeat = 0; ///< Own heartbeat at that tick.
+        bool hasCompared = false; ///< With a member that has come back since then.
+        bool hasServed = false; ///< It is more than the usual search for members after a start.
+    };
+
     GossipIdentity self;
     const GossipSettings settings;
     const Store &store;
@@ -128,7 +153,8 @@ struct GossipNode::Private {
     quint64 heartbeat = 0;
     bool hasLeft = false;
     Membership members;
-    bool hasMetMember = false;
+    Roster::Past past = Roster::Past::Alone;
+    quint64 replacedRevision = 0; ///< Membership::revision() at the last removeReplaced().
     std::optional<Duplicate> duplicate;
     bool hasIdConflict = false;
     NodeId leader;
@@ -160,6 +186,14 @@ struct GossipNode::Private {
     NodeId urgentPeer; ///< A member that is about to stop and has asked for a comparison; 0: none.
     std::map<NodeId, std::set<quint16>> announced; ///< Parts with new records that are too large for a datagram.
 
+    std::optional<Hold> hold;
+    std::optional<MonotonicMs> connectedUntil; ///< No cut before this time is undetected. At first the start.
+    qint64 expiredUntilAtStart = 0; ///< Roster::expiredUntil().
+    MonotonicMs nextConfirming = 0; ///< advanceHorizon() does not probe earlier.
+
+    std::optional<MonotonicMs> lastWrite;
+    MonotonicMs sharedUntil = -1; ///< Some member has had everything that this node had at this time.
+    MonotonicMs sharedFormat2Until = -1; ///< The same for all that format 2 carries.
     std::optional<MonotonicMs> handsOverSince;
     /// Fingerprints of records that were given to the Writer in the last seconds, and in the seconds before. They may
     /// not be in the Store yet.

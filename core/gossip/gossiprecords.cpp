@@ -157,23 +157,28 @@ std::optional<bool> GossipNode::Private::compareState(const Message &message, co
         return std::nullopt;
     const WireFormat format = message.header.format;
     const bool isEqual = store.fingerprint(message.state->period, format).low == message.state->fingerprint;
-    if (isEqual)
+    if (isEqual) {
+        noteShared(now, format);
         noteCompared(heartbeat, format, sender.id);
-    else
+    } else {
         compareWith(sender.id, message.state->isUrgent);
+    }
     return isEqual;
 }
 
 void GossipNode::Private::handleComparisonStatus(const Message &message, KnownMember &sender)
 {
     const WireFormat format = message.header.format;
-    if (message.holdsUntil)
+    if (message.holdsUntil) {
         noteHeld(sender, *message.holdsUntil, format);
+        noteShared(std::min(*message.holdsUntil, now), format);
+    }
     if (!message.isEqual)
         return;
     if (*message.isEqual) {
         const auto askedAt = static_cast<MonotonicMs>(message.header.echoUs / 1000);
         noteHeld(sender, std::min(askedAt, now), format);
+        noteShared(std::min(askedAt, now), format);
         noteCompared(heartbeat, format, sender.id);
     } else {
         compareWith(sender.id, false);
@@ -186,6 +191,7 @@ void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format,
 {
     if (data != DataState::Complete)
         return;
+    noteCaughtUp(heartbeatThen, peer);
     if (format == WireFormat::V2 && mayHaveFormat3Peer())
         return turnToFormat3(peer);
     comparedHeartbeat = heartbeatThen;

@@ -92,6 +92,20 @@ KnownMember *Membership::reportHeartbeat(NodeId id, quint64 generation, quint64 
     return member;
 }
 
+KnownMember *Membership::addDead(const RosterEntry &entry, MonotonicMs now)
+{
+    if (find(entry.id) || entry.downMs >= m_settings.forgetAfterMs)
+        return nullptr;
+    KnownMember *member = reportHeartbeat(entry.id, entry.generation, 0, false, now);
+    if (!member)
+        return nullptr;
+    member->address = entry.address;
+    member->details.version = entry.version;
+    member->level = VersionAndLevel::parse(entry.version).level;
+    setState(*member, MemberState::Dead, now - entry.downMs);
+    return member;
+}
+
 /// Handles the report of another member that a member is dead. If the reporting member has equally recent heartbeats,
 /// the member becomes suspect and is probed.
 void Membership::suspectOnReport(KnownMember &member, quint64 heartbeat, MonotonicMs now)
@@ -156,6 +170,7 @@ void Membership::updateState(KnownMember &member, MonotonicMs now)
         setState(member, MemberState::Suspect, now);
     if (member.state == MemberState::Suspect && isConfirmedDead(member, now)) {
         setState(member, MemberState::Dead, now);
+        member.wasSeenDying = true;
         m_died.push_back(member.id);
     }
     if (member.state == MemberState::Alive)
@@ -256,6 +271,8 @@ void Membership::setState(KnownMember &member, MemberState state, MonotonicMs no
     const bool wasLive = member.isLive();
     member.state = state;
     member.since = now;
+    if (!wasLive)
+        member.liveSince = now;
     member.probes = 0;
     member.isReportedDead = false;
     schedule(member, now);
@@ -276,6 +293,7 @@ void Membership::resetForGeneration(KnownMember &member, quint64 generation, Mon
     another.clock = member.clock; // The clock of the machine, which has not been restarted.
     another.level = member.level; // A restart must not turn features off.
     another.since = now;
+    another.liveSince = now;
     another.nextCheck = member.nextCheck;
     member = std::move(another);
     updateLists(member);

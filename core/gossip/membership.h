@@ -9,6 +9,7 @@
 #include "gossip/member.h"
 #include "gossip/message.h"
 #include "gossip/phidetector.h"
+#include "gossip/roster.h"
 
 #include <memory>
 #include <set>
@@ -40,6 +41,9 @@ struct KnownMember {
     MonotonicMs holdsUntil = -1; ///< It has everything that this node had at this time.
     MonotonicMs holdsFormat2Until = -1; ///< The same for all that format 2 carries.
     int level = 0; ///< From its latest details, also if these were of an earlier generation.
+    MonotonicMs heardAt = -1; ///< When its last datagram arrived.
+    MonotonicMs liveSince = 0; ///< When it last joined or came back.
+    bool wasSeenDying = false; ///< This process has found it dead.
     DataState data = DataState::Complete; ///< From its details. Also Complete while they are not known.
     bool proposesCluster = false; ///< It has sent a fingerprint. Only relevant if it lacks the data.
 
@@ -56,7 +60,8 @@ struct KnownMember {
 ///     any ── details say so ──▶ Left (final for its generation) ── forgetAfter ──▶ ∅
 ///
 /// A higher generation means that the node has restarted, so its state is reset. An unknown node that a peer reports as
-/// dead is not added; otherwise gossip would bring back members that were forgotten.
+/// dead is not added; otherwise gossip would bring back members that were forgotten. addDead() adds one
+/// together with the time of its death.
 ///
 /// advance() only visits members for which something is due.
 class Membership
@@ -74,6 +79,8 @@ public:
     /// Records a heartbeat of a member, received directly or through other members. down: the sender considers the
     /// member dead. Returns the member, or null if it is not added.
     KnownMember *reportHeartbeat(NodeId id, quint64 generation, quint64 heartbeat, bool down, MonotonicMs now);
+    /// Adds a member as dead. Returns it, or null if it is known or should be forgotten by now.
+    KnownMember *addDead(const RosterEntry &entry, MonotonicMs now);
     /// Stores a member's details if they are newer than the known ones. Returns whether they were.
     bool updateDetails(const MemberDetails &details, MonotonicMs now);
     /// Records the address that a member's datagrams come from. The member is contacted there, at the port that its

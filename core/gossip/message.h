@@ -6,6 +6,7 @@
 #include "gossip/digest.h"
 #include "gossip/member.h"
 #include "gossip/networkaddress.h"
+#include "gossip/roster.h"
 #include "store/record.h"
 #include "store/wireformat.h"
 
@@ -87,6 +88,7 @@ struct Message {
     std::vector<MemberDetails> details{};
     std::vector<RecordPointer> records{};
     std::vector<quint16> parts{}; ///< In a Push: new records that are too large for a datagram are in these parts.
+    std::vector<RosterEntry> dead{}; ///< In a Push of format 3: dead members that the receiver does not know.
     size_t skippedRecords = 0; ///< Records of a received datagram that this version cannot store.
 };
 

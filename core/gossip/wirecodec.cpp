@@ -26,12 +26,14 @@ constexpr qsizetype maxBodySize = 65'507; // Maximum size of a UDP datagram.
 // Minimum sizes of one item.
 constexpr qsizetype minEntrySize = 8 + 1 + 1 + 1 + 1;
 constexpr qsizetype minDetailsSize = 8 + 1 + 1 + 1 + 4 + 2 + 1 + 1 + 1;
+constexpr qsizetype minDeadMemberSize = 8 + 1 + 16 + 2 + 1 + 1;
 
 // Which bounds of a range follow.
 enum RangeForm : quint8 { NoRange = 0, AllIds = 1, SomeIds = 2 };
 
 // Which optional parts of a message follow.
 enum ExtraBits : quint8 { StateBit = 1, UrgentBit = 2, AnsweredBit = 4, EqualBit = 8, HoldsBit = 16 };
+constexpr quint8 deadBit = 32; // Only in format 3.
 
 // Bits of the flags of a record, beside its kind.
 constexpr quint8 kindBits = 3;
@@ -96,7 +98,7 @@ void putExtras(Encoder &out, const Message &message)
     const auto &[state, isEqual, holds] = std::tie(message.state, message.isEqual, message.holdsUntil);
     out.byte(static_cast<quint8>((state ? StateBit : 0) | (state && state->isUrgent ? UrgentBit : 0)
                                  | (isEqual ? AnsweredBit : 0) | (isEqual.value_or(false) ? EqualBit : 0)
-                                 | (holds ? HoldsBit : 0)));
+                                 | (holds ? HoldsBit : 0) | (message.dead.empty() ? 0 : deadBit)));
     if (state) {
         out.varint(static_cast<quint64>(state->period));
         out.fixed64(state->fingerprint);
@@ -140,6 +142,16 @@ void put(Encoder &out, const MemberDetails &details, WireFormat format)
     Encoder content;
     put(content, details);
     out.sized(content.take());
+}
+
+void put(Encoder &out, const RosterEntry &dead)
+{
+    out.fixed64(dead.id.value);
+    out.varint(dead.generation);
+    out.raw(QByteArrayView(dead.address.ip.data(), std::ssize(dead.address.ip)));
+    out.fixed16(dead.address.port);
+    out.sized(dead.version);
+    out.varint(static_cast<quint64>(dead.downMs));
 }
 
 qsizetype sizeWithLength(qsizetype size)
@@ -227,7 +239,8 @@ std::optional<IdRange> getRange(Decoder &in)
     }
 }
 
-void getExtras(Decoder &in, Message &message)
+/// Returns the bits.
+quint8 getExtras(Decoder &in, Message &message)
 {
     const quint8 bits = in.byte();
     const bool hasState = (bits & StateBit) != 0;
@@ -244,6 +257,7 @@ void getExtras(Decoder &in, Message &message)
         message.isEqual = (bits & EqualBit) != 0;
     if ((bits & HoldsBit) != 0)
         message.holdsUntil = static_cast<MonotonicMs>(in.number());
+    return bits;
 }
 
 DigestEntry getEntry(Decoder &in)
@@ -257,9 +271,25 @@ DigestEntry getEntry(Decoder &in)
     return entry;
 }
 
+bool isPrintableAscii(char c)
+{
+    return c >= ' ' && c <= '~';
+}
+
+RosterEntry getDeadMember(Decoder &in)
+{
+    RosterEntry dead{.id = getId(in), .generation = in.number()};
+    std::ranges::copy(in.raw(std::ssize(dead.address.ip)), dead.address.ip.begin());
+    dead.address.port = in.fixed16();
+    dead.version = in.sized(MemberDetails::maxVersionSize).toByteArray();
+    dead.downMs = static_cast<qint64>(in.number());
+    if (dead.generation == 0 || dead.address.port == 0 || !std::ranges::all_of(dead.version, isPrintableAscii))
+        in.fail();
+    return dead;
+}
+
 MemberDetails getDetailsContent(Decoder &in, WireFormat format)
 {
-    const auto isPrintable = [](char c) { return c >= ' ' && c <= '~'; };
     MemberDetails details;
     details.id = getId(in);
     details.generation = in.number();
@@ -283,7 +313,7 @@ MemberDetails getDetailsContent(Decoder &in, WireFormat format)
     const bool isKnownForm = (format != WireFormat::V2 || (flags & ~(leftBit | ipv6Bit | voteBit | advertisedBit)) == 0)
         && ((flags & ipv6Bit) == 0 || !details.address.isIPv4());
     if (!isKnownForm || details.generation == 0 || details.revision == 0 || details.address.port == 0
-        || priority < minPriority || priority > maxPriority || !std::ranges::all_of(details.version, isPrintable))
+        || priority < minPriority || priority > maxPriority || !std::ranges::all_of(details.version, isPrintableAscii))
         in.fail();
     details.priority = static_cast<int>(std::clamp<qint64>(priority, minPriority, maxPriority));
     return details;
@@ -575,6 +605,8 @@ QByteArray encode(const Message &message, quint64 cluster)
     putAll(out, message.details, message.header.format);
     encodeRecordList(out, message.records, message.header.format);
     putAll(out, message.parts);
+    if (!message.dead.empty())
+        putAll(out, message.dead);
     return out.take();
 }
 
@@ -591,13 +623,15 @@ Result<Message, WireError> decode(QByteArrayView datagram, quint64 cluster)
         return in.failed() ? WireError::Malformed : WireError::OtherCluster;
 
     Message message{.header = getHeader(in, kind, *format), .range = getRange(in)};
-    getExtras(in, message);
+    const quint8 extras = getExtras(in, message);
     message.entries = in.list(minEntrySize, getEntry);
     message.details = in.list(minDetailsSize, [&](Decoder &from) { return getDetails(from, *format); });
     RecordList list = decodeRecordList(in, maxBodySize, *format);
     message.records = std::move(list.records);
     message.skippedRecords = list.skipped;
     message.parts = in.list(sizeof(quint16), decodePartNumber);
+    if ((extras & deadBit) != 0)
+        message.dead = in.list(minDeadMemberSize, getDeadMember);
     if (in.failed() || (*format == WireFormat::V2 && !in.atEnd()) || !isRisingWithin(message.entries, message.range))
         return WireError::Malformed;
     return message;

@@ -97,6 +97,7 @@ void encode(Encoder &out, const Record &record, WireFormat format = WireFormat::
 /// cannot store.
 [[nodiscard]] RecordPointer decodeRecord(Decoder &in, qsizetype maxBodySize, WireFormat format = WireFormat::V2);
 constexpr qsizetype minRecordSize = 1 + 8 + 8 + 1; ///< On the wire.
+constexpr qsizetype maxDeadMemberSize = 8 + 9 + 16 + 2 + 1 + MemberDetails::maxVersionSize + 9; ///< Message::dead.
 
 /// Writes a list of those records that the format carries().
 void encodeRecordList(Encoder &out, std::span<const RecordPointer> records, WireFormat format);

@@ -59,6 +59,7 @@ void ClusterLogger::note(const ClusterView &view, MonotonicMs now)
     std::erase_if(m_wrongClocks, isGone);
     noteData(view, now);
     noteLeader(view);
+    noteMajority(view);
     noteRefused(view.gossip, now);
 }
 
@@ -88,6 +89,8 @@ void ClusterLogger::noteState(const Member &member)
 {
     if (member.address.port == 0)
         return; // The node has never been in direct contact with it.
+    if (member.heartbeat == 0 && member.state != MemberState::Alive && !m_states.contains(member.id))
+        return; // It is from the data file, and this process has not heard of it yet.
     const auto [known, isNew] = m_states.try_emplace(member.id, member.state);
     const MemberState before = std::exchange(known->second, member.state);
     if (!isNew && before == member.state)
@@ -162,6 +165,27 @@ void ClusterLogger::noteLeader(const ClusterView &view)
         qCInfo(lcGossip, "This node is now the leader.");
     else if (const auto leader = std::ranges::find(view.members, m_leader, &Member::id); leader != view.members.end())
         qCInfo(lcGossip, "%s is now the leader.", nameOf(*leader).constData());
+}
+
+void ClusterLogger::noteMajority(const ClusterView &view)
+{
+    const bool isCutOff = view.isCutOff && (view.isReady || m_isCutOff); // Each node is cut off when it starts.
+    if (isCutOff && !m_isCutOff) {
+        const auto live = std::ranges::count_if(view.members, [](const Member &member) {
+            return member.state == MemberState::Alive || member.state == MemberState::Suspect;
+        });
+        qCWarning(lcGossip,
+                  "This node is cut off: it sees %d of the %d members that make a majority.%s Check the network and "
+                  "the other nodes. Remove members that will not return with DELETE /cluster/members/ID.",
+                  int(live), view.majority,
+                  view.horizon.isHeld ? " No host expires here for the time of --cut-off-hold." : "");
+    } else if (isCutOff && m_isHeld && !view.horizon.isHeld) {
+        qCWarning(lcGossip, "This node is still cut off, and --cut-off-hold has passed: hosts expire again.");
+    } else if (!isCutOff && m_isCutOff) {
+        qCInfo(lcGossip, "This node is no longer cut off.");
+    }
+    m_isCutOff = isCutOff;
+    m_isHeld = view.horizon.isHeld;
 }
 
 void UnreadableLogger::note(const NetworkAddress &from, EnvelopeError error)

@@ -30,6 +30,7 @@ private:
     void noteClock(const Member &member);
     void noteData(const ClusterView &view, MonotonicMs now);
     void noteLeader(const ClusterView &view);
+    void noteMajority(const ClusterView &view);
     void noteRefused(const GossipNode::Statistics &gossip, MonotonicMs now);
 
     std::map<NodeId, MemberState> m_states;
@@ -37,6 +38,8 @@ private:
     GossipNode::Statistics m_refused; ///< The counts that were logged last.
     MonotonicMs m_logsRefusedAt = 0;
     NodeId m_leader;
+    bool m_isCutOff = false;
+    bool m_isHeld = false;
     std::optional<MonotonicMs> m_warnsOfDataAt; ///< Set while the node lacks the cluster's data.
 };
 

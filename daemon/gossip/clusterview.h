@@ -27,6 +27,7 @@ struct ClusterView {
     MonotonicMs upSince = 0; ///< GossipNode::upSince().
     int majority = 1; ///< GossipNode::majority().
     bool isCutOff = false; ///< GossipNode::isCutOff().
+    ExpiryHorizon horizon{};
 
     /// Returns whether this node is the leader and may act as one.
     [[nodiscard]] bool isLeading() const { return isReady && leader == self; }

@@ -37,6 +37,7 @@ GossipLoop::GossipLoop(GossipSetup setup, std::unique_ptr<UdpTransport> transpor
     , m_startedAt(monotonicMilliseconds())
     , m_id(writer.nodeId())
     , m_hasData(writer.hadData())
+    , m_roster(writer.savedRoster())
     , m_gossip(newNode())
     , m_transport(transport.release())
     , m_seeds(new SeedResolver(this))
@@ -56,6 +57,7 @@ GossipLoop::GossipLoop(GossipSetup setup, std::unique_ptr<UdpTransport> transpor
     connect(m_seeds, &SeedResolver::changed, this, &GossipLoop::useSeeds);
     connect(m_tick, &QTimer::timeout, this, &GossipLoop::tick);
     connect(m_maintenance, &QTimer::timeout, this, &GossipLoop::maintain);
+    m_gossip->setSeeds({}, !m_setup.seeds.isEmpty()); // Also the first view must say whether the node is cut off.
     publish();
 }
 
@@ -89,11 +91,6 @@ void GossipLoop::handOverWhenPossible()
         flush();
         return;
     }
-    if (!isDone)
-        qCWarning(
-            lcGossip,
-            "No other member is known to have the last writes of this node. They are in its data file, and spread when "
-            "it is started again.");
     m_handsOverBy.reset();
     Q_EMIT handedOver();
 }
@@ -112,6 +109,39 @@ void GossipLoop::leave()
     m_transport->close();
     publish();
     Q_EMIT left();
+}
+
+void GossipLoop::finish()
+{
+    saveRoster();
+    if (m_gossip->hasLoneWrites())
+        qCWarning(lcGossip,
+                  "No other member is known to have the last writes of this node. Keep its data file, and start it "
+                  "again where it reaches the cluster: otherwise these writes may be lost.");
+}
+
+void GossipLoop::advanceHorizon()
+{
+    m_gossip->advanceHorizon(monotonicMilliseconds());
+    flush();
+    publish(); // With the responses to earlier probes.
+}
+
+GossipNode::Removal GossipLoop::remove(NodeId member)
+{
+    const GossipNode::Removal removal = m_gossip->remove(member, monotonicMilliseconds());
+    saveRoster();
+    publish();
+    return removal;
+}
+
+void GossipLoop::noteWrites(const Commit &commit)
+{
+    const auto isOwnWrite = [author = m_writer.author()](const Change &change) {
+        return change.after->author == author && change.isVisible() && !isRefresh(change);
+    };
+    if (std::ranges::any_of(commit.changes, isOwnWrite))
+        m_lastWrite.store(monotonicMilliseconds(), std::memory_order_relaxed);
 }
 
 /// Called on the thread that writes. All commits until this thread runs are pushed together.
@@ -165,8 +195,10 @@ std::unique_ptr<GossipNode> GossipLoop::newNode() const
                             .isAdvertised = m_setup.isAdvertised,
                             .version = buildVersion(),
                             .hasData = m_hasData};
-    return std::make_unique<GossipNode>(std::move(identity), m_setup.settings, m_store,
-                                        [] { return QRandomGenerator::global()->generate64(); });
+    auto node = std::make_unique<GossipNode>(std::move(identity), m_setup.settings, m_store,
+                                             [] { return QRandomGenerator::global()->generate64(); });
+    node->restore(m_roster, m_writer.notedTime(), monotonicMilliseconds(), wallMicroseconds());
+    return node;
 }
 
 /// Takes a new id. Another process has the same one, because one data file is a copy of the other, and that process was
@@ -199,7 +231,8 @@ void GossipLoop::tick()
     flush();
     if (m_gossip->takeIdConflict())
         changeId();
-    if (monotonicMilliseconds() >= m_published + viewLifetime || m_gossip->isReady() != view()->isReady)
+    if (monotonicMilliseconds() >= m_published + viewLifetime || m_gossip->isReady() != view()->isReady
+        || m_gossip->isCutOff() != view()->isCutOff)
         publish();
     if (m_handsOverBy)
         handOverWhenPossible();
@@ -285,6 +318,11 @@ void GossipLoop::publish()
     view->upSince = std::min(m_startedAt, m_gossip->upSince());
     view->majority = m_gossip->majority();
     view->isCutOff = m_gossip->isCutOff();
+    view->horizon = m_gossip->expiryHorizon();
+    if (m_setup.isCutOff)
+        m_setup.isCutOff->store(view->isCutOff, std::memory_order_relaxed);
+    if (m_view && m_view->majority != view->majority)
+        saveRoster();
     m_published = now;
     m_logger.note(*view, now);
     const bool isReady = view->isReady;
@@ -308,8 +346,22 @@ void GossipLoop::maintain()
     rememberMembers();
 }
 
+void GossipLoop::saveRoster()
+{
+    if (const MonotonicMs at = m_lastWrite.load(std::memory_order_relaxed); at >= 0)
+        m_gossip->noteWrite(at);
+    Roster roster = m_gossip->roster();
+    // A roster that the disk has refused is saved again.
+    const bool mayBeLost = std::exchange(m_hadStorageError, m_writer.storageError().has_value());
+    if (m_hadStorageError || (roster == m_roster && !mayBeLost))
+        return;
+    m_roster = std::move(roster);
+    m_writer.saveRoster(m_roster);
+}
+
 void GossipLoop::rememberMembers()
 {
+    saveRoster();
     std::vector<NetworkAddress> addresses;
     for (const Member &member : m_gossip->members(monotonicMilliseconds())) {
         if (member.id != m_id && member.address.port != 0 && member.address != m_setup.address)

@@ -25,8 +25,8 @@ namespace nesoi
 
 /// Connects GossipNode to a socket, a clock and the Writer.
 ///
-/// Threads: created on any thread and moved to its own before start(). wantsCommits(), committed() and view() can be
-/// called from any thread.
+/// Threads: created on any thread and moved to its own before start(). wantsCommits(), committed(), noteWrites()
+/// and view() can be called from any thread.
 class GossipLoop : public QObject
 {
     Q_OBJECT
@@ -40,11 +40,15 @@ public:
     /// Waits until a live member has all writes of this node, at most for handOverLimit. Then emits handedOver().
     void handOver();
     void leave(); ///< Nothing is sent afterwards.
+    void finish(); ///< GossipService::finish().
+    void advanceHorizon();
+    [[nodiscard]] GossipNode::Removal remove(NodeId member);
 
     /// Returns whether there are members to send new records to.
     [[nodiscard]] bool wantsCommits() const { return m_wantsCommits.load(std::memory_order_relaxed); }
     /// Sends the records that this node's clients wrote to other members.
     void committed(const Commit &commit);
+    void noteWrites(const Commit &commit); ///< Called for all commits.
 
     [[nodiscard]] std::shared_ptr<const ClusterView> view() const;
 
@@ -70,6 +74,7 @@ private:
 
     void maintain();
     void rememberMembers();
+    void saveRoster();
 
     const GossipSetup m_setup;
     const Store &m_store;
@@ -79,6 +84,7 @@ private:
     const MonotonicMs m_startedAt;
     NodeId m_id;
     bool m_hasData; ///< The data file has the mark.
+    Roster m_roster; ///< As it was saved last.
     std::unique_ptr<GossipNode> m_gossip;
     UdpTransport *m_transport; ///< A child object like the others, so they move to the thread together with this one.
     SeedResolver *m_seeds;
@@ -91,11 +97,13 @@ private:
     std::optional<MonotonicMs> m_handsOverBy; ///< Deadline of handOver() while it is waiting.
     bool m_hasLeft = false;
     bool m_hasBeenReady = false;
+    bool m_hadStorageError = false; ///< At the last saveRoster().
     MonotonicMs m_published = 0;
     quint64 m_format1Datagrams = 0;
     ClusterLogger m_logger;
 
     std::atomic<bool> m_wantsCommits{false};
+    std::atomic<MonotonicMs> m_lastWrite{-1}; ///< Of a client of this node, except for mere heartbeats.
     mutable std::mutex m_mutex; ///< Guards what follows.
     std::vector<RecordPointer> m_committed; ///< To be pushed.
     std::shared_ptr<const ClusterView> m_view;

@@ -48,6 +48,22 @@ void GossipService::leave()
     QMetaObject::invokeMethod(m_loop.get(), &GossipLoop::leave, Qt::QueuedConnection);
 }
 
+void GossipService::finish()
+{
+    QMetaObject::invokeMethod(m_loop.get(), &GossipLoop::finish, Qt::BlockingQueuedConnection);
+}
+
+void GossipService::advanceHorizon()
+{
+    QMetaObject::invokeMethod(m_loop.get(), &GossipLoop::advanceHorizon, Qt::QueuedConnection);
+}
+
+void GossipService::remove(NodeId member, std::function<void(GossipNode::Removal)> done)
+{
+    const auto remove = [loop = m_loop.get(), member, done = std::move(done)] { done(loop->remove(member)); };
+    QMetaObject::invokeMethod(m_loop.get(), remove, Qt::QueuedConnection);
+}
+
 std::shared_ptr<const ClusterView> GossipService::view() const
 {
     return m_loop->view();
@@ -55,6 +71,7 @@ std::shared_ptr<const ClusterView> GossipService::view() const
 
 void GossipService::committed(const Commit &commit)
 {
+    m_loop->noteWrites(commit);
     if (m_loop->wantsCommits())
         m_loop->committed(commit);
 }

@@ -13,6 +13,7 @@
 #include <QThread>
 
 #include <atomic>
+#include <functional>
 #include <memory>
 
 namespace nesoi
@@ -29,6 +30,7 @@ struct GossipSetup {
     NetworkAddress address; ///< Where other nodes reach this node, as far as it knows.
     bool isAdvertised = false; ///< GossipIdentity::isAdvertised.
     QStringList seeds; ///< As in Options.
+    std::atomic<bool> *isCutOff = nullptr; ///< If not null, it follows ClusterView::isCutOff.
 };
 
 /// This node's part in the cluster. It runs on a thread of its own ("gossip"), so HTTP load does not delay heartbeats.
@@ -51,6 +53,13 @@ public:
     /// Tells the other members that this node leaves. Afterwards it sends nothing. Then emits left().
     void leave();
     [[nodiscard]] bool hasLeft() const { return m_hasLeft.load(std::memory_order_acquire); }
+
+    /// Warns if only this node has its last writes. Call it after the last write, before the Writer stops. Blocks.
+    void finish();
+
+    void advanceHorizon(); ///< GossipNode::advanceHorizon().
+    /// GossipNode::remove(). done: called on the thread of the gossip, when view() shows the result.
+    void remove(NodeId member, std::function<void(GossipNode::Removal)> done);
 
     [[nodiscard]] std::shared_ptr<const ClusterView> view() const; ///< Never null.
 

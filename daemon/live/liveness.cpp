@@ -17,6 +17,8 @@ namespace
 
 /// Maximum time between two calls: other members may have become known, and failed deletions are repeated.
 constexpr qint64 checkIntervalUs = 1'000'000;
+constexpr qint64 minHorizonPollUs = 1000;
+constexpr qint64 maxHorizonPollUs = 100'000;
 constexpr size_t reapAtOnce = 1000;
 
 bool concernsHost(const Change &change)
@@ -130,22 +132,34 @@ bool Liveness::isRecovering()
 
 std::optional<std::chrono::microseconds> Liveness::timeToNext()
 {
-    const std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     if (m_index.size() == 0) {
         m_nextCheck = std::numeric_limits<qint64>::max();
         return std::nullopt;
     }
     const qint64 now = steadyNow();
-    const qint64 next = m_index.next(now).value_or(now + checkIntervalUs);
+    qint64 next = m_index.next(std::min(now, m_horizon.untilUs)).value_or(now + checkIntervalUs);
+    const bool waitsForHorizon = next <= now && next > m_horizon.untilUs;
+    if (waitsForHorizon)
+        next = now + std::clamp((now - next) / 2, minHorizonPollUs, maxHorizonPollUs);
+    if (m_horizon.isHeld)
+        next = std::min(next, now + maxHorizonPollUs);
     m_nextCheck = std::clamp(next, std::min(m_recoversAt, now + checkIntervalUs), now + checkIntervalUs);
-    return std::chrono::microseconds(std::max<qint64>(m_nextCheck - now, 0));
+    const std::chrono::microseconds time(std::max<qint64>(m_nextCheck - now, 0));
+    const bool advances = waitsForHorizon && !m_horizon.isHeld && now >= m_recoversAt;
+    lock.unlock();
+    if (advances)
+        m_clocks.advanceHorizon();
+    return time;
 }
 
 std::vector<RecordPointer> Liveness::expire()
 {
     std::unique_lock lock(m_mutex);
-    correctUpSince();
-    std::vector<RecordPointer> expired = m_index.expire(steadyNow());
+    m_horizon = m_clocks.horizon();
+    if (!m_horizon.isHeld) // Members that are cut off, too, have missed the same heartbeats.
+        correctUpSince();
+    std::vector<RecordPointer> expired = m_index.expire(std::min(steadyNow(), m_horizon.untilUs));
     // If a host was just written or dropped, its commit follows.
     std::erase_if(expired, [this](const RecordPointer &record) {
         const bool isCurrent = isCurrentIn(m_store, *record);
@@ -174,7 +188,9 @@ void Liveness::reap()
     std::vector<RecordPointer> due;
     {
         const std::lock_guard lock(m_mutex);
-        due = m_index.toBeReaped(steadyNow());
+        if (m_horizon.isHeld)
+            return;
+        due = m_index.toBeReaped(std::min(steadyNow(), m_horizon.untilUs));
         std::erase_if(due, [this](const RecordPointer &record) {
             const ResourcePath path = record->path();
             const bool isGone = !m_store.find(path);

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "gossip/expiryhorizon.h"
 #include "storage/writer.h"
 #include "store/expiryindex.h"
 #include "store/store.h"
@@ -25,6 +26,8 @@ namespace nesoi
 /// A host cannot refresh itself while no node is up. So one that was alive when the registry went down counts as
 /// refreshed when the first node came up again (Clocks::upSince). Hosts that were dead by then stay dead.
 ///
+/// A host dies only when the ExpiryHorizon has passed the end of its ttl.
+///
 /// Threads: any, after start(). It has no thread and no timer: ChangeFeed calls the functions that change it.
 class Liveness
 {
@@ -36,6 +39,8 @@ public:
         /// Since when the cluster has been up without a break, by the steady clock. May become earlier, as this node
         /// finds other members.
         std::function<qint64()> upSince;
+        std::function<ExpiryHorizon()> horizon = [] { return ExpiryHorizon(); };
+        std::function<void()> advanceHorizon = [] {}; ///< A host waits for the horizon. Must not block.
     };
     /// What happens to dead hosts. Called without a lock of this class.
     struct Reaper {
@@ -50,7 +55,7 @@ public:
     /// other members or from the hosts.
     static constexpr qint64 recoveryUs = 5'000'000;
 
-    /// Reads the hosts in the store. Hosts that are already dead are not reported. notedTime: Writer::notedTime().
+    /// Reads the hosts in the store. Hosts that are already dead are not reported. notedTime: Roster::expiredUntil().
     Liveness(const Store &store, Clocks clocks, Reaper reaper, qint64 notedTime);
 
     /// wake: called by update() if a host is due earlier than timeToNext() has said; must not block.
@@ -87,6 +92,7 @@ private:
     mutable std::mutex m_mutex; ///< Guards what follows.
     ExpiryIndex m_index; ///< By the steady clock.
     qint64 m_upSince; ///< The earliest Clocks::upSince() so far.
+    ExpiryHorizon m_horizon; ///< At the last expire().
     qint64 m_nextCheck = 0; ///< The time that timeToNext() has named.
     qint64 m_recoversAt = 0; ///< Before this time no host is declared dead.
 };

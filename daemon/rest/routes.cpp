@@ -51,6 +51,7 @@ constexpr auto routeTable = [] {
         {Get, "/search", Access::Selection, getSearch},
         {Get, "/cluster", Access::AnyToken, getCluster},
         {Post, "/cluster/leave", Access::Administrator, postLeave},
+        {Delete, "/cluster/members/{id}", Access::Administrator, deleteMember},
         {Post, "/cluster/catch-up", Access::Members, postCatchUp},
         {Post, "/cluster/compare", Access::Members, postComparison, 1024 * 1024},
         {Post, "/cluster/hooks", Access::Members, postHookRequest, large},

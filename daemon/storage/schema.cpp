@@ -91,7 +91,16 @@ CREATE TABLE checkpoint(
     checksum INTEGER NOT NULL) WITHOUT ROWID;
 CREATE TABLE running(period INTEGER PRIMARY KEY, seq INTEGER NOT NULL);
 )";
-constexpr char addedIn11[] = "ALTER TABLE log ADD COLUMN fields BLOB;";
+constexpr char addedIn11[] = R"(ALTER TABLE log ADD COLUMN fields BLOB;
+CREATE TABLE roster(
+    id INTEGER PRIMARY KEY,
+    generation INTEGER NOT NULL,
+    address TEXT NOT NULL,
+    version TEXT NOT NULL,
+    has_left INTEGER NOT NULL,
+    down_ms INTEGER NOT NULL);
+CREATE TABLE standing(past INTEGER NOT NULL, lone_writes INTEGER NOT NULL, held_since INTEGER NOT NULL);
+)";
 
 uLong crc(uLong sum, QByteArrayView bytes)
 {

@@ -8,6 +8,7 @@
 #include "storage/filelock.h"
 #include "storage/history.h"
 #include "storage/migration.h"
+#include "storage/rostertables.h"
 #include "storage/schema.h"
 
 #include <QFile>
@@ -508,6 +509,11 @@ std::optional<StorageError> SqliteLog::saveMemberAddresses(const std::vector<Net
     return d->commit(d->begin() && schema::writeMembers(*d->database, members));
 }
 
+std::optional<StorageError> SqliteLog::saveRoster(const Roster &roster)
+{
+    return d->commit(d->begin() && schema::writeRoster(*d->database, roster));
+}
+
 std::optional<StorageError> SqliteLog::keepCheckpoints(std::span<const Checkpoint> checkpoints, OtherCheckpoints others)
 {
     bool written = d->begin();
@@ -744,6 +750,11 @@ const HistoryBounds &SqliteLog::historyBounds() const
 std::vector<NetworkAddress> SqliteLog::members() const
 {
     return schema::readMembers(*d->database);
+}
+
+Roster SqliteLog::roster() const
+{
+    return schema::readRoster(*d->database);
 }
 
 std::vector<Checkpoint> SqliteLog::checkpoints() const

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "gossip/roster.h"
 #include "hooks/checkpoint.h"
 #include "result.h"
 #include "storage/datafile.h"
@@ -75,6 +76,7 @@ public:
     [[nodiscard]] bool hasData() const; ///< See Settings::joinsCluster.
     [[nodiscard]] const HistoryBounds &historyBounds() const;
     [[nodiscard]] std::vector<NetworkAddress> members() const; ///< Read from the file.
+    [[nodiscard]] Roster roster() const; ///< The same.
     [[nodiscard]] std::vector<Checkpoint> checkpoints() const; ///< The same.
 
     /// Appends records in one transaction with one fsync, and sets their sequence. If there is an error, none of them
@@ -91,6 +93,7 @@ public:
     [[nodiscard]] std::optional<StorageError> mergeHistoryBounds(const HistoryBounds &bounds);
     /// Replaces members().
     [[nodiscard]] std::optional<StorageError> saveMemberAddresses(const std::vector<NetworkAddress> &members);
+    [[nodiscard]] std::optional<StorageError> saveRoster(const Roster &roster);
     enum class OtherCheckpoints : quint8 { Stay, AreDropped };
     [[nodiscard]] std::optional<StorageError> keepCheckpoints(std::span<const Checkpoint> checkpoints,
                                                               OtherCheckpoints others = OtherCheckpoints::Stay);

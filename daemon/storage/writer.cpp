@@ -149,6 +149,7 @@ struct Writer::Private {
     const quint64 generation = log->generation();
     const bool hadData = log->hasData();
     const std::vector<NetworkAddress> members = log->members();
+    const Roster roster = log->roster();
     std::vector<Checkpoint> checkpoints = log->checkpoints();
     qint64 notedTime = log->notedTime();
     bool acceptsTokens = false;
@@ -367,6 +368,16 @@ void Writer::saveMemberAddresses(std::vector<NetworkAddress> members)
 std::vector<NetworkAddress> Writer::savedMemberAddresses() const
 {
     return d->members;
+}
+
+void Writer::saveRoster(Roster roster)
+{
+    d->add([this, roster = std::move(roster)] { return d->log->saveRoster(roster); });
+}
+
+const Roster &Writer::savedRoster() const
+{
+    return d->roster;
 }
 
 void Writer::keepCheckpoints(std::vector<Checkpoint> &&checkpoints, std::function<void(bool isOnDisk)> done)

@@ -114,6 +114,8 @@ public:
     /// Saves the addresses of other members as additional seeds for the next start. Replaces the previous ones.
     void saveMemberAddresses(std::vector<NetworkAddress> members);
     [[nodiscard]] std::vector<NetworkAddress> savedMemberAddresses() const; ///< As they were at the start.
+    void saveRoster(Roster roster);
+    [[nodiscard]] const Roster &savedRoster() const; ///< As it was at the start.
     /// Saves these checkpoints of web-hooks; others stay. The next start removes those of web-hooks that have neither a
     /// record nor a tombstone. done: called once, like that of merge().
     void keepCheckpoints(std::vector<Checkpoint> &&checkpoints, std::function<void(bool isOnDisk)> done = {});

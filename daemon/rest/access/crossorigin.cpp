@@ -34,7 +34,8 @@ HeaderFields CrossOrigin::fields(const QHttpServerRequest &message) const
         answer.addField("Vary", "Origin");
     if (const QByteArray origin = allowed(message); !origin.isEmpty()) {
         answer.addField("Access-Control-Allow-Origin", origin);
-        answer.addField("Access-Control-Expose-Headers", "ETag, Link, Preference-Applied, Nesoi-Format, Nesoi-Warning");
+        answer.addField("Access-Control-Expose-Headers",
+                        "ETag, Link, Preference-Applied, Nesoi-Cut-Off, Nesoi-Format, Nesoi-Warning");
     }
     return answer.fields;
 }

@@ -103,6 +103,28 @@ std::optional<Response> postLeave(const ApiCall &call)
     return Response{.status = 202, .body = toText(QJsonObject{{u"status"_s, u"leaving"_s}})};
 }
 
+std::optional<Response> deleteMember(const ApiCall &call)
+{
+    const QByteArray text = call.target.path.split('/').at(3);
+    const NodeId id{text.toULongLong(nullptr, 16)};
+    const Problem unknown{404, "not-found", "This node knows no member with this id; GET /cluster lists them."};
+    if (id.toHex() != text)
+        return Response::of(unknown);
+    const auto respond = [text, unknown, client = call.client()](GossipNode::Removal removal) {
+        if (removal == GossipNode::Removal::IsUnknown)
+            return Response::of(unknown);
+        if (removal == GossipNode::Removal::IsLive)
+            return Response::of({409, "member-alive",
+                                 "Member " + text
+                                     + " is live, and only dead members can be removed: stop it, and it leaves by "
+                                       "itself. If it has just failed, repeat this in a few seconds."});
+        qCInfo(lcGossip, "%s has removed member %s.", client.constData(), text.constData());
+        return Response{.status = 204};
+    };
+    call.node.gossip.remove(id, call.request.reply().then(respond));
+    return std::nullopt;
+}
+
 std::optional<Response> postCatchUp(const ApiCall &call)
 {
     static std::atomic<MonotonicMs> nextWarning{0}; // At most one a minute, because any host can send this.
@@ -131,7 +153,9 @@ QByteArray toText(const ClusterView &view, const ChangeCounter &changes,
     return toText(QJsonObject{
         {u"backup"_s, toJson(backups)},
         {u"cluster"_s, QString::fromLatin1(view.cluster)},
+        {u"cut_off"_s, view.isCutOff},
         {u"leader"_s, isLed ? QJsonValue(QString::fromLatin1(view.leader.toHex())) : QJsonValue(QJsonValue::Null)},
+        {u"majority"_s, view.majority},
         {u"members"_s, members},
         {u"open"_s, view.isOpen},
         {u"self"_s, self}});

@@ -284,6 +284,14 @@ void addStates(std::span<const Member> members, MetricsText &text)
     }
 }
 
+void addMajority(const ClusterView &view, MetricsText &text)
+{
+    text.single("nesoi_cluster_majority", "gauge", "More than half of the members that have not left.", view.majority);
+    text.single("nesoi_cluster_cut_off", "gauge", "1 if this node sees no majority.", view.isCutOff ? 1 : 0);
+    text.single("nesoi_cluster_expiry_held", "gauge", "1 while no host expires, because this node is or was cut off.",
+                view.horizon.isHeld ? 1 : 0);
+}
+
 QByteArray label(const char *name, NodeId id)
 {
     return name + ("=\"" + id.toHex() + '"');
@@ -314,6 +322,7 @@ void addCluster(const ClusterView &view, MetricsText &text)
     const std::span measured(view.members.data(), std::min(view.members.size(), maxMeasuredMembers));
     addTraffic(view.gossip, text);
     addStates(view.members, text);
+    addMajority(view, text);
     addMembers(measured, text);
     text.single("nesoi_cluster_is_leader", "gauge", "1 while this node is the leader.", view.leader == view.self);
     text.single("nesoi_cluster_has_leader", "gauge", "1 while the members agree on a leader.", view.leader != NodeId());

@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <QtGlobal>
+
+#include <limits>
+
+namespace nesoi
+{
+
+/// Up to when a node would have received the heartbeats of hosts, wherever in the majority they were sent to. Only
+/// hosts whose ttl has ended by then may expire. Later silence may be the fault of the network.
+struct ExpiryHorizon {
+    qint64 untilUs = std::numeric_limits<qint64>::max(); ///< By the steady clock.
+    /// The node is cut off, or has not yet caught up after that. The horizon stands still, and no host is reaped.
+    bool isHeld = false;
+};
+
+} // namespace nesoi

@@ -1,0 +1,299 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Which members count for the majority, and what a node does if it sees none.
+
+#include "gossip/gossipnode_p.h"
+#include "gossip/wirecodec.h"
+#include "store/store.h"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qint64 downTimeSteps = 144; // Per forgetAfterMs. Each step changes the roster, which costs a write.
+constexpr quint64 newcomerHeartbeats = 120;
+constexpr int detectionIntervals = 20; // A node that is cut off knows it after this time.
+constexpr int catchUpIntervals = 10; // The parts of a network do not all come back at the same moment.
+constexpr size_t maxConfirmingProbes = 128;
+constexpr MonotonicMs minConfirmingPause = 100;
+constexpr MonotonicMs pausePerProbe = 5;
+
+bool countsForMajority(const std::unique_ptr<KnownMember> &member)
+{
+    return member->state != MemberState::Left;
+}
+
+RosterEntry rosterEntryOf(const KnownMember &member, MonotonicMs now)
+{
+    return {.id = member.id,
+            .generation = member.generation,
+            .address = member.address,
+            .version = VersionAndLevel{VersionAndLevel::parse(member.details.version).version, member.level}.toText(),
+            .hasLeft = member.state == MemberState::Left,
+            .downMs = member.isLive() ? 0 : std::max<MonotonicMs>(now - member.since, 0)};
+}
+
+} // namespace
+
+// ---- The majority
+
+int GossipNode::majority() const
+{
+    return d->majority();
+}
+
+bool GossipNode::isCutOff() const
+{
+    return d->isCutOff();
+}
+
+int GossipNode::Private::majority() const
+{
+    const auto others = static_cast<int>(std::ranges::count_if(members.all(), countsForMajority));
+    const bool missesSeeds = past != Roster::Past::Named && !areSeedsKnown();
+    return (std::max(others, missesSeeds ? 1 : 0) + 1) / 2 + 1;
+}
+
+bool GossipNode::Private::isCutOff() const
+{
+    return std::ranges::count_if(members.all(), &KnownMember::isLive) + 1 < majority();
+}
+
+// ---- The roster
+
+void GossipNode::restore(const Roster &roster, qint64 notedTime, MonotonicMs now, qint64 wallMicroseconds)
+{
+    d->setTime(now, wallMicroseconds);
+    d->past = roster.past;
+    d->connectedUntil = now;
+    d->expiredUntilAtStart = roster.expiredUntil(notedTime);
+    if (roster.hasLoneWrites)
+        d->lastWrite = now;
+    for (const RosterEntry &entry : roster.members) {
+        KnownMember *member = entry.id == d->self.id ? nullptr : d->members.addDead(entry, now);
+        if (member && entry.hasLeft)
+            d->remove(*member, member->since);
+    }
+}
+
+Roster GossipNode::roster() const
+{
+    Roster roster{.past = d->past, .hasLoneWrites = hasLoneWrites() && (!hasPeers() || d->hasLeft)};
+    if (!d->firstTick)
+        roster.heldSince = d->expiredUntilAtStart;
+    else if (d->isHolding())
+        roster.heldSince = d->hold->horizonClusterUs;
+    const qint64 step = std::max<qint64>(d->settings.forgetAfterMs / downTimeSteps, 1);
+    for (const auto &member : d->members.all()) {
+        if (!member->canBeReached())
+            continue;
+        RosterEntry &entry = roster.members.emplace_back(rosterEntryOf(*member, d->now));
+        entry.downMs -= entry.downMs % step;
+    }
+    return roster;
+}
+
+/// Sends the dead members that another member does not know: digests do not introduce them. A member that this node
+/// has not seen die may be long forgotten by all others, so only newcomers are told of it.
+void GossipNode::Private::tellOfDead(const KnownMember &to, const IdRange &range, std::span<const DigestEntry> known)
+{
+    if (members.lost().empty() || formatFor(to.id) != WireFormat::V3)
+        return;
+    std::vector<NodeId> unknown;
+    for (const NodeId id : members.lost()) {
+        const KnownMember &dead = *members.find(id);
+        // Nodes do not forget at the same moment.
+        const bool isSoonForgotten = now - dead.since > settings.forgetAfterMs - settings.forgetAfterMs / 24;
+        if (range.contains(id) && !std::ranges::binary_search(known, id, {}, &DigestEntry::id) && !isSoonForgotten
+            && (dead.wasSeenDying || to.heartbeat < newcomerHeartbeats))
+            unknown.push_back(id);
+    }
+    if (unknown.empty())
+        return;
+    Message message{.header = header(MessageKind::Push, WireFormat::V3)};
+    shuffle(unknown); // The rest follows in later rounds.
+    const auto room = static_cast<size_t>((settings.mtu - encodedSize(message.header) - 2) / maxDeadMemberSize);
+    unknown.resize(std::min(unknown.size(), room));
+    for (const NodeId id : unknown)
+        message.dead.push_back(rosterEntryOf(*members.find(id), now));
+    send(to.address, encode(message, cluster));
+}
+
+// ---- Removing members
+
+GossipNode::Removal GossipNode::remove(NodeId id, MonotonicMs now)
+{
+    d->setTime(now);
+    KnownMember *member = d->members.find(id);
+    if (id == d->self.id || (member && member->isLive()))
+        return Removal::IsLive;
+    if (!member)
+        return Removal::IsUnknown;
+    if (member->state == MemberState::Dead) {
+        d->remove(*member, now);
+        d->detailsToPush[id] = d->self.id;
+    }
+    return Removal::Done;
+}
+
+/// Publishes in the name of a dead member that it has left, which all versions understand and pass on. If it still
+/// runs, it takes these details for those of another process, and continues with a higher generation.
+void GossipNode::Private::remove(KnownMember &member, MonotonicMs since)
+{
+    const MemberDetails details{.id = member.id,
+                                .generation = member.generation,
+                                .revision = DigestEntry::endOfNumbers / 2,
+                                .address = member.canBeReached() ? member.address : self.address,
+                                .priority = member.details.priority,
+                                .startedAtMs = static_cast<quint64>(wallUs / 1000),
+                                .left = true,
+                                .version = rosterEntryOf(member, now).version};
+    members.updateDetails(details, since);
+}
+
+/// Removes dead members at whose address a node with a new data file runs. That node counts instead, so the majority
+/// is no smaller than before. Other nodes may only have exchanged their addresses.
+void GossipNode::Private::removeReplaced()
+{
+    if (self.level == 0 || members.lost().empty()
+        || std::exchange(replacedRevision, members.revision()) == members.revision())
+        return;
+    std::set<NetworkAddress> taken;
+    if (self.generation == 1)
+        taken.insert(self.address);
+    for (const NodeId id : members.peers()) {
+        if (const KnownMember &peer = *members.find(id); peer.generation == 1)
+            taken.insert(peer.address);
+    }
+    for (const NodeId id : std::vector(members.lost())) {
+        if (KnownMember &dead = *members.find(id); taken.contains(dead.address)) {
+            remove(dead, now);
+            detailsToPush[id] = self.id;
+        }
+    }
+}
+
+// ---- Holding back the expiry of hosts
+
+ExpiryHorizon GossipNode::expiryHorizon() const
+{
+    const auto until = [](MonotonicMs time) { return time * 1000 + 999; };
+    if (d->settings.holdMs == 0)
+        return {};
+    if (!d->firstTick)
+        return {.untilUs = 0, .isHeld = true};
+    if (d->hold)
+        return d->isHolding() ? ExpiryHorizon{.untilUs = until(d->hold->horizon), .isHeld = true} : ExpiryHorizon();
+    if (d->majority() == 1)
+        return {};
+    return {.untilUs = until(d->horizon())};
+}
+
+void GossipNode::advanceHorizon(MonotonicMs now)
+{
+    if (d->hasLeft || now < d->nextConfirming)
+        return;
+    d->setTime(now);
+    const std::vector<NodeId> peers = d->randomPeers(maxConfirmingProbes);
+    for (const NodeId peer : peers)
+        d->send(d->members.find(peer)->address, encode({.header = d->header(MessageKind::Syn)}, d->cluster));
+    d->nextConfirming = now + std::max<MonotonicMs>(minConfirmingPause, std::ssize(peers) * pausePerProbe);
+}
+
+/// Returns the latest time after which this node is known to have been part of a majority. Heartbeats that come
+/// through other members do not show that, because they go round in a minority for some time.
+MonotonicMs GossipNode::Private::horizon() const
+{
+    std::vector<MonotonicMs> heard;
+    for (const auto &member : members.all()) {
+        if (countsForMajority(member))
+            heard.push_back(member->heardAt);
+    }
+    const int needed = majority() - 1;
+    if (needed == 0 || needed > std::ssize(heard))
+        return *connectedUntil;
+    const auto last = heard.begin() + needed - 1;
+    std::ranges::nth_element(heard, last, std::greater());
+    return std::max(*last, *connectedUntil);
+}
+
+bool GossipNode::Private::isHolding() const
+{
+    return hold && now - hold->since < settings.holdMs;
+}
+
+void GossipNode::Private::updateHold()
+{
+    if (past == Roster::Past::Unnamed && now - *firstTick >= settings.forgetAfterMs)
+        past = Roster::Past::Named; // The members of that time count as forgotten.
+    connectedUntil = connectedUntil.value_or(now);
+    if (isCutOff()) {
+        if (!hold) {
+            const MonotonicMs until = horizon();
+            hold = {.since = now, .horizon = until, .horizonClusterUs = expiredUntilAtStart};
+            if (now != *firstTick || expiredUntilAtStart == 0)
+                hold->horizonClusterUs = wallUs + clusterOffsetUs() - (now - until) * 1000;
+        }
+        hold->lastCutOff = now;
+        hold->heartbeat = heartbeat;
+        hold->hasCompared = false;
+        hold->hasServed = hold->hasServed || isReady || hold->since != *firstTick;
+        return;
+    }
+    if (isHolding() && !hasCaughtUp())
+        return;
+    hold.reset();
+    // If only other members reach the majority, no probe is answered. Then it suffices that no cut was detected.
+    const qint64 doubt
+        = majority() == 1 ? 0 : std::min<qint64>(detectionIntervals * settings.intervalMs, settings.holdMs);
+    connectedUntil = std::max(*connectedUntil, now - doubt);
+}
+
+/// Returns whether this node has the heartbeats that went to the members that it sees again.
+bool GossipNode::Private::hasCaughtUp() const
+{
+    if (hold->hasServed && now - hold->lastCutOff < catchUpIntervals * settings.intervalMs)
+        return false;
+    return hold->hasCompared || std::ranges::none_of(members.all(), [this](const auto &member) {
+               return member->isLive() && member->liveSince >= hold->lastCutOff;
+           });
+}
+
+/// Members that were cut off together with this node do not count.
+void GossipNode::Private::noteCaughtUp(quint64 heartbeatThen, NodeId peer)
+{
+    const KnownMember *member = members.find(peer);
+    if (hold && member && member->liveSince >= hold->lastCutOff && heartbeatThen >= hold->heartbeat)
+        hold->hasCompared = true;
+}
+
+// ---- Writes that only this node has
+
+void GossipNode::noteWrite(MonotonicMs at)
+{
+    d->lastWrite = std::max(d->lastWrite.value_or(at), at);
+}
+
+bool GossipNode::hasLoneWrites() const
+{
+    return d->past != Roster::Past::Alone && d->lastWrite
+        && *d->lastWrite >= (d->store.needsFormat3(d->period) ? d->sharedUntil : d->sharedFormat2Until);
+}
+
+/// Records that another member has all that this node had at a time, as far as the format carries it.
+void GossipNode::Private::noteShared(MonotonicMs until, WireFormat format)
+{
+    sharedFormat2Until = std::max(sharedFormat2Until, until);
+    if (format == WireFormat::V3)
+        sharedUntil = std::max(sharedUntil, until);
+}
+
+} // namespace nesoi
