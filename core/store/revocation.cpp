@@ -7,6 +7,7 @@
 #include "store/store.h"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <optional>
 
@@ -21,13 +22,14 @@ QByteArrayView secretHashOf(const Record &record)
     return record.pathKind() == ResourceKind::Token ? secretHashIn(record.body()) : QByteArrayView();
 }
 
-/// Returns the next version of a token, which has no secret. It loses against all later writes of clients.
+/// Returns a token without its secret. It has the next possible version, so it wins against no other write.
 RecordPointer withoutSecret(const Record &token)
 {
-    // The token's own author may use the next time for another write.
-    const NodeId author{std::max<quint64>(token.author.value + 1, 1)};
-    return RecordPointer(Record::create(token.path(), {token.time.ticks + 1}, author, Record::Kind::Value,
-                                        withRevokedSecret(token.body()), {}, "nesoi", token.changedAt));
+    const bool isLastAuthor = token.author.value == std::numeric_limits<quint64>::max();
+    const RecordVersion next = isLastAuthor ? RecordVersion{{token.time.ticks + 1}, {1}}
+                                            : RecordVersion{token.time, {token.author.value + 1}};
+    return RecordPointer(Record::create(token.path(), next.time, next.author, Record::Kind::Value,
+                                        withRevokedSecret(token.body()), {}, "nesoi", token.replaces));
 }
 
 /// The state of one call of deriveRevocations().

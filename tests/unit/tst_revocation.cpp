@@ -1,0 +1,260 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "resource/canonicaljson.h"
+#include "resource/document.h"
+#include "resource/token.h"
+#include "store/batch.h"
+#include "store/revocation.h"
+
+#include <QTest>
+
+#include <algorithm>
+#include <limits>
+#include <numeric>
+#include <utility>
+#include <vector>
+
+namespace tst_revocation
+{
+
+using namespace nesoi;
+
+namespace
+{
+
+using Records = std::vector<RecordPointer>;
+
+ResourcePath tokenPath()
+{
+    return *ResourcePath::parse("/tokens/t");
+}
+
+Document documentWith(const QByteArray &secret)
+{
+    return *parseDocument(tokenPath(), R"({"name": "t", "allow": {}})", {}, {.newSecret = secret});
+}
+
+/// secret: empty for a deletion.
+RecordPointer version(quint64 time, const QByteArray &secret, quint64 replaces = 0)
+{
+    return RecordPointer(
+        Record::create(tokenPath(), {time}, {time}, secret.isEmpty() ? Record::Kind::Tombstone : Record::Kind::Value,
+                       secret.isEmpty() ? QByteArray() : documentWith(secret).text, {}, {}, {replaces}));
+}
+
+/// A Store that is written like that of a node.
+struct Node {
+    /// Returns the derived records.
+    Records merge(const Records &records)
+    {
+        Batch batch = begin();
+        for (const RecordPointer &record : records)
+            batch.add(record);
+        commit(batch);
+        return batch.derived();
+    }
+    WriteOutcome write(WriteRequest request)
+    {
+        Batch batch = begin();
+        WriteOutcome outcome = batch.decide(request);
+        commit(batch);
+        return outcome;
+    }
+    [[nodiscard]] bool accepts(const QByteArray &secret) const
+    {
+        const RecordPointer token = store.find(tokenPath());
+        return token && parseToken(token->body())->hash == hashOf(secret);
+    }
+
+    Batch begin()
+    {
+        return Batch(
+            {.store = store, .clock = clock, .now = 1, .author = {7}, .maxStorage = maxStorage, .acceptsTokens = true});
+    }
+    void commit(Batch &batch)
+    {
+        batch.addRevocations();
+        for (Record *record : batch.records())
+            store.apply(RecordPointer(record));
+    }
+
+    Store store;
+    HybridClock clock;
+    qint64 maxStorage = std::numeric_limits<qint64>::max();
+};
+
+/// Returns in how many orders of arrival the secret is valid in the end, one by one or in one batch.
+int ordersThatAccept(const Records &versions, const QByteArray &secret)
+{
+    int count = 0;
+    std::vector<size_t> order(versions.size());
+    std::iota(order.begin(), order.end(), 0);
+    for (bool hasNext = true; hasNext; hasNext = std::ranges::next_permutation(order).found) {
+        Node oneByOne;
+        Records all;
+        for (const size_t index : order)
+            oneByOne.merge({all.emplace_back(versions[index])});
+        Node atOnce;
+        atOnce.merge(all);
+        count += int(oneByOne.accepts(secret) || atOnce.accepts(secret));
+    }
+    return count;
+}
+
+} // namespace
+
+class TestRevocation : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void anEditDoesNotUndoADeletionInAnyOrder()
+    {
+        QCOMPARE(ordersThatAccept({version(10, "old"), version(20, {}, 10), version(30, "old", 10)}, "old"), 0);
+        QCOMPARE(ordersThatAccept({version(20, {}, 10), version(30, "old", 10)}, "old"), 0);
+    }
+
+    void aLateDeletionRevokesASecretThatWasEditedTwice()
+    {
+        Node node;
+        for (const RecordPointer &each : {version(10, "old"), version(30, "old", 10), version(40, "old", 30)})
+            QVERIFY(node.merge({each}).empty());
+        node.merge({version(20, {}, 10)});
+        QVERIFY(!node.accepts("old"));
+    }
+
+    void aRotationRevokesTheOldSecretEvenIfItsDeletionIsNeverSeen()
+    {
+        Node node;
+        node.merge({version(10, "old")});
+        node.merge({version(21, "new", 20)});
+        QVERIFY(node.accepts("new"));
+        node.merge({version(30, "old", 10)});
+        QVERIFY(!node.accepts("old"));
+    }
+
+    void aNewSecretSurvivesOlderVersionsInAnyOrder()
+    {
+        const Records versions{version(10, "old"), version(20, {}, 10), version(25, {}, 10), version(27, "old", 10),
+                               version(30, "new", 20)};
+        QCOMPARE(ordersThatAccept(versions, "new"), 120);
+    }
+
+    void aLosingEditWithARevokedSecretLeavesTheNewOneValid()
+    {
+        Node node;
+        for (const RecordPointer &each :
+             {version(10, "old"), version(20, {}, 10), version(30, "new", 20), version(50, "new", 30)})
+            node.merge({each});
+        QVERIFY(node.merge({version(40, "old", 10)}).empty());
+        QVERIFY(node.accepts("new"));
+    }
+
+    void aRevokedTokenLosesAgainstTheVeryNextWrite()
+    {
+        const RecordPointer created(
+            Record::create(tokenPath(), {31}, {1}, Record::Kind::Value, documentWith("new").text));
+        QCOMPARE(ordersThatAccept({version(20, {}, 10), version(30, "old", 10), created}, "new"), 6);
+    }
+
+    void theLoserOfTwoCreationsNeverReturns()
+    {
+        QCOMPARE(ordersThatAccept({version(10, "first"), version(20, "second")}, "second"), 2);
+        Node node;
+        node.merge({version(20, "second")});
+        node.merge({version(10, "first")});
+        node.merge({version(30, {}, 20)});
+        node.merge({version(40, "first", 10)});
+        QVERIFY(!node.accepts("first"));
+    }
+
+    void aRevocationAloneEndsASecretBeforeOrAfterItsToken()
+    {
+        const RecordPointer token = version(30, "old", 10);
+        QCOMPARE(ordersThatAccept({token, revocationOf(*token, *version(20, {}, 10))}, "old"), 0);
+    }
+
+    void anOverwrittenRevocationStillCounts()
+    {
+        const RecordPointer token = version(30, "old");
+        const ResourcePath path = revocationOf(*token, *token)->path();
+        const RecordPointer overwritten(Record::create(path, {40}, {1}, Record::Kind::Value, "{}\n"));
+        QCOMPARE(ordersThatAccept({token, overwritten}, "old"), 0);
+    }
+
+    void nodesDeriveTheSameRecordsOnlyOnce()
+    {
+        const Records versions{version(10, "old"), version(20, {}, 10), version(30, "old", 10)};
+        Node first;
+        Node second;
+        for (size_t i = 0; i < versions.size(); ++i) {
+            first.merge({versions[i]});
+            second.merge({versions[versions.size() - 1 - i]});
+        }
+        QVERIFY(first.store.fingerprint(0) == second.store.fingerprint(0));
+        QVERIFY(first.merge(versions).empty());
+    }
+
+    void aRevokedTokenSaysSoAndGetsANewSecretFromAPut()
+    {
+        Node node;
+        node.merge({version(10, "old"), version(20, {}, 10), version(30, "old", 10)});
+        const QByteArray shown = node.store.find(tokenPath())->shownBody();
+        QCOMPARE(topLevelMember(shown, "revoked").toByteArray(), "true");
+        QVERIFY(parseToken(shown)->isRevoked);
+
+        const WriteOutcome outcome
+            = node.write({.document = *parseDocument(tokenPath(), shown, {}, {.newSecret = "new"})});
+        QCOMPARE(outcome.newSecret, "new");
+        QVERIFY(!outcome.created && node.accepts("new"));
+        QVERIFY(!outcome.record->shownBody().contains("revoked"));
+        QVERIFY(node.write({.document = documentWith("unused")}).newSecret.isEmpty());
+        QVERIFY(node.accepts("new"));
+    }
+
+    void aFullStorageDoesNotPreventARevocation()
+    {
+        Node node;
+        const RecordPointer token = node.write({.document = documentWith("old")}).record;
+        node.maxStorage = 1;
+        QVERIFY(!node.write({.operation = WriteRequest::Operation::Delete, .document = {tokenPath(), {}}}).problem);
+        QVERIFY(isSecretRevoked(node.store, *token));
+        QCOMPARE(node.store.size().tombstones, 1);
+        QCOMPARE(node.store.size().revocations, 1);
+    }
+
+    void onlyTokensWithASecretHaveARevocation()
+    {
+        const RecordPointer deletion = version(20, {}, 10);
+        QVERIFY(!revocationOf(*deletion, *deletion));
+        for (const auto &[path, body] : {std::pair<QByteArray, QByteArray>("/app/t", documentWith("old").text),
+                                         {"/tokens/anonymous", "{\n  \"allow\": {}\n}\n"},
+                                         {"/tokens/t", "{\n  \"_sha256\": \"" + QByteArray(64, '/') + "\"\n}\n"},
+                                         {"/tokens/t", "{\n  \"_sha256\": \""}}) {
+            const RecordPointer record(Record::create(*ResourcePath::parse(path), {1}, {1}, Record::Kind::Value, body));
+            QVERIFY2(!revocationOf(*record, *deletion), body);
+        }
+    }
+
+    void aRevocationReachesOldMembersAndStaysButClientsCannotNameIt()
+    {
+        const RecordPointer revocation = revocationOf(*version(10, "old"), *version(20, {}, 10));
+        const ResourcePath path = revocation->path();
+        QCOMPARE(path.text(), "/tokens/_revoked." + hashOf("old").toHex());
+        QVERIFY(carries(WireFormat::V2, *revocation));
+        QCOMPARE(TombstoneGrace().oldFrom(*revocation), TombstoneGrace().oldFrom(*version(20, {})));
+        QVERIFY(!Store().apply(revocation).isVisible());
+        QCOMPARE(ResourcePath::fromRecordText(path.text())->kind(), ResourceKind::Revocation);
+        QVERIFY(!ResourcePath::fromKnownRecordText(path.text()));
+        QCOMPARE(ResourcePath::parse(path.text() + '/').error().type, "bad-name");
+        QCOMPARE(ResourcePath::tokens().member(path.name()).error().type, "bad-name");
+        QCOMPARE(ResourcePath::parse("/tokens/_revoked.old")->kind(), ResourceKind::Token);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestRevocation)
+
+} // namespace tst_revocation
+
+#include "tst_revocation.moc"
