@@ -19,6 +19,8 @@ foreach(scenario
     a_node_that_leaves_has_left_for_all
     a_node_with_a_copied_data_file_takes_another_id
     a_restored_backup_loses_nothing
+    an_edit_in_a_partition_does_not_bring_a_secret_back
+    clients_can_neither_see_nor_undo_a_revocation
     a_key_is_rotated_under_load
     nodes_with_other_keys_exchange_nothing
     recorded_and_altered_messages_change_nothing

@@ -1,0 +1,154 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Tokens that are deleted on one node and changed on another one."""
+
+import hashlib
+import json
+import socket
+import subprocess
+import tempfile
+from collections.abc import Iterable
+from pathlib import Path
+
+from network import inside
+from node import LOOPBACK, PORT, Node, ask_from
+from patience import PATIENCE, eventually
+from scenario import Scenario
+
+
+def put_token(node: Node, name: str) -> str | None:
+    """Returns the secret, if the node has issued one."""
+    return json.loads(node.put(f"/tokens/{name}", {"name": name, "allow": {"/": "read"}})).get("token")
+
+
+def accepts(node: Node, secret: str) -> bool:
+    status = ask_from(node.host, LOOPBACK, "GET", "/app", token=secret).status
+    assert status in (200, 401), f"{node} responds with {status}."
+    return status == 200
+
+
+def await_valid(nodes: Iterable[Node], secret: str) -> None:
+    eventually("all nodes accept the secret", lambda: all(accepts(node, secret) for node in nodes))
+
+
+def await_revoked(nodes: Iterable[Node], name: str) -> None:
+    eventually(f"all nodes show that {name} is revoked",
+               lambda: all(json.loads(node.get("/tokens")).get(name, {}).get("revoked") for node in nodes))
+
+
+def revocation_path(secret: str) -> str:
+    return "/tokens/_revoked." + hashlib.sha256(secret.encode()).hexdigest()
+
+
+def _send(node: Node, secret: str, target: str, *fields: str) -> socket.socket:
+    with inside(node.host.namespace):
+        client = socket.create_connection((LOOPBACK, PORT), timeout=PATIENCE)
+    lines = [f"GET {target} HTTP/1.1", "Host: node", f"Authorization: Bearer {secret}", "Connection: close", *fields]
+    client.sendall("\r\n".join([*lines, "", ""]).encode())
+    return client
+
+
+def _read_until(client: socket.socket, text: bytes | None = None) -> bytes:
+    """Without a text, reads until the node closes the connection."""
+    received = b""
+    while (text is None or text not in received) and (part := client.recv(65536)):
+        received += part
+    return received
+
+
+class Revocations(Scenario):
+    def setUp(self) -> None:
+        self._folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        subprocess.run([self.program, "--new-cluster-key", self._folder / "key"], check=True)
+        self._settings = {"NESOI_CLUSTER_KEY_FILE": str(self._folder / "key"), "NESOI_GOSSIP_INTERVAL": "100"}
+
+    def test_an_edit_in_a_partition_does_not_bring_a_secret_back(self):
+        with self.cluster(3, self._settings) as cluster:
+            a, b, c = nodes = cluster.nodes
+            old = {name: put_token(a, name) for name in ("deleted", "rotated", "untouched")}
+            for secret in old.values():
+                await_valid(nodes, secret)
+
+            cluster.split([a, b], [c])
+            a.delete("/tokens/deleted")
+            a.delete("/tokens/rotated")
+            put_token(a, "rotated")
+            first = put_token(a, "twice")
+            cluster.await_rounds(2)
+            second = put_token(c, "twice")
+            for name in old:
+                self.assertIsNone(put_token(c, name))
+            tag = c.ask("GET", "/app").fields["ETag"]
+            stream = self.enterContext(_send(c, old["deleted"], "/events"))
+            poll = self.enterContext(_send(c, old["rotated"], "/app", f"If-None-Match: {tag}", "Prefer: wait=300"))
+            events = self.enterContext(_send(c, c.token, "/events"))
+            eventually("the clients wait",
+                       lambda: c.metric("nesoi_event_streams") == 2 and c.metric("nesoi_waiting_reads") == 1)
+
+            cluster.split(nodes)
+            await_revoked(nodes, "deleted")
+            await_revoked(nodes, "rotated")
+            await_valid(nodes, second)
+            self.assertIn(b" 200 ", _read_until(stream))
+            self.assertIn(b"token-changed", _read_until(poll))
+            self.assertEqual(len({node.ask("GET", "/tokens").fields["ETag"] for node in nodes}), 1)
+            self.assertIn("The token rotated has no valid secret", a.log())
+
+            new = put_token(b, "rotated")
+            await_valid(nodes, new)
+            b.put("/app/last", {"name": "last", "config": 1})
+            self.assertNotIn(b"_revoked", _read_until(events, b"/app/last"))
+            self.assertEqual(c.stop(), 0)
+            c.start(self._settings)
+            for node in nodes:
+                self.assertEqual([accepts(node, secret) for secret in (*old.values(), first, second, new)],
+                                 [False, False, True, False, True, True])
+
+    def test_clients_can_neither_see_nor_undo_a_revocation(self):
+        with self.cluster(1, self._settings) as cluster:
+            [node] = cluster.nodes
+            secret = put_token(node, "t")
+            before = self._back_up(node)
+            node.delete("/tokens/t")
+            after = self._back_up(node)
+
+            path = revocation_path(secret)
+            document = {"name": path.removeprefix("/tokens/"), "allow": {}}
+            for method, target, body in (("GET", path, None), ("DELETE", path, None),
+                                         ("PUT", path, document),
+                                         ("POST", "/import", {"nesoi_export": 1, "resources": {path: document}})):
+                self.assertEqual(node.ask(method, target, body).status, 400, f"{method} {target}")
+            self.assertIsNone(node.get(path + "/history"))
+            for target in "/tokens", "/history", "/export", "/search?q=revoked":
+                self.assertNotIn(b"_revoked", node.get(target), target)
+            for kind, count in ("token", 0), ("tombstone", 1):
+                self.assertEqual(node.metric(f'nesoi_store_resources{{kind="{kind}"}}'), count)
+
+            self.assertEqual(self._restore(node, before), {"/tokens/t": "revoked"})
+            undone = json.loads(node.put("/tokens/t", node.get("/tokens/t/history/previous")))["token"]
+            self.assertEqual([accepts(node, secret), accepts(node, undone)], [False, True])
+
+            # All disks are lost, and a member that was cut off has edited the token.
+            self._replace(node, before)
+            put_token(node, "t")
+            self.assertTrue(accepts(node, secret))
+            self._restore(node, after)
+            self.assertFalse(accepts(node, secret))
+
+    def _back_up(self, node: Node) -> Path:
+        copy = self._folder / f"{len(list(self._folder.iterdir()))}.db"
+        self.assertEqual(node.stop(), 0)
+        node.copy_data_file(copy)
+        node.start(self._settings)
+        return copy
+
+    def _replace(self, node: Node, data_file: Path) -> None:
+        self.assertEqual(node.stop(), 0)
+        node.replace_data_file(data_file)
+        node.start(self._settings)
+
+    def _restore(self, node: Node, backup: Path) -> dict[str, str]:
+        answer = node.ask("POST", "/restore?prune=true", backup.read_bytes())
+        self.assertEqual(answer.status, 200, answer.body)
+        return json.loads(answer.body)
