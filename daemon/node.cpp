@@ -13,6 +13,7 @@
 #include "gossip/gossipservice.h"
 #include "gossip/hostaddress.h"
 #include "gossip/udptransport.h"
+#include "gossip/writeservice.h"
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
 #include "http/httpworker.h"
@@ -189,6 +190,8 @@ Node::~Node()
         d->writer->stop(); // Destroyed after the workers and the gossip, which use it.
     if (d->expiry)
         d->expiry->stop(); // It also wakes the workers.
+    if (d->gossip)
+        d->gossip->writes().forgetListeners();
     d->workers.clear();
 }
 
@@ -400,6 +403,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .publicUrl = options.publicUrl,
                                                         .leaveFrom = options.leaveFrom,
                                                         .leave = std::move(leave),
+                                                        .copies = options.copies,
                                                         .changes = &changes,
                                                         .backups = backups.get(),
                                                         .dns = dns.get()});

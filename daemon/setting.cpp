@@ -111,6 +111,19 @@ Setting::Value number(qint64 minimum, qint64 maximum, Access access, int unit = 
             [=](const Options &options) { return QString::number(access(options) / unit); }};
 }
 
+Setting::Value copiesValue()
+{
+    return {u"majority, or a whole number from 1 to %1"_s.arg(Copies::max),
+            [](Options &options, const QString &text) {
+                const std::optional<Copies> given = Copies::parse(text.toUtf8());
+                options.copies = given.value_or(Copies());
+                return given.has_value();
+            },
+            [](const Options &options) {
+                return options.copies.count > 0 ? QString::number(options.copies.count) : u"majority"_s;
+            }};
+}
+
 /// Kept as milliseconds.
 template <typename Access>
 Setting::Value seconds(int minimum, int maximum, Access access)
@@ -404,6 +417,8 @@ const std::vector<Setting> &settings()
         {"Cluster"_L1, "priority"_L1, "N"_L1,
          u"The live node with the highest priority becomes the leader; -1000: never."_s,
          number(-1000, 1000, of(&Options::priority))},
+        {"Cluster"_L1, "copies"_L1, "N"_L1,
+         u"Number of disks that must have a write without ?copies, or majority. Not for heartbeats."_s, copiesValue()},
         {"Cluster"_L1, "gossip-interval"_L1, "MS"_L1, u"Milliseconds between two rounds of gossip."_s,
          number(50, 60'000, of(&Options::gossipIntervalMs))},
         {"Cluster"_L1, "gossip-mtu"_L1, "BYTES"_L1, u"Maximum size of a gossip datagram."_s,

@@ -122,9 +122,12 @@ public:
                                                                MonotonicMs now);
     void written(bool isOnDisk, MonotonicMs now);
 
+    /// Asks some members to compare at once. Member::holdsUntil shows when they have done it.
+    void askToCompare(MonotonicMs now);
+
     // ---- Stopping
 
-    /// Asks some members to compare at once. Call it repeatedly once the node no longer accepts writes of clients.
+    /// Like askToCompare(). Call it repeatedly once the node no longer accepts writes of clients.
     void handOver(MonotonicMs now);
     /// Returns whether a live member has all that this node had at the first handOver(), or no other member is alive.
     /// A member of level 0 counts only if format 2 carries all of that.

@@ -337,8 +337,13 @@ void GossipNode::Private::updateReadiness()
 
 void GossipNode::handOver(MonotonicMs now)
 {
-    d->setTime(now);
     d->handsOverSince = d->handsOverSince.value_or(now);
+    askToCompare(now);
+}
+
+void GossipNode::askToCompare(MonotonicMs now)
+{
+    d->setTime(now);
     std::vector<NodeId> targets = d->pushTargets(d->self.id);
     if (d->store.needsFormat3(d->period))
         targets = d->withFormat3Targets(std::move(targets), d->self.id);

@@ -7,6 +7,8 @@
 #include "store/expiryindex.h"
 #include "store/revocation.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -70,13 +72,47 @@ Record::Kind tombstoneOf(const Record &deleted)
     return life.ttl && life.reap ? Record::Kind::ShortLivedTombstone : Record::Kind::Tombstone;
 }
 
-} // namespace
-
+/// Returns whether the request writes the same content that the current record of a host has.
 bool repeatsHost(const WriteRequest &request, const RecordPointer &current)
 {
     const Document &document = request.document;
     return request.operation == WriteRequest::Operation::Put && document.path.kind() == ResourcePath::Kind::Host
         && current && saySame(document, current->body());
+}
+
+} // namespace
+
+void sendReplies(std::vector<WriteReply> &&replies)
+{
+    std::vector<std::pair<WriteListener *, std::vector<WriteOutcome>>> groups; // As many as HTTP workers: few.
+    for (WriteReply &reply : replies) {
+        auto group = std::find_if(groups.begin(), groups.end(),
+                                  [&](const auto &candidate) { return candidate.first == reply.listener; });
+        if (group == groups.end())
+            group = groups.insert(groups.end(), {reply.listener, {}});
+        group->second.push_back(std::move(reply.outcome));
+    }
+    for (auto &[listener, outcomes] : groups) {
+        if (listener)
+            listener->written(std::move(outcomes));
+    }
+}
+
+bool onlyRefreshes(const WriteRequest &request, const Store &store)
+{
+    const bool isHost = request.document.path.kind() == ResourcePath::Kind::Host;
+    const RecordPointer current = isHost ? store.find(request.document.path) : RecordPointer();
+    return repeatsHost(request, current) && lifetimeOf(current->body()).ttl;
+}
+
+std::vector<RecordPointer> recordsOf(const WriteOutcome &outcome)
+{
+    if (!outcome.record)
+        return {};
+    const bool deletes = outcome.record->isTombstone() && outcome.replaced;
+    if (const RecordPointer revocation = deletes ? revocationOf(*outcome.replaced, *outcome.record) : RecordPointer())
+        return {outcome.record, revocation};
+    return {outcome.record};
 }
 
 Batch::Batch(const Context &context)
@@ -98,10 +134,11 @@ void Batch::add(const RecordPointer &record)
         ++m_stale;
 }
 
-void Batch::addDraft(const RecordPointer &record)
+void Batch::addDraft(const WriteOutcome &draft)
 {
     ++m_writes;
-    appendIfNewer(record);
+    for (const RecordPointer &record : recordsOf(draft))
+        appendIfNewer(record);
 }
 
 bool Batch::appendIfNewer(const RecordPointer &record)
@@ -141,11 +178,13 @@ void Batch::fail(const Problem &problem)
 WriteOutcome Batch::decide(WriteRequest &request)
 {
     WriteOutcome outcome = check(request);
+    outcome.decidedBy = request.decidedBy;
     if (outcome.problem) {
         ++m_refused;
         return outcome;
     }
     ++m_writes;
+    outcome.copies = std::min(request.copies, 1);
     m_growth += growthBy(request, outcome.replaced);
     outcome.record = append(makeRecord(request, outcome.replaced));
     return outcome;

@@ -22,8 +22,14 @@ struct WriteReply {
     WriteOutcome outcome;
 };
 
-/// Returns whether the request writes the same content that the current record of a host has.
-[[nodiscard]] bool repeatsHost(const WriteRequest &request, const RecordPointer &current);
+/// Calls each listener once, with all its outcomes.
+void sendReplies(std::vector<WriteReply> &&replies);
+
+/// Returns whether the request only refreshes a host with a ttl.
+[[nodiscard]] bool onlyRefreshes(const WriteRequest &request, const Store &store);
+
+/// Returns what a disk needs to have a write: its record, and with the deletion of a token also the revocation.
+[[nodiscard]] std::vector<RecordPointer> recordsOf(const WriteOutcome &outcome);
 
 /// Writes that go to disk in one transaction. Each of them sees those before it.
 class Batch
@@ -50,8 +56,8 @@ public:
     [[nodiscard]] WriteOutcome decide(WriteRequest &request);
     /// Like decide(), but only makes the record, and adds nothing. No other write gets its version.
     [[nodiscard]] WriteOutcome draft(WriteRequest &request);
-    /// Adds the record of an earlier draft() if it is newer than the local one.
-    void addDraft(const RecordPointer &record);
+    /// Adds the records of an earlier draft() that are newer than the local ones.
+    void addDraft(const WriteOutcome &draft);
 
     /// Adds the records that follow from the versions of tokens in the batch, also from outdated ones
     /// (deriveRevocations()). Call it last. others: further versions, such as those in the data file.

@@ -18,6 +18,9 @@ namespace nesoi
 
 class WriteListener;
 
+/// Who has checked the condition of a write.
+enum class DecidedBy : quint8 { None, Leader, Node };
+
 /// A write that a client requests.
 struct WriteRequest {
     enum class Operation : quint8 {
@@ -43,10 +46,11 @@ struct WriteRequest {
         std::function<Result<Document, Problem>(const RecordPointer &base)> derive;
     };
     std::shared_ptr<const Derivation> derivation{}; ///< Null if the client has sent the whole document.
-};
 
-/// Who has checked the condition of a write.
-enum class DecidedBy : quint8 { None, Leader, Node };
+    int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
+    bool isHeartbeat = false; ///< onlyRefreshes()
+    DecidedBy decidedBy = DecidedBy::None; ///< For the outcome of Batch::decide().
+};
 
 /// The outcome of a write.
 struct WriteOutcome {

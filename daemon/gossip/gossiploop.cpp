@@ -45,6 +45,7 @@ GossipLoop::GossipLoop(GossipSetup setup, std::unique_ptr<UdpTransport> transpor
     , m_maintenance(new QTimer(this))
     , m_client(new CompareClient(clusterHash(m_setup.settings.cluster), m_setup.security, this))
     , m_format1(new Format1Detector(this))
+    , m_writes(newWriteService())
     , m_knownAddresses(writer.savedMemberAddresses())
 {
     m_transport->setParent(this);
@@ -53,6 +54,7 @@ GossipLoop::GossipLoop(GossipSetup setup, std::unique_ptr<UdpTransport> transpor
         ++m_format1Datagrams;
         m_format1->report(from);
     });
+    connect(m_transport, &UdpTransport::paused, m_writes, &WriteService::flush);
     connect(m_transport, &UdpTransport::paused, this, &GossipLoop::flush);
     connect(m_seeds, &SeedResolver::changed, this, &GossipLoop::useSeeds);
     connect(m_tick, &QTimer::timeout, this, &GossipLoop::tick);
@@ -82,7 +84,7 @@ void GossipLoop::handOver()
 
 void GossipLoop::handOverWhenPossible()
 {
-    const bool isWritten = m_writer.statistics().queued == 0;
+    const bool isWritten = m_writes->isIdle() && m_writer.statistics().queued == 0;
     pushCommitted();
     const bool isDone = isWritten && m_gossip->isHandedOver();
     if (!isDone && monotonicMilliseconds() < *m_handsOverBy) {
@@ -93,6 +95,12 @@ void GossipLoop::handOverWhenPossible()
     }
     m_handsOverBy.reset();
     Q_EMIT handedOver();
+}
+
+void GossipLoop::askToCompare()
+{
+    m_gossip->askToCompare(monotonicMilliseconds());
+    flush();
 }
 
 void GossipLoop::leave()
@@ -201,6 +209,21 @@ std::unique_ptr<GossipNode> GossipLoop::newNode() const
     return node;
 }
 
+WriteService *GossipLoop::newWriteService()
+{
+    const auto send = [this](const OutgoingDatagram &datagram) {
+        if (!m_hasLeft)
+            m_transport->send(datagram);
+    };
+    const auto push = [this](std::span<const RecordPointer> records) {
+        m_gossip->push(records, monotonicMilliseconds());
+        flush();
+    };
+    return new WriteService(
+        {.settings = m_setup.settings, .security = m_setup.security, .writer = m_writer, .send = send, .push = push},
+        this);
+}
+
 /// Takes a new id. Another process has the same one, because one data file is a copy of the other, and that process was
 /// started first.
 void GossipLoop::changeId()
@@ -231,8 +254,8 @@ void GossipLoop::tick()
     flush();
     if (m_gossip->takeIdConflict())
         changeId();
-    if (monotonicMilliseconds() >= m_published + viewLifetime || m_gossip->isReady() != view()->isReady
-        || m_gossip->isCutOff() != view()->isCutOff)
+    if (monotonicMilliseconds() >= m_published + viewLifetime || m_gossip->leader() != view()->leader
+        || m_gossip->isReady() != view()->isReady || m_gossip->isCutOff() != view()->isCutOff)
         publish();
     if (m_handsOverBy)
         handOverWhenPossible();
@@ -245,7 +268,10 @@ void GossipLoop::setClusterClock()
 
 void GossipLoop::receive(const NetworkAddress &from, const QByteArray &datagram)
 {
-    m_gossip->receive(from, datagram, monotonicMilliseconds(), wallMicroseconds());
+    if (isWriteMessage(datagram))
+        m_writes->receive(from, datagram);
+    else
+        m_gossip->receive(from, datagram, monotonicMilliseconds(), wallMicroseconds());
 }
 
 void GossipLoop::flush()
@@ -323,6 +349,12 @@ void GossipLoop::publish()
         m_setup.isCutOff->store(view->isCutOff, std::memory_order_relaxed);
     if (m_view && m_view->majority != view->majority)
         saveRoster();
+    m_writes->setRoster(WriteRoster::of({.members = view->members,
+                                         .self = m_id,
+                                         .leader = view->leader,
+                                         .majority = view->majority,
+                                         .isCutOff = view->isCutOff,
+                                         .isReady = view->isReady}));
     m_published = now;
     m_logger.note(*view, now);
     const bool isReady = view->isReady;

@@ -11,6 +11,7 @@
 #include "gossip/gossipservice.h"
 #include "gossip/seedresolver.h"
 #include "gossip/udptransport.h"
+#include "gossip/writeservice.h"
 
 #include <QObject>
 #include <QTimer>
@@ -39,6 +40,7 @@ public:
     void start();
     /// Waits until a live member has all writes of this node, at most for handOverLimit. Then emits handedOver().
     void handOver();
+    void askToCompare();
     void leave(); ///< Nothing is sent afterwards.
     void finish(); ///< GossipService::finish().
     void advanceHorizon();
@@ -51,6 +53,7 @@ public:
     void noteWrites(const Commit &commit); ///< Called for all commits.
 
     [[nodiscard]] std::shared_ptr<const ClusterView> view() const;
+    [[nodiscard]] WriteService &writes() const { return *m_writes; }
 
 Q_SIGNALS:
     void ready(); ///< ClusterView::isReady is true for the first time.
@@ -59,6 +62,7 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] std::unique_ptr<GossipNode> newNode() const;
+    [[nodiscard]] WriteService *newWriteService();
     void useSeeds();
 
     void tick();
@@ -92,6 +96,7 @@ private:
     QTimer *m_maintenance;
     CompareClient *m_client;
     Format1Detector *m_format1;
+    WriteService *m_writes;
 
     KnownAddresses m_knownAddresses;
     std::optional<MonotonicMs> m_handsOverBy; ///< Deadline of handOver() while it is waiting.

@@ -69,6 +69,16 @@ std::shared_ptr<const ClusterView> GossipService::view() const
     return m_loop->view();
 }
 
+WriteService &GossipService::writes() const
+{
+    return m_loop->writes();
+}
+
+void GossipService::askToCompare()
+{
+    QMetaObject::invokeMethod(m_loop.get(), &GossipLoop::askToCompare, Qt::QueuedConnection);
+}
+
 void GossipService::committed(const Commit &commit)
 {
     m_loop->noteWrites(commit);

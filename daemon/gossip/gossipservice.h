@@ -22,6 +22,7 @@ namespace nesoi
 class GossipLoop;
 class PeerSecurity;
 class UdpTransport;
+class WriteService;
 
 /// Settings of a node for its part in the cluster.
 struct GossipSetup {
@@ -62,6 +63,8 @@ public:
     void remove(NodeId member, std::function<void(GossipNode::Removal)> done);
 
     [[nodiscard]] std::shared_ptr<const ClusterView> view() const; ///< Never null.
+    [[nodiscard]] WriteService &writes() const;
+    void askToCompare(); ///< GossipNode::askToCompare().
 
     void committed(const Commit &commit) override;
 

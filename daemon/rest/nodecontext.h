@@ -4,6 +4,7 @@
 #pragma once
 
 #include "gossip/changecounter.h"
+#include "gossip/writeroster.h"
 #include "http/httpmetrics.h"
 #include "http/httpworker.h"
 #include "live/eventbuffer.h"
@@ -75,6 +76,7 @@ struct NodeContext {
     const QByteArray &publicUrl; ///< Options::publicUrl.
     const QList<Network> &leaveFrom; ///< Options::leaveFrom.
     std::function<void()> leave; ///< Makes the node stop as after SIGTERM. Returns at once.
+    Copies copies{}; ///< Options::copies.
     const ChangeCounter *changes = nullptr;
     const BackupService *backups = nullptr; ///< Null without --backup-dir.
     const DnsServer *dns = nullptr; ///< Null without --dns-port.

@@ -3,6 +3,7 @@
 
 #include "rest/routes.h"
 
+#include "gossip/writecodec.h"
 #include "rest/handlers/clusterhandler.h"
 
 #include <QRegularExpression>
@@ -56,6 +57,7 @@ constexpr auto routeTable = [] {
         {Post, "/cluster/compare", Access::Members, postComparison, 1024 * 1024},
         {Post, "/cluster/hooks", Access::Members, postHookRequest, large},
         {Post, "/cluster/history", Access::Members, postHistoryRequest, large},
+        {Post, "/cluster/writes", Access::Members, postWriteRequest, maxWriteMessageBytes},
         {Get, "/discovery/prometheus", Access::SomeHosts, getPrometheusTargets},
         {Get, "/events", Access::Selection, getEvents},
         {Get, "/livez", Access::EverybodyWithoutTls, getLiveness},

@@ -6,7 +6,6 @@
 #include "logging.h"
 #include "storage/diskhealth.h"
 #include "storage/logmaintenance.h"
-#include "store/expiryindex.h"
 
 #include <pthread.h>
 
@@ -72,14 +71,6 @@ struct Work {
     [[nodiscard]] bool isEmpty() const { return requests.empty() && merges.empty() && calls.empty(); }
 };
 
-/// Returns whether the request only refreshes a host with a ttl.
-bool onlyRefreshes(const WriteRequest &request, const Store &store)
-{
-    const bool isHost = request.document.path.kind() == ResourcePath::Kind::Host;
-    const RecordPointer current = isHost ? store.find(request.document.path) : RecordPointer();
-    return repeatsHost(request, current) && lifetimeOf(current->body()).ttl;
-}
-
 /// Returns all tokens, also deleted ones.
 std::vector<RecordPointer> tokensIn(const Store &store)
 {
@@ -97,22 +88,6 @@ qint64 bytesOf(std::span<const WriteRequest> requests)
     for (const WriteRequest &request : requests)
         bytes += request.document.text.size();
     return bytes;
-}
-
-void sendReplies(std::vector<WriteReply> &&replies)
-{
-    std::vector<std::pair<WriteListener *, std::vector<WriteOutcome>>> groups; // As many as HTTP workers: few.
-    for (WriteReply &reply : replies) {
-        auto group = std::find_if(groups.begin(), groups.end(),
-                                  [&](const auto &candidate) { return candidate.first == reply.listener; });
-        if (group == groups.end())
-            group = groups.insert(groups.end(), {reply.listener, {}});
-        group->second.push_back(std::move(reply.outcome));
-    }
-    for (auto &[listener, outcomes] : groups) {
-        if (listener)
-            listener->written(std::move(outcomes));
-    }
 }
 
 } // namespace

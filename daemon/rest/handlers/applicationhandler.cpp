@@ -63,7 +63,7 @@ std::optional<Response> putFile(const ApiCall &call)
     auto write = prepareWrite(call, WriteRequest::Operation::Put, derive(current));
     if (write)
         write->derivation = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{current, derive});
-    return submitWrite(call.node.writer, std::move(write), call.request.isAlone);
+    return submitWrite(call.node, std::move(write), call.request.isAlone);
 }
 
 } // namespace nesoi

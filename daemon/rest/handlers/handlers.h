@@ -78,6 +78,7 @@ std::optional<Response> getHistory(const ApiCall &call);
 std::optional<Response> postComparison(const ApiCall &call);
 std::optional<Response> postHookRequest(const ApiCall &call);
 std::optional<Response> postHistoryRequest(const ApiCall &call);
+std::optional<Response> postWriteRequest(const ApiCall &call);
 // statushandler.cpp
 std::optional<Response> getIndex(const ApiCall &call);
 std::optional<Response> getOpenApi(const ApiCall &call);

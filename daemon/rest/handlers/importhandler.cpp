@@ -166,8 +166,8 @@ std::optional<Response> postImport(const ApiCall &call)
     // Other unknown parameters are ignored, as in all releases. With these, a client expects less to be written.
     for (const auto &[name, value] : call.target.query) {
         if (name == "path" || (name.toLower().startsWith("dry") && name != "dry_run"))
-            return Response::of(
-                {400, "bad-query", "An import takes the whole file, and its only parameter is ?dry_run."});
+            return Response::of({400, "bad-query",
+                                 "An import takes the whole file, and its only parameters are ?dry_run and ?copies."});
     }
     return call.worker.transfers.begin(call, [&node = call.node, access = call.access](Spool &file, Pass &pass) {
         return Import(node, access, pass).read(file);

@@ -8,6 +8,7 @@
 #include "discovery/dnsserver.h"
 #include "gossip/clusterlogger.h"
 #include "gossip/gossipservice.h"
+#include "gossip/writeservice.h"
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
 #include "rest/routes.h"
@@ -107,11 +108,17 @@ void addConnections(const NodeContext &node, MetricsText &text)
 void addStorage(const NodeContext &node, MetricsText &text)
 {
     const Writer::Statistics writer = node.writer.statistics();
+    const WriteService::Statistics writes = node.gossip.writes().statistics();
     text.single("nesoi_writes_total", "counter", "Writes committed.", double(writer.writes));
     text.single("nesoi_writes_refused_total", "counter", "Writes refused by a condition, absence or conflict.",
-                double(writer.refused));
+                double(writer.refused + writes.refused));
     text.single("nesoi_writes_failed_total", "counter", "Writes that failed because of the disk.",
                 double(writer.failed));
+    text.single("nesoi_writes_too_few_copies_total", "counter", "Writes that too few disks have confirmed in time.",
+                double(writes.tooFewCopies));
+    text.family("nesoi_conditional_writes_total", "counter", "Conditional writes, by who has checked the condition.");
+    text.sample(double(writes.decidedByLeader), "decided_by=\"leader\"");
+    text.sample(double(writes.decidedByNode), "decided_by=\"node\"");
     text.single("nesoi_writes_queued", "gauge", "Writes that wait for the Writer.", double(writer.queued));
     text.single("nesoi_log_fsyncs_total", "counter", "Transactions of the data file, each one fsync.",
                 double(writer.log.transactions));

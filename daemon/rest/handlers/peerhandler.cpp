@@ -6,6 +6,7 @@
 #include "gossip/compareserver.h"
 #include "gossip/gossipservice.h"
 #include "gossip/hostaddress.h"
+#include "gossip/writeservice.h"
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
 #include "rest/handlers/handlers.h"
@@ -76,6 +77,11 @@ std::optional<Response> postHookRequest(const ApiCall &call)
 std::optional<Response> postHistoryRequest(const ApiCall &call)
 {
     return passTo(call.node.history, call, "bad-history-request");
+}
+
+std::optional<Response> postWriteRequest(const ApiCall &call)
+{
+    return passTo(call.node.gossip.writes(), call, "bad-write-request");
 }
 
 } // namespace nesoi

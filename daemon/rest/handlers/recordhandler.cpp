@@ -5,11 +5,13 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "gossip/writeservice.h"
 #include "history/historyservice.h"
 #include "hooks/checkpoint.h"
 #include "hooks/endpointpolicy.h"
 #include "resource/application.h"
 #include "resource/hookregistration.h"
+#include "rest/copies.h"
 
 #include <QRandomGenerator>
 #include <QStringBuilder>
@@ -66,7 +68,7 @@ QByteArray asUtf8(QByteArrayView body)
 std::optional<Response> writeDocument(const ApiCall &call, WriteRequest::Operation operation,
                                       Result<Document, Problem> &&document)
 {
-    return submitWrite(call.node.writer, prepareWrite(call, operation, std::move(document)), call.request.isAlone);
+    return submitWrite(call.node, prepareWrite(call, operation, std::move(document)), call.request.isAlone);
 }
 
 /// Submits a write if its text is one of the resource's versions, and otherwise responds with a Problem.
@@ -76,13 +78,28 @@ std::optional<Response> submitIfKnown(const ApiCall &call, const WriteRequest &w
     const ResourcePath &path = write.document.path;
     const quint64 hash = textHashOf(path, write.document.text);
     if (const RecordPointer current = call.node.store.find(path); current && textHashOf(path, current->body()) == hash)
-        return submitWrite(call.node.writer, write, false);
-    const auto decide = [&writer = call.node.writer, write, hash, otherwise](const HistoryService::Found &page) {
+        return submitWrite(call.node, write, false);
+    const auto decide = [&node = call.node, write, hash, otherwise](const HistoryService::Found &page) {
         const bool isKnown = page && std::ranges::count(page->versions, hash, &Version::textHash) > 0;
-        return isKnown ? submitWrite(writer, write, false) : Response::refusal(page ? otherwise : page.error());
+        return isKnown ? submitWrite(node, write, false) : Response::refusal(page ? otherwise : page.error());
     };
     call.node.history.find({.paths = {path.text()}, .limit = maxSearchedVersions}, call.request.reply().then(decide));
     return std::nullopt;
+}
+
+Response resultOf(const WriteOutcome &outcome)
+{
+    if (outcome.problem)
+        return Response::refusal(*outcome.problem);
+    if (outcome.record->isTombstone())
+        return {.status = 204};
+    const Record &record = *outcome.record;
+    Response response{.status = outcome.created ? 201 : 200,
+                      .body = record.shownBody(outcome.newSecret),
+                      .entityTag = entityTag(record)};
+    if (outcome.created)
+        response.addField("Location", record.path().text());
+    return response;
 }
 
 } // namespace
@@ -192,35 +209,36 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
         return conditions.error();
     if (document->path.kind() == Kind::Hook)
         conditions->keepFirstParts();
-    return WriteRequest{.operation = operation,
-                        .document = *std::move(document),
-                        .precondition = *std::move(conditions),
-                        .listener = &call.worker.writes,
-                        .token = call.request.token,
-                        .client = call.client()};
+    WriteRequest write{.operation = operation,
+                       .document = *std::move(document),
+                       .precondition = *std::move(conditions),
+                       .listener = &call.worker.writes,
+                       .token = call.request.token,
+                       .client = call.client()};
+    write.isHeartbeat = onlyRefreshes(write, call.node.store);
+    const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat);
+    if (!copies)
+        return copies.error();
+    write.copies = *copies;
+    return write;
 }
 
-std::optional<Response> submitWrite(Writer &writer, Result<WriteRequest, Problem> &&write, bool isAlone)
+std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest, Problem> &&write, bool isAlone)
 {
     if (!write)
-        return Response::of(write.error());
-    const auto outcome
-        = writer.submit(*std::move(write), isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued);
+        return Response::refusal(write.error());
+    const auto outcome = node.gossip.writes().submit(
+        *std::move(write), isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued);
     return outcome ? std::optional(responseTo(*outcome)) : std::nullopt;
 }
 
 Response responseTo(const WriteOutcome &outcome)
 {
-    if (outcome.problem)
-        return Response::refusal(*outcome.problem);
-    if (outcome.record->isTombstone())
-        return {.status = 204};
-    const Record &record = *outcome.record;
-    Response response{.status = outcome.created ? 201 : 200,
-                      .body = record.shownBody(outcome.newSecret),
-                      .entityTag = entityTag(record)};
-    if (outcome.created)
-        response.addField("Location", record.path().text());
+    Response response = resultOf(outcome);
+    if (outcome.decidedBy != DecidedBy::None)
+        response.addField("Nesoi-Decided-By", outcome.decidedBy == DecidedBy::Leader ? "leader" : "node");
+    if (outcome.copies > 0)
+        response.addField("Nesoi-Copies", QByteArray::number(outcome.copies));
     return response;
 }
 

@@ -22,11 +22,12 @@ namespace nesoi
 [[nodiscard]] Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath &path,
                                                   QByteArrayView body, const DocumentLimits &limits);
 
-/// Returns the write of a document with the conditions of the request.
+/// Returns the write of a document with the conditions and the copies of the request.
 [[nodiscard]] Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
                                                          Result<Document, Problem> &&document);
-/// Submits a write to the Writer. Returns nothing if WorkerContext::writes responds. isAlone: Request::isAlone.
-[[nodiscard]] std::optional<Response> submitWrite(Writer &writer, Result<WriteRequest, Problem> &&write, bool isAlone);
+/// Submits a write. Returns nothing if WorkerContext::writes responds. isAlone: Request::isAlone.
+[[nodiscard]] std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest, Problem> &&write,
+                                                  bool isAlone);
 [[nodiscard]] Response responseTo(const WriteOutcome &outcome);
 
 [[nodiscard]] Response notFound(const ResourcePath &path);

@@ -238,10 +238,12 @@ std::optional<Problem> Restore::handleOthers()
 std::optional<Response> postRestore(const ApiCall &call)
 {
     const auto isKnown = [](const auto &parameter) {
-        return parameter.first == "path" || parameter.first == "dry_run" || parameter.first == "prune";
+        return parameter.first == "path" || parameter.first == "dry_run" || parameter.first == "prune"
+            || parameter.first == "copies";
     };
     if (!std::ranges::all_of(call.target.query, isKnown)) // A misspelt one would write more than the client expects.
-        return Response::of({400, "bad-query", "A restore has only the parameters ?path, ?dry_run and ?prune."});
+        return Response::of(
+            {400, "bad-query", "A restore has only the parameters ?path, ?dry_run, ?prune and ?copies."});
     const auto filter = EventFilter::of(call.target);
     const auto prunes = call.target.flag("prune");
     if (!filter || !prunes)

@@ -18,6 +18,7 @@ namespace nesoi
 struct TransferReport {
     std::shared_ptr<Spool> changes; ///< One line for each resource: its path, a space, and a word such as "created".
     QByteArray warning{};
+    int copies = 0; ///< WriteOutcome::copies.
 };
 
 /// Returns whether two stored texts of a resource differ only in what nodes have added.

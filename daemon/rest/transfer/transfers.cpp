@@ -5,6 +5,7 @@
 
 #include "http/requestbody.h"
 #include "resource/canonicaljson.h"
+#include "rest/copies.h"
 
 #include <QElapsedTimer>
 
@@ -35,8 +36,9 @@ constexpr int progressIntervalMs = 500;
 class ChangesSource : public BodySource
 {
 public:
-    ChangesSource(std::shared_ptr<Spool> changes, bool isLines)
-        : m_changes(std::move(changes))
+    ChangesSource(const TransferReport &report, bool isLines)
+        : m_changes(report.changes)
+        , m_copies(report.copies)
         , m_isLines(isLines)
     {
     }
@@ -60,12 +62,14 @@ public:
         }
         if (m_position < m_changes->size())
             return State::More;
-        part += m_isLines ? "{\"status\":200}\n" : m_isFirst ? "{}\n" : "\n}\n";
+        const QByteArray copies = m_copies > 0 ? R"(,"copies":)" + QByteArray::number(m_copies) : QByteArray();
+        part += m_isLines ? R"({"status":200)" + copies + "}\n" : m_isFirst ? "{}\n" : "\n}\n";
         return State::Complete;
     }
 
 private:
     const std::shared_ptr<Spool> m_changes;
+    const int m_copies;
     const bool m_isLines;
     qint64 m_position = 0;
     QByteArray m_rest; ///< The beginning of a line.
@@ -98,7 +102,7 @@ public:
         }
         if (!result->warning.isEmpty())
             part += R"({"warning":)" + jsonString(result->warning) + "}\n";
-        m_changes = std::make_unique<ChangesSource>(result->changes, true);
+        m_changes = std::make_unique<ChangesSource>(*result, true);
         return State::More;
     }
 
@@ -111,10 +115,11 @@ Response reportResponse(const Result<TransferReport, Problem> &result)
 {
     if (!result)
         return Response::refusal(result.error());
-    Response response{.source
-                      = [changes = result->changes] { return std::make_unique<ChangesSource>(changes, false); }};
+    Response response{.source = [report = *result] { return std::make_unique<ChangesSource>(report, false); }};
     if (!result->warning.isEmpty())
         response.addField("Nesoi-Warning", result->warning);
+    if (result->copies > 0)
+        response.addField("Nesoi-Copies", QByteArray::number(result->copies));
     return response;
 }
 
@@ -123,6 +128,7 @@ struct TransferRequest {
     Upload upload;
     QByteArray client;
     bool isDryRun = false;
+    int copies = 0; ///< WriteRequest::copies.
     bool wantsProgress = false;
     Pass::Read read;
     Reply reply;
@@ -159,6 +165,13 @@ void runTransfer(const NodeContext &node, TransferRequest &request, Transfer &tr
     auto result = problem
         ? *problem
         : Pass::run(node, request.client, request.isDryRun, *request.upload.bytes, request.read, progress);
+    if (result && request.copies > 0) {
+        const auto goOn = [&transfer] { return !transfer.isCancelled; };
+        if (const auto copies = awaitCopiesOfAll(node, request.copies, request.upload.bytes->size(), goOn))
+            result->copies = *copies;
+        else
+            result = copies.error();
+    }
     request.upload = {}; // The file is gone when the client gets the response.
     if (!request.wantsProgress)
         return request.reply.then(reportResponse)(std::move(result));
@@ -196,6 +209,9 @@ std::optional<Response> Transfers::begin(const ApiCall &call, Pass::Read read)
     const auto isDryRun = call.target.flag("dry_run");
     if (!isDryRun)
         return Response::of(isDryRun.error());
+    const auto copies = *isDryRun ? 0 : requiredCopies(m_node, call.target, false);
+    if (!copies)
+        return Response::refusal(copies.error());
     std::erase_if(m_transfers, [](const auto &entry) { return entry.second.expired(); });
     if (m_transfers.size() >= maxTransfers)
         return Response::refusal({503, "overloaded", "Too many imports and restores are running: try again later."});
@@ -206,7 +222,7 @@ std::optional<Response> Transfers::begin(const ApiCall &call, Pass::Read read)
             return Response::refusal(*problem);
     }
     const bool wantsProgress = call.request.field("Accept").value_or(QByteArray()).contains(jsonLines);
-    TransferRequest request{std::move(upload), call.client(),   *isDryRun,
+    TransferRequest request{std::move(upload), call.client(),   *isDryRun,           *copies,
                             wantsProgress,     std::move(read), call.request.reply()};
     const auto transfer = std::make_shared<Transfer>();
     m_transfers.emplace(call.request.token, transfer);

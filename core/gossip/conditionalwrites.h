@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "gossip/writecaller.h"
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+
+namespace nesoi
+{
+
+/// Lets the leader decide the conditions of this node's clients (docs/replication.md#conditions).
+///
+/// The node drafts the record and sends it to the leader, with the version that it replaces. If the leader has a later
+/// one, the node checks the condition again with that. If the condition fails here, the node only asks for a later one.
+///
+/// Invariants:
+///  1. The writes of one path take turns. So they see each other, also when the node decides alone.
+///  2. A draft goes to one process only, and only its answer can refuse the write. Without an answer it may be stored
+///     there, so the node stores it, too.
+class ConditionalWrites
+{
+public:
+    /// holder: the leader, if it has stored the write.
+    using Decided = std::function<void(WriteOutcome &&outcome, const std::optional<WritePeer> &holder)>;
+
+    ConditionalWrites(const WriteEnvironment &environment, WriteCaller &caller);
+
+    void add(WriteRequest &&request, Decided decided);
+    void tick();
+
+    /// Returns how many writes were refused without reaching Batch::decide(), which counts the others.
+    [[nodiscard]] quint64 refused() const { return m_refused; }
+
+private:
+    struct Write;
+    using WritePointer = std::shared_ptr<Write>;
+    struct Queue {
+        std::deque<WritePointer> writes;
+        std::optional<MonotonicMs> waitsSince; ///< For a leader or its answer, without a break.
+    };
+
+    void advance(const QByteArray &path);
+    void endTurn(const Write &write);
+    [[nodiscard]] bool hasWaitedEnough(const Queue &queue, const Write &write) const;
+    void draft(const WritePointer &write);
+    void ask(const WritePointer &write);
+    void receive(const WritePointer &write, const RecordPointer &later);
+    void giveUp(const WritePointer &write);
+    void refuse(const WritePointer &write, Problem problem, DecidedBy decidedBy);
+    void storeDraft(const WritePointer &write, DecidedBy decidedBy);
+    void decideHere(const WritePointer &write, DecidedBy decidedBy);
+
+    const WriteEnvironment &m_environment;
+    WriteCaller &m_caller;
+    std::map<QByteArray, Queue> m_queues; ///< By path. None is empty.
+    quint64 m_refused = 0;
+};
+
+} // namespace nesoi

@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "gossip/conditionalwrites.h"
+#include "gossip/writecaller.h"
+#include "gossip/writeresponder.h"
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Handles the writes that need other members, because they have a condition or wait for copies, and the calls of
+/// other members for theirs. Free of I/O like GossipNode, so the simulator runs the same code.
+///
+/// Threads: one.
+class WriteCoordinator
+{
+public:
+    /// A write with copies ends after this time, whatever disks and members do.
+    static constexpr MonotonicMs copiesPatience = 4500;
+
+    explicit WriteCoordinator(WriteEnvironment environment);
+    Q_DISABLE_COPY_MOVE(WriteCoordinator)
+
+    using Finished = std::function<void(WriteOutcome &&outcome)>;
+    /// Stores a client's write on as many disks as WriteRequest::copies says. finished: called once.
+    void write(WriteRequest &&request, Finished finished);
+    /// Call it about every 10 ms unless isIdle().
+    void tick();
+    [[nodiscard]] bool isIdle() const { return m_writes.empty(); }
+
+    /// datagram: one for which isWriteMessage() is true.
+    void receive(const NetworkAddress &from, QByteArrayView datagram);
+    /// Handles the request of another member. respond: called once; with nothing if the request is not valid.
+    void respond(QByteArrayView request, const std::function<void(const std::optional<QByteArray> &)> &respond);
+    /// Takes the response to an OutgoingWriteRequest; it is empty if none has arrived.
+    void receiveResponse(quint64 number, QByteArrayView response);
+
+    struct Outgoing {
+        std::vector<OutgoingDatagram> datagrams;
+        std::vector<OutgoingWriteRequest> requests;
+    };
+    [[nodiscard]] Outgoing takeOutgoing();
+
+    [[nodiscard]] quint64 refused() const { return m_conditional.refused(); }
+
+private:
+    struct Write {
+        Finished finished;
+        quint64 token = 0;
+        int required = 0; ///< WriteRequest::copies.
+        qint64 bytes = 0;
+        MonotonicMs begun = 0;
+        std::optional<WriteOutcome> outcome{}; ///< From the moment at which this node's disk has it.
+        std::vector<WritePeer> holders{}; ///< Other members that have it.
+        std::map<WritePeer, quint64> calls{};
+        MonotonicMs askMoreAt = 0;
+
+        [[nodiscard]] int copies() const { return outcome ? static_cast<int>(holders.size()) + 1 : 0; }
+    };
+
+    void storeHere(quint64 id, WriteRequest &&request);
+    void stored(quint64 id, WriteOutcome &&outcome, const std::optional<WritePeer> &holder);
+    void askForCopies(quint64 id, Write &write);
+    void addHolder(quint64 id, const WritePeer &peer);
+    void finish(quint64 id, WriteOutcome outcome);
+
+    const WriteEnvironment m_environment;
+    WriteCaller m_caller{m_environment};
+    WriteResponder m_responder{m_environment};
+    ConditionalWrites m_conditional{m_environment, m_caller};
+    quint64 m_lastId = 0;
+    std::map<quint64, Write> m_writes;
+    qint64 m_bytes = 0; ///< Of these writes.
+    std::map<NetworkAddress, std::vector<QByteArray>> m_answers; ///< Encoded, to be sent.
+};
+
+} // namespace nesoi

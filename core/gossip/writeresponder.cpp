@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "gossip/writeresponder.h"
+
+#include <memory>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr MonotonicMs verdictLifetime = 60'000;
+constexpr size_t maxVerdicts = 250'000; // Still many seconds at the highest rate. Callers give up after one.
+constexpr size_t maxCallsInProgress = 16'384;
+constexpr qint64 maxCallBytesInProgress = 128 * 1024 * 1024;
+
+struct CallInProgress {
+    WriteCall call;
+    RecordPointer later{};
+    std::vector<RecordPointer> added{};
+    bool isHeld = true;
+
+    void applyTo(Batch &batch)
+    {
+        const RecordPointer current = call.condition ? batch.current(call.condition->path) : RecordPointer();
+        if (current && current->version() > call.condition->replaced) {
+            later = current;
+            return;
+        }
+        for (const RecordPointer &record : call.records) {
+            const RecordPointer before = batch.current(record->path());
+            batch.add(record);
+            const RecordPointer after = batch.current(record->path());
+            if (after != before)
+                added.push_back(record);
+            isHeld = isHeld && after && after->version() >= record->version();
+        }
+    }
+};
+
+} // namespace
+
+WriteResponder::WriteResponder(const WriteEnvironment &environment)
+    : m_environment(environment)
+{
+}
+
+void WriteResponder::receive(const WritePeer &addressee, WriteCall &&call, Respond respond)
+{
+    const WritePeer &self = m_environment.roster().self;
+    const quint64 number = call.number;
+    if (addressee.id != self.id || addressee.startedAtMs != self.startedAtMs)
+        return respond(std::nullopt);
+    if (hasAccepted(number))
+        return respond(WriteAnswer{.number = number});
+    if (m_inProgress.size() >= maxCallsInProgress || m_bytesInProgress >= maxCallBytesInProgress
+        || !m_inProgress.insert(number).second)
+        return respond(std::nullopt);
+
+    qint64 bytes = 0;
+    for (const RecordPointer &record : call.records)
+        bytes += record->body().size();
+    m_bytesInProgress += bytes;
+    const auto work = std::make_shared<CallInProgress>(CallInProgress{.call = std::move(call)});
+    const auto done = [this, work, number, bytes, respond = std::move(respond)](bool isOnDisk) {
+        m_inProgress.erase(number);
+        m_bytesInProgress -= bytes;
+        if (!isOnDisk || !work->isHeld)
+            return respond(std::nullopt);
+        if (work->later)
+            return respond(WriteAnswer{.number = number, .kind = WriteAnswer::Kind::Later, .later = work->later});
+        if (work->call.condition && !work->call.records.empty())
+            remember(number);
+        respond(WriteAnswer{.number = number});
+        for (const RecordPointer &record : work->added) // A push of the caller is no longer new here, and ends here.
+            m_environment.push(record);
+    };
+    m_environment.addToBatch([work](Batch &batch) { work->applyTo(batch); }, done);
+}
+
+bool WriteResponder::hasAccepted(quint64 number) const
+{
+    return m_accepted[0].contains(number) || m_accepted[1].contains(number);
+}
+
+void WriteResponder::remember(quint64 number)
+{
+    const MonotonicMs now = m_environment.now();
+    if (now - m_acceptedSince >= verdictLifetime || m_accepted[0].size() >= maxVerdicts) {
+        m_accepted[1] = std::exchange(m_accepted[0], {});
+        m_acceptedSince = now;
+    }
+    m_accepted[0].insert(number);
+}
+
+} // namespace nesoi

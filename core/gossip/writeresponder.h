@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "gossip/writecodec.h"
+#include "gossip/writeenvironment.h"
+
+#include <array>
+#include <functional>
+#include <optional>
+#include <unordered_set>
+
+namespace nesoi
+{
+
+/// Stores the records of other members' calls, and decides their conditions.
+///
+/// It never refuses a call that it has accepted: it remembers those for a minute. It never accepts one that it has
+/// refused, because the version of a path only rises. So a caller may repeat a call, but only to the same process.
+class WriteResponder
+{
+public:
+    /// Called once. There is no answer if the disk fails or is too busy, or if the call is still in progress.
+    using Respond = std::function<void(const std::optional<WriteAnswer> &answer)>;
+
+    explicit WriteResponder(const WriteEnvironment &environment);
+
+    void receive(const WritePeer &addressee, WriteCall &&call, Respond respond);
+
+private:
+    [[nodiscard]] bool hasAccepted(quint64 number) const;
+    void remember(quint64 number);
+
+    const WriteEnvironment &m_environment;
+    std::unordered_set<quint64> m_inProgress;
+    qint64 m_bytesInProgress = 0;
+    std::array<std::unordered_set<quint64>, 2> m_accepted; ///< Since m_acceptedSince, and in the minute before.
+    MonotonicMs m_acceptedSince = 0;
+};
+
+} // namespace nesoi

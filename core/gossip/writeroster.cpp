@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "gossip/writeroster.h"
+
+#include "gossip/message.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+std::optional<Copies> Copies::parse(QByteArrayView text)
+{
+    if (text == "majority")
+        return Copies{0};
+    const bool isNumber = std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; });
+    const int count = isNumber ? text.toInt() : 0;
+    return count >= 1 && count <= max ? std::optional(Copies{count}) : std::nullopt;
+}
+
+WriteRoster WriteRoster::of(const Cluster &cluster)
+{
+    WriteRoster roster{.majority = cluster.majority, .isCutOff = cluster.isCutOff};
+    std::vector<WritePeer> suspects;
+    bool hasCandidate = false;
+    for (const Member &member : cluster.members) {
+        const WritePeer peer{member.id, member.startedAtMs, member.address};
+        const bool isLive = member.state == MemberState::Alive || member.state == MemberState::Suspect;
+        hasCandidate = hasCandidate || (isLive && member.priority > minPriority);
+        if (member.id == cluster.self) {
+            roster.self = peer;
+        } else if (isLive && member.level > 0 && member.address.port != 0) {
+            (member.state == MemberState::Alive ? roster.peers : suspects).push_back(peer);
+            if (member.id == cluster.leader)
+                roster.leader = peer;
+        } else if (isLive && member.startedAtMs != 0) {
+            ++roster.oldMembers;
+            if (member.id == cluster.leader)
+                roster.decidesHere = DecidedBy::Node;
+        }
+    }
+    roster.suspects = suspects.size();
+    roster.peers.insert(roster.peers.end(), suspects.begin(), suspects.end());
+    if (cluster.leader == cluster.self)
+        roster.decidesHere = cluster.isCutOff ? DecidedBy::Node : DecidedBy::Leader;
+    else if (cluster.isReady && !hasCandidate)
+        roster.decidesHere = DecidedBy::Node;
+    return roster;
+}
+
+Result<int, Problem> WriteRoster::require(Copies copies) const
+{
+    // A node that has never met its seeds does not know the size of its cluster, but it is not the only member.
+    const int required = copies.count > 0 ? copies.count : std::max(majority, isCutOff ? 2 : 1);
+    const int available = static_cast<int>(peers.size()) + 1;
+    if (required <= available)
+        return required;
+    const QByteArray old = oldMembers > 0 ? " Members of version 0.1.0 confirm no copies: upgrade them." : "";
+    return Problem{503, "too-few-members",
+                   "Nothing was stored. The write needs " + QByteArray::number(required)
+                       + " copies, but this node can get only " + QByteArray::number(available)
+                       + ", its own included: see /cluster, ask another node, or ask for fewer copies." + old};
+}
+
+Problem tooFewCopies(int confirmed, int required)
+{
+    return {500, "too-few-copies",
+            "Only " + QByteArray::number(confirmed) + " of " + QByteArray::number(required)
+                + " disks have confirmed the write. It is not undone, and may still reach all members: see /cluster, "
+                  "then read the resource or repeat the write."};
+}
+
+} // namespace nesoi

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "gossip/member.h"
+#include "resource/problem.h"
+#include "result.h"
+#include "store/writerequest.h"
+
+#include <QByteArrayView>
+
+#include <optional>
+#include <span>
+#include <vector>
+
+namespace nesoi
+{
+
+/// How many disks must have a write before its client gets a response.
+struct Copies {
+    static constexpr int max = 10'000;
+
+    int count = 1; ///< 0: a majority of the members.
+
+    /// Accepts a number from 1 to max, and "majority".
+    [[nodiscard]] static std::optional<Copies> parse(QByteArrayView text);
+    bool operator==(const Copies &) const = default;
+};
+
+/// One process of a member. After a restart it is another one, which remembers nothing that is not on its disk.
+struct WritePeer {
+    NodeId id;
+    quint64 startedAtMs = 0;
+    NetworkAddress address{};
+
+    auto operator<=>(const WritePeer &) const = default;
+};
+
+/// The members that take part in a client's write.
+struct WriteRoster {
+    WritePeer self{};
+    std::vector<WritePeer> peers{}; ///< The live members that understand calls. The suspect ones come last.
+    size_t suspects = 0;
+    int oldMembers = 0; ///< Live members that do not understand calls.
+    int majority = 1;
+    bool isCutOff = false;
+    /// Set if this node checks conditions without asking: it leads, or there will be no leader that it can ask.
+    std::optional<DecidedBy> decidesHere{};
+    std::optional<WritePeer> leader{}; ///< One of the peers.
+
+    /// What GossipNode knows.
+    struct Cluster {
+        std::span<const Member> members;
+        NodeId self;
+        NodeId leader;
+        int majority = 1;
+        bool isCutOff = false;
+        bool isReady = false;
+    };
+    [[nodiscard]] static WriteRoster of(const Cluster &cluster);
+
+    /// Returns the number of disks, or a 503 Problem if too few members are there to confirm it.
+    [[nodiscard]] Result<int, Problem> require(Copies copies) const;
+};
+
+/// Returns the 500 Problem of a write that may be stored, but not on enough disks.
+[[nodiscard]] Problem tooFewCopies(int confirmed, int required);
+
+} // namespace nesoi

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/copies.h"
+
+#include "clocks.h"
+#include "gossip/gossipservice.h"
+#include "gossip/writeservice.h"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+namespace nesoi
+{
+
+Result<int, Problem> requiredCopies(const NodeContext &node, const Target &target, bool isHeartbeat)
+{
+    const std::optional<QByteArray> text = target.value("copies");
+    if (!text && (isHeartbeat || node.copies == Copies()))
+        return 0;
+    const std::optional<Copies> copies = text ? Copies::parse(*text) : node.copies;
+    if (!copies)
+        return Problem{400, "bad-query",
+                       "?copies must be majority, or a number from 1 to " + QByteArray::number(Copies::max) + '.'};
+    return node.gossip.writes().roster()->require(*copies);
+}
+
+Result<int, Problem> awaitCopiesOfAll(const NodeContext &node, int required, qint64 bytes,
+                                      const std::function<bool()> &goOn)
+{
+    constexpr qint64 bytesPerMs = 1000;
+    const MonotonicMs begun = monotonicMilliseconds();
+    const MonotonicMs end = begun + WriteCoordinator::copiesPatience + bytes / bytesPerMs;
+    const auto holdsAll = [begun](const Member &member) { return member.holdsUntil > begun; };
+    for (;;) {
+        const int copies = 1 + static_cast<int>(std::ranges::count_if(node.gossip.view()->members, holdsAll));
+        if (copies >= required)
+            return copies;
+        if (monotonicMilliseconds() >= end || !goOn())
+            return tooFewCopies(copies, required);
+        node.gossip.askToCompare();
+        std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    }
+}
+
+} // namespace nesoi

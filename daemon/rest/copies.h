@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "http/target.h"
+#include "rest/nodecontext.h"
+
+#include <functional>
+
+namespace nesoi
+{
+
+/// Returns WriteRequest::copies for a request: from ?copies, or else from --copies unless it is a heartbeat.
+[[nodiscard]] Result<int, Problem> requiredCopies(const NodeContext &node, const Target &target, bool isHeartbeat);
+
+/// Blocks until enough members have all that this node has now, and returns their number, this node included. That also
+/// covers what an import has found unchanged. bytes: about how much they may lack. goOn: asked often.
+[[nodiscard]] Result<int, Problem> awaitCopiesOfAll(const NodeContext &node, int required, qint64 bytes,
+                                                    const std::function<bool()> &goOn);
+
+} // namespace nesoi
