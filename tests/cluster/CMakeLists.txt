@@ -18,6 +18,7 @@ foreach(scenario
     a_late_joiner_fetches_everything
     a_node_that_leaves_has_left_for_all
     a_node_with_a_copied_data_file_takes_another_id
+    a_new_node_waits_for_the_name_of_its_seed
     a_restored_backup_loses_nothing
     an_edit_in_a_partition_does_not_bring_a_secret_back
     clients_can_neither_see_nor_undo_a_revocation

@@ -32,6 +32,23 @@ class Membership(Scenario):
             cluster.await_meeting()
             self.report_time("joined", took)
 
+    def test_a_new_node_waits_for_the_name_of_its_seed(self):
+        with self.cluster(1) as cluster:
+            stored = cluster.nodes[0].put("/app/shop", application("shop", 1))
+            joiner = cluster.add()
+            joiner.seeds = ["head.test"]
+            joiner.hosts_file = cluster.folder / "hosts"
+            joiner.hosts_file.touch()
+            joiner.launch({"NESOI_BEGIN_ALONE": "never"})
+            eventually("the name is not found", lambda: "The seed head.test" in joiner.log())
+            self.assertEqual(joiner.ask("GET", "/readyz").status, 503)
+            self.assertIsNone(joiner.leader())
+            begin = time.monotonic()
+            joiner.hosts_file.write_text(f"{cluster.nodes[0].host.address} head.test\n")
+            took = eventually("it responds", lambda: joiner.ask("GET", "/app/shop").status != 503, since=begin)
+            self.assertEqual(joiner.get("/app/shop"), stored)
+            self.report_time("joined", took)
+
     def test_a_node_that_leaves_has_left_for_all(self):
         with self.cluster(3) as cluster:
             leaver = cluster.await_leader()

@@ -63,7 +63,8 @@ class Node:
         self.process: subprocess.Popen | None = None
         self.token: str | None = None  # The administrator's, if the node has a cluster key.
         self.program = program
-        self._seeds = seeds
+        self.seeds = seeds
+        self.hosts_file: Path | None = None  # Replaces /etc/hosts for this node.
         self._log = folder / f"{host.address}.log"
 
     @property
@@ -83,9 +84,11 @@ class Node:
         """Starts it without waiting."""
         # Only in nesoid's environment: the programs that start it must not load the library.
         variables = [f"{name}={value}" for name, value in (environment or {}).items()]
-        command = self.host.command("env", *variables, str(self.program), "--address", "0.0.0.0", "--port", str(PORT),
+        mount = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"', str(self.hosts_file)]
+        command = self.host.command(*(mount if self.hosts_file else []),
+                                    "env", *variables, str(self.program), "--address", "0.0.0.0", "--port", str(PORT),
                                     "--advertise", self.host.address, "--data-file", str(self.data_file),
-                                    *(argument for seed in self._seeds for argument in ("--seed", f"{seed}:{PORT}")))
+                                    *(argument for seed in self.seeds for argument in ("--seed", f"{seed}:{PORT}")))
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("NESOI_")}
         keys = (environment or {}).get("NESOI_CLUSTER_KEY_FILE")
         self.token = subprocess.run([self.program, "--cluster-key-file", keys, "--admin-token"], check=True, text=True,

@@ -61,6 +61,8 @@ QString valueOf(const QString &name, const Options &options)
         return options.backupDir;
     if (name == "seed"_L1)
         return options.seeds.join(u' ');
+    if (name == "begin-alone"_L1)
+        return QStringList{u"never"_s, u"if-empty"_s, u"always"_s}.at(int(options.beginAlone));
     if (name == "advertise"_L1)
         return options.advertise ? options.advertise->toString() : QString();
     if (name == "leave-from"_L1)
@@ -245,6 +247,8 @@ void OptionsTest::everySettingIsReadFromEverySource_data()
     row("advertise", "10.0.0.1", "10.0.0.1:0");
     row("advertise", "2001:db8::7", "[2001:db8::7]:0");
     row("advertise", "[2001:db8::7]", "[2001:db8::7]:0");
+    row("begin-alone", "never", "never");
+    row("begin-alone", "always", "always");
     row("cluster", "a", "a");
     row("cluster", "Staging_2.eu-1", "Staging_2.eu-1");
     row("cluster", "0123456789012345678901234567890123456789012345678901234567890123",
@@ -388,6 +392,7 @@ void OptionsTest::badValuesAreRefused_data()
     rows("cluster",
          {"", " ", "a b", "a/b", "å", "a,b", "nesoi\n",
           "01234567890123456789012345678901234567890123456789012345678901234"});
+    rows("begin-alone", {"", "yes", "Never"});
     rows("priority", {"", "-", "+1", "--1", "1001", "-1001", "1.5", "high", "− 1"});
     rows("gossip-interval", {"", "49", "60001", "500ms", "0.5"});
     rows("gossip-mtu", {"", "511", "65001", "1K"});
