@@ -20,6 +20,9 @@ foreach(scenario
     a_node_with_a_copied_data_file_takes_another_id
     a_new_node_waits_for_the_name_of_its_seed
     a_restored_backup_loses_nothing
+    a_node_that_is_cut_off_keeps_its_hosts
+    a_node_that_stays_cut_off_expires_hosts_and_warns_when_it_stops
+    a_dead_member_counts_until_it_is_removed_or_replaced
     an_edit_in_a_partition_does_not_bring_a_secret_back
     clients_can_neither_see_nor_undo_a_revocation
     a_key_is_rotated_under_load

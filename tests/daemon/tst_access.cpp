@@ -169,6 +169,8 @@ std::map<QByteArray, Expectation> expectations()
     noVersion.methods["GET"] = readers(404);
     // The administrator's request is left out (0), because it would end the node.
     const Expectation leave = fixed("/cluster/leave", administrators(405), administrators(405), administrators(0));
+    Expectation member = fixed("/cluster/members/x", administrators(405), administrators(405), administrators(405));
+    member.methods["DELETE"] = administrators(404);
     Expectation nothing = fixed("/nothing", anyToken(404), anyToken(404), anyToken(404));
     nothing.methods["OPTIONS"] = all(404);
     return {
@@ -195,6 +197,7 @@ std::map<QByteArray, Expectation> expectations()
         {"/import", fixed("/import", writers(405), writers(405), writers(400))},
         {"/restore", fixed("/restore", administrators(405), administrators(405), administrators(400))},
         {"/cluster/leave", leave},
+        {"/cluster/members/{id}", member},
         {"/cluster/catch-up", fixed("/cluster/catch-up", all(405), all(405), all(400))},
         {"/search", fixed("/search", readers(400), readers(405), readers(405))},
         {"/cluster", fixed("/cluster", anyToken(200), anyToken(405), anyToken(405))},

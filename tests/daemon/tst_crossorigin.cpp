@@ -101,6 +101,7 @@ void TestCrossOrigin::listedOriginsMayRead()
         QCOMPARE(allowed(answer), page);
         QCOMPARE(answer.field("Vary"), QByteArray("Origin"));
         QVERIFY(answer.field("Access-Control-Expose-Headers").contains("ETag"));
+        QVERIFY(answer.field("Access-Control-Expose-Headers").contains("Nesoi-Cut-Off"));
     }
     QCOMPARE(allowed(m_client->head(target, origin(console))), console);
 }

@@ -261,6 +261,8 @@ void OptionsTest::everySettingIsReadFromEverySource_data()
     row("gossip-interval", "60000", "60000");
     row("gossip-mtu", "512", "512");
     row("gossip-mtu", "65000", "65000");
+    row("cut-off-hold", "0", "0");
+    row("cut-off-hold", "86400", "86400");
     row("leave-from", "10.0.0.0/8, fd00::1", "10.0.0.0/8 fd00::1/128");
     row("hook-timeout", "0.1", "0.1");
     row("hook-timeout", "2.125", "2.125");
@@ -396,6 +398,7 @@ void OptionsTest::badValuesAreRefused_data()
     rows("priority", {"", "-", "+1", "--1", "1001", "-1001", "1.5", "high", "− 1"});
     rows("gossip-interval", {"", "49", "60001", "500ms", "0.5"});
     rows("gossip-mtu", {"", "511", "65001", "1K"});
+    rows("cut-off-hold", {"", "-1", "86401", "10m"});
     rows("leave-from", {"localhost", "10.0.0.1/8"});
     rows("fanout", {"", "0", "101", "-1"});
     rows("max-clock-skew", {"0", "86401", "1m"});

@@ -19,7 +19,8 @@ import jsonschema
 METHODS = ("get", "put", "post", "delete")
 # The header fields that the introduction describes, or HTTP itself.
 GENERAL_REQUEST_FIELDS = {"authorization", "content-type", "content-encoding"}
-GENERAL_RESPONSE_FIELDS = {"cache-control", "connection", "content-length", "content-type", "date", "transfer-encoding"}
+GENERAL_RESPONSE_FIELDS = {"cache-control", "connection", "content-length", "content-type", "date", "nesoi-cut-off",
+                           "transfer-encoding"}
 
 
 @dataclass

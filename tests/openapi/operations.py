@@ -261,6 +261,15 @@ class OpenNode(ApiTest):
         self.assertEqual(changes.json(), {"/app/shop": "created"})
         self.send(400, "POST", "/restore", b"no backup")
 
+    def test_remove_member(self) -> None:
+        other = self.start_node("--seed", f"127.0.0.1:{self.node.port}")
+        path = "/cluster/members/" + other.get("/cluster")["self"]["id"]
+        self.send(409, "DELETE", path)
+        other.kill()
+        eventually("the node is cut off", lambda: self.node.get("/cluster")["cut_off"])
+        self.assertEqual(self.send(404, "DELETE", "/cluster/members/x").fields["Nesoi-Cut-Off"], "true")
+        self.assertNotIn("Nesoi-Cut-Off", self.send(204, "DELETE", path).fields)
+
     def test_leave(self) -> None:
         self.send(202, "POST", "/cluster/leave")
 
