@@ -204,6 +204,7 @@ std::map<QByteArray, Expectation> expectations()
         {"/cluster/compare", fixed("/cluster/compare", all(405), all(405), all(403))},
         {"/cluster/hooks", fixed("/cluster/hooks", all(405), all(405), all(403))},
         {"/cluster/history", fixed("/cluster/history", all(405), all(405), all(403))},
+        {"/cluster/writes", fixed("/cluster/writes", all(405), all(405), all(403))},
         {"/events", fixed("/events", readers(200), readers(405), readers(405))},
         {"/discovery/prometheus", fixed("/discovery/prometheus", readers(200), readers(405), readers(405))},
         {"/livez", fixed("/livez", all(200), all(405), all(405))},

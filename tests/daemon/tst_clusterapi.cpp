@@ -132,6 +132,7 @@ void TestClusterApi::membersMaySendMoreThanClients_data()
     QTest::newRow("too large a comparison") << QByteArray("/cluster/compare") << mebi + 1 << 413;
     QTest::newRow("web-hooks") << QByteArray("/cluster/hooks") << 16 * mebi << 403;
     QTest::newRow("history") << QByteArray("/cluster/history") << 16 * mebi << 403;
+    QTest::newRow("writes") << QByteArray("/cluster/writes") << 17 * mebi << 403;
 }
 
 void TestClusterApi::membersMaySendMoreThanClients()

@@ -257,6 +257,8 @@ void OptionsTest::everySettingIsReadFromEverySource_data()
     row("priority", "0", "0");
     row("priority", "1000", "1000");
     row("priority", "-1000", "-1000");
+    row("copies", "2", "2");
+    row("copies", "majority", "majority");
     row("gossip-interval", "50", "50");
     row("gossip-interval", "60000", "60000");
     row("gossip-mtu", "512", "512");
@@ -396,6 +398,7 @@ void OptionsTest::badValuesAreRefused_data()
           "01234567890123456789012345678901234567890123456789012345678901234"});
     rows("begin-alone", {"", "yes", "Never"});
     rows("priority", {"", "-", "+1", "--1", "1001", "-1001", "1.5", "high", "− 1"});
+    rows("copies", {"", "0", "-1", "+2", "10001", "99999999999", "all", "2 "});
     rows("gossip-interval", {"", "49", "60001", "500ms", "0.5"});
     rows("gossip-mtu", {"", "511", "65001", "1K"});
     rows("cut-off-hold", {"", "-1", "86401", "10m"});

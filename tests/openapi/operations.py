@@ -24,7 +24,7 @@ HOST = {"name": "web1", "endpoints": {"metrics": "http://127.0.0.1:9100/stats"},
 TOKEN = {"name": "ci", "allow": {"/app/shop": "read", "/srv": "none"}, "expires": "2999-01-31 12:00:00"}
 SECRET = "correct horse battery staple"
 SUBJECTS = {"/app/shop": ("/app/shop", APPLICATION), "/srv/shop": ("/srv/shop/web1", HOST)}
-PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history")
+PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history", "/cluster/writes")
 CATCH_UP = "/cluster/catch-up"
 OTHER_TAG = '"0000000000000001-0000000000000001"'
 
@@ -157,6 +157,8 @@ class OpenNode(ApiTest):
         self.write_and_read("/app/shop", APPLICATION, {"name": "shop", "config": None, "for": {"web1": {"a": 1}}})
         self.send(201, "PUT", "/app/bank", {"name": "bank", "config": []})
         self.read_collection("/app")
+        self.assertEqual(self.send(200, "PUT", "/app/shop?copies=majority", APPLICATION).fields["Nesoi-Copies"], "1")
+        self.send(503, "PUT", "/app/shop?copies=2", APPLICATION)
         self.delete("/app/shop")
         self.assert_both_refuse("PUT", "/app/shop", {"name": "shop"}, {"config": 1}, {"name": 1, "config": 1},
                                 {"name": "shop", "config_file": {"nesoi_file": 1, "format": "yaml"}})
