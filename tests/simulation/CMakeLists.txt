@@ -20,6 +20,7 @@ add_library(nesoi-simulation STATIC
     simulatednode.cpp
     simulation.cpp
     timeline.cpp
+    tokenclients.cpp
     tracelog.cpp
     workload.cpp
     writechecker.cpp

@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 16> mutantNames{{
+const std::array<MutantName, 17> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -25,6 +25,7 @@ const std::array<MutantName, 16> mutantNames{{
     {"own-clock", Mutant::OwnClock},
     {"all-reap", Mutant::AllReap},
     {"mute-death", Mutant::MuteDeath},
+    {"no-revocation", Mutant::NoRevocation},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

@@ -30,13 +30,14 @@ enum class Mutant : quint8 {
     OwnClock, ///< Uses its own wall clock for the times of writes and the ages of hosts.
     AllReap, ///< Nodes that do not lead delete dead hosts, too.
     MuteDeath, ///< Web-hooks are not notified of deaths.
+    NoRevocation, ///< The newest write of a token wins, also with a secret that was deleted.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 16> mutantNames;
+extern const std::array<MutantName, 17> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

@@ -61,6 +61,23 @@ void SimulatedNode::start()
     m_world.timeline.after(m_random.between(0, m_world.gossip.intervalMs * millisecond),
                            whileAlive([this] { tick(); }));
     m_world.timeline.after(m_random.between(0, second), whileAlive([this] { maintain(); }));
+    checkStoredTokens();
+}
+
+/// Derives revocations from the data file, which an old node may have written.
+void SimulatedNode::checkStoredTokens()
+{
+    std::vector<RecordPointer> versions;
+    for (const Row &row : m_file) {
+        if (row.written && row.written->pathKind() == ResourceKind::Token)
+            versions.push_back(row.written);
+    }
+    if (versions.empty())
+        return;
+    merge(std::move(versions), [this](bool isOnDisk) {
+        if (!isOnDisk) // nesoid does not start then.
+            m_world.timeline.after(100 * millisecond, whileAlive([this] { checkStoredTokens(); }));
+    });
 }
 
 void SimulatedNode::meetOthers()
@@ -293,8 +310,14 @@ void SimulatedNode::beginBatch()
         if (done)
             m_done.push_back(std::move(done));
     }
+    if (m_level != oldLevel && m_world.mutant != Mutant::NoRevocation)
+        batch->addRevocations();
     for (Record *record : batch->records())
         append(record);
+    for (const RecordPointer &record : batch->derived()) {
+        if (m_world.writeChecker.issued(record))
+            trace([&] { return "derives " + WriteChecker::toText(*record); });
+    }
     const VirtualTime fsync
         = m_random.chance(0.01) ? m_random.between(20, 200) * millisecond : m_random.between(300, 3000);
     m_world.timeline.after(m_file.size() == m_synced ? 0 : fsync, whileAlive([this, batch] { endBatch(*batch); }));
@@ -328,6 +351,7 @@ void SimulatedNode::commit(Batch &batch)
     }
     m_live->committed(commit);
     std::vector<RecordPointer> written = m_withFields;
+    written.insert(written.end(), batch.derived().begin(), batch.derived().end());
     for (const WriteReply &reply : batch.takeReplies()) {
         if (reply.outcome.record)
             written.push_back(reply.outcome.record);

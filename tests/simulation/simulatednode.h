@@ -160,6 +160,7 @@ private:
     void load();
     void apply(size_t row, Commit &commit);
     void maintain();
+    void checkStoredTokens();
 
     // The gossip thread.
     void meetOthers();

@@ -7,6 +7,7 @@
 #include "faultinjector.h"
 #include "hostrefreshers.h"
 #include "liveclients.h"
+#include "tokenclients.h"
 #include "workload.h"
 
 namespace nesoi::simulation
@@ -52,6 +53,7 @@ public:
         , m_workload(m_cluster)
         , m_refreshers(m_cluster)
         , m_clients(m_cluster)
+        , m_tokens(m_cluster, scenario.seed)
     {
     }
 
@@ -60,6 +62,7 @@ public:
         m_workload.start();
         m_refreshers.start();
         m_clients.start();
+        m_tokens.start();
         m_faults.start();
         m_cluster.receivers().beginOutages();
         if (!m_scenario.faults)
@@ -120,6 +123,7 @@ private:
     void heal()
     {
         m_workload.stop();
+        m_tokens.stop();
         m_faults.heal();
         m_cluster.receivers().heal();
         const VirtualTime begun = m_cluster.timeline().now();
@@ -127,6 +131,8 @@ private:
         m_healing = m_cluster.timeline().now() - begun;
         waitUntilFine(electionTime, [this] { return m_cluster.leaderTrouble(); });
         checkWrites();
+        if (const auto trouble = m_tokens.trouble())
+            m_cluster.writeChecker().violated(*trouble);
         if (!m_cluster.writeChecker().violation())
             checkHooks();
     }
@@ -198,6 +204,7 @@ private:
     Workload m_workload;
     HostRefreshers m_refreshers;
     LiveClients m_clients;
+    TokenClients m_tokens;
     VirtualTime m_healing = 0;
 };
 

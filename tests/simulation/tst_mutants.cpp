@@ -35,6 +35,7 @@ private Q_SLOTS:
         QTest::newRow("ages go by a clock that is wrong") << Mutant::OwnClock << QByteArray("wrongclock");
         QTest::newRow("a follower reaps") << Mutant::AllReap << QByteArray("none");
         QTest::newRow("web-hooks are not told of deaths") << Mutant::MuteDeath << QByteArray("none");
+        QTest::newRow("an edit brings a deleted secret back") << Mutant::NoRevocation << QByteArray("partition");
     }
     void aBrokenAlgorithmIsCaught()
     {
