@@ -6,6 +6,7 @@ add_executable(nesoi
     main.cpp
     apipath.cpp
     commands.cpp
+    copies.cpp
     credentials.cpp
     document.cpp
     draft.cpp
@@ -14,9 +15,11 @@ add_executable(nesoi
     hosts.cpp
     membersplitter.cpp
     nodes.cpp
+    orderedwatch.cpp
     output.cpp
     proxy.cpp
     watch.cpp
+    watchposition.cpp
 
     # nesoi import and restore
     progress.cpp

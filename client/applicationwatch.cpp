@@ -4,18 +4,11 @@
 #include "applicationwatch.h"
 #include "output.h"
 
+#include <tuple>
 #include <utility>
 
 namespace nesoi
 {
-
-namespace
-{
-
-/// A node that is behind the others has their versions after this time. A node that was restored from a backup has not.
-constexpr std::chrono::seconds olderVersionDelay{10};
-
-} // namespace
 
 ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptions::Application &application,
                                    const RunOptions &options, std::function<void()> changed)
@@ -23,18 +16,29 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
     , m_file(application.file)
     , m_options(options)
     , m_changed(std::move(changed))
-    , m_watch(loop, nodes, m_path, [this](const HttpResponse &response) { receive(response); })
+    , m_watch(
+          loop, nodes, m_path, [this](const HttpResponse &response) { receive(response); },
+          [this] {
+              if (!m_isAvailable)
+                  useLastConfiguration("The nodes that respond have an older version.");
+          })
     , m_writer(loop, m_file)
     , m_cache(application.name, nodes.urls)
-    , m_confirmationTimer(loop, [this] { confirmOlderVersion(); })
-    , m_confirmation(loop, nodes)
+    , m_cachedPosition("version", {m_cache.path()})
 {
+}
+
+void ApplicationWatch::start()
+{
+    const std::string position = needsCache() ? m_cachedPosition.read().value_or("") : recordedPosition(m_file);
+    // Without the last configuration, an older one is better than none.
+    m_watch.start(!position.empty() && lastConfiguration() ? position : std::string());
 }
 
 void ApplicationWatch::receive(const HttpResponse &response)
 {
     if (response.status == 200)
-        receiveDocument(response.body, {});
+        receiveDocument(response.body);
     else if (response.status == 404 && m_isAvailable)
         log("The application " + m_path + " was deleted. The program keeps its configuration.");
     else if (response.status == 404)
@@ -45,28 +49,19 @@ void ApplicationWatch::receive(const HttpResponse &response)
         useLastConfiguration(problemOf(response));
 }
 
-void ApplicationWatch::receiveDocument(const std::string &text, const std::string &acceptedOlderVersion)
+void ApplicationWatch::receiveDocument(const std::string &text)
 {
     Result<Configuration, Problem> configuration = configurationFor(m_options.instance, text);
     if (!configuration) {
         log(m_path + " is ignored: " + configuration.error().text);
         return;
     }
-    m_confirmation.cancel();
-    // Versions are times, whose texts have their order.
-    const std::string &version = configuration->version;
-    if (version < m_newest.version && (version.empty() || version != acceptedOlderVersion)) {
-        if (version != std::exchange(m_olderVersion, version))
-            log("The node has an older version of " + m_path + ", of " + version + ". It is used if it stays for "
-                + std::to_string(olderVersionDelay.count()) + " s.");
-        m_confirmationTimer.start(olderVersionDelay);
-        return;
-    }
-    m_confirmationTimer.stop();
-    m_olderVersion.clear();
-    if (!configuration->warning.empty() && version != m_newest.version)
+    if (!configuration->warning.empty() && configuration->version != m_newest.version)
         log(m_path + ": " + configuration->warning);
-    if (needsCache() && !m_cache.write(text) && !std::exchange(m_hasWarned, true))
+    m_position = m_watch.position();
+    if (needsCache() && m_cache.write(text))
+        std::ignore = m_cachedPosition.write(m_position);
+    else if (needsCache() && !std::exchange(m_hasWarned, true))
         log("No copy of " + m_path
             + " is kept for a start without nodes. For that, set XDG_CACHE_HOME to a folder of "
               "this user with free space, or use --app NAME=FILE.");
@@ -76,26 +71,18 @@ void ApplicationWatch::receiveDocument(const std::string &text, const std::strin
     m_changed();
 }
 
-void ApplicationWatch::confirmOlderVersion()
+std::optional<Configuration> ApplicationWatch::lastConfiguration() const
 {
-    HttpRequest request;
-    request.url = m_path;
-    m_confirmation.send(std::move(request), [this, version = m_olderVersion](const HttpResponse &response) {
-        if (response.status == 200)
-            receiveDocument(response.body, version);
-        else if (response.status != 404)
-            m_confirmationTimer.start(olderVersionDelay);
-    });
+    if (!needsCache())
+        return readLastFile(m_file);
+    Result<Configuration, Problem> cached = configurationFor(m_options.instance, m_cache.read().value_or(""));
+    return cached ? std::optional(*std::move(cached)) : std::nullopt;
 }
 
 void ApplicationWatch::useLastConfiguration(const std::string &problem)
 {
-    std::optional<Configuration> last;
+    std::optional<Configuration> last = lastConfiguration();
     m_isFromFile = !needsCache();
-    if (m_isFromFile)
-        last = readLastFile(m_file);
-    else if (auto cached = configurationFor(m_options.instance, m_cache.read().value_or("")))
-        last = *std::move(cached);
     if (!last) {
         log("The program starts when the configuration " + m_path + " can be read: " + problem);
         return;
@@ -105,7 +92,7 @@ void ApplicationWatch::useLastConfiguration(const std::string &problem)
     if (!last->warning.empty() && m_options.environmentPrefix)
         log(last->warning);
     m_newest = *std::move(last);
-    m_newest.version.clear(); // Every version of a node replaces it at once.
+    m_newest.version.clear(); // The attribute `using` names only versions that a node has sent.
     m_isAvailable = true;
     m_changed();
 }
@@ -130,8 +117,10 @@ std::optional<Problem> ApplicationWatch::apply(bool isStart)
             if (std::optional<Problem> problem = m_writer.write(m_newest.bytes))
                 return problem;
         }
-        if (!isStream)
+        if (!isStream) {
             recordFormat(m_file, m_newest.format);
+            recordPosition(m_file, m_position);
+        }
     }
     m_current = m_newest;
     return std::nullopt;

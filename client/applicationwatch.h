@@ -7,6 +7,7 @@
 #include "filewriter.h"
 #include "nodes.h"
 #include "offline.h"
+#include "orderedwatch.h"
 #include "run.h"
 
 #include <functional>
@@ -24,7 +25,7 @@ public:
     ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptions::Application &application,
                      const RunOptions &options, std::function<void()> changed);
 
-    void start() { m_watch.start(); }
+    void start();
 
     /// Returns whether apply() changes something for the program.
     [[nodiscard]] bool hasChanged() const;
@@ -39,8 +40,8 @@ public:
 
 private:
     void receive(const HttpResponse &response);
-    void receiveDocument(const std::string &text, const std::string &acceptedOlderVersion);
-    void confirmOlderVersion();
+    void receiveDocument(const std::string &text);
+    [[nodiscard]] std::optional<Configuration> lastConfiguration() const;
     void useLastConfiguration(const std::string &problem);
     [[nodiscard]] bool needsCache() const { return m_file.empty() || m_writer.isStream(); }
 
@@ -48,12 +49,11 @@ private:
     std::string m_file; ///< Empty if there is none
     const RunOptions &m_options;
     std::function<void()> m_changed;
-    ResourceWatch m_watch;
+    OrderedWatch m_watch;
     FileWriter m_writer;
     CacheEntry m_cache; ///< Has the document if no regular file has the configuration
-    Timer m_confirmationTimer;
-    NodeRequest m_confirmation;
-    std::string m_olderVersion; ///< The version that waits for its confirmation
+    CacheEntry m_cachedPosition; ///< Of the document in m_cache
+    std::string m_position; ///< Of m_newest
     Configuration m_newest;
     Configuration m_current;
     bool m_isAvailable = false; ///< Whether m_newest is set

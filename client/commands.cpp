@@ -4,6 +4,7 @@
 #include "commands.h"
 #include "apipath.h"
 #include "config/configfile.h"
+#include "copies.h"
 #include "hosts.h"
 #include "membersplitter.h"
 #include "output.h"
@@ -104,9 +105,14 @@ Commands::Commands(Nodes nodes, bool printsJson)
 {
 }
 
-std::optional<std::string> Commands::request(const std::string &method, const std::string &path, std::string body)
+std::optional<std::string> Commands::read(const std::string &path)
 {
-    HttpRequest request = commandRequest(method, path);
+    return send(commandRequest("GET", path));
+}
+
+std::optional<std::string> Commands::write(const std::string &method, const std::string &path, std::string body)
+{
+    HttpRequest request = commandRequest(method, withCopies(path, m_nodes));
     request.body = std::move(body);
     return send(std::move(request));
 }
@@ -114,14 +120,19 @@ std::optional<std::string> Commands::request(const std::string &method, const st
 /// Returns the body of the response, or prints why there is none.
 std::optional<std::string> Commands::send(HttpRequest request)
 {
+    const std::string method = request.method;
     HttpResponse response = sendAndWait(m_loop, m_nodes, std::move(request));
     m_status = response.status;
+    m_isRepeated = response.isRepeated;
     if (std::ferror(stdout) != 0) // main() reports this.
         return std::nullopt;
     if (!response.warning.empty())
         log("Warning: " + response.warning);
-    if (response.status / 100 == 2)
+    const bool isDeletedAlready = method == "DELETE" && response.status == 404 && response.isRepeated;
+    if (response.status / 100 == 2 || isDeletedAlready) {
+        m_lacksCopies = method != "GET" && !confirmCopies(response, m_nodes);
         return std::move(response.body);
+    }
     if (m_printsJson && response.status != 0)
         printBody(response.body);
     log(problemOf(response) + (response.isFinal ? " Do not use the output; repeat the command." : ""));
@@ -257,7 +268,7 @@ int Commands::getConfiguration(const std::string &path, const Instance &instance
         log("--label and --host need an application, such as /app/shop.");
         return Failure;
     }
-    const std::optional<std::string> text = request("GET", document);
+    const std::optional<std::string> text = read(document);
     if (!text)
         return failure();
     const Result<Configuration, Problem> configuration = configurationFor(instance, *text);
@@ -284,7 +295,7 @@ int Commands::put(const std::string &path, const std::string &file, std::optiona
         losesValues = format == ConfigFormat::Text && hasValues(m_loop, m_nodes, nameInPath(path));
     }
     const std::string target = format ? withParameter(path, "format=" + std::string(formatName(*format))) : path;
-    const std::optional<std::string> text = request("PUT", target, *body);
+    const std::optional<std::string> text = write("PUT", target, *body);
     if (!text) {
         if (m_status == 400 && matchesPath(path, {"/app/*"}) && !isApplicationDocument(*body, nameInPath(path)))
             log("If this is the configuration file of your program, use: nesoi put /app/" + nameInPath(path)
@@ -299,29 +310,33 @@ int Commands::put(const std::string &path, const std::string &file, std::optiona
             + "/config/history/previous.");
     if (isConfigPath(path))
         warnOfOldHosts(m_loop, m_nodes, nameInPath(path));
+    if (m_isRepeated && m_status == 200 && matchesPath(path, {"/tokens/*"}))
+        log("Warning: the response of a node was lost, and with it the secret if the token is new. In that case, "
+            "delete the token and create it again.");
+    const int exitCode = m_lacksCopies ? Failure : Success;
     if (m_printsJson) {
         printBody(*text);
-        return Success;
+        return exitCode;
     }
     std::printf("%s %s\n", m_status == 201 ? "created" : "replaced", path.c_str());
     const std::string token = matchesPath(path, {"/tokens/*"}) ? memberOf(parseResponse(*text), "token").text : "";
     if (!token.empty())
         std::printf("Its token, which is shown only now: %s\n", printable(token).c_str());
-    return Success;
+    return exitCode;
 }
 
 int Commands::remove(const std::string &path)
 {
-    if (!request("DELETE", path))
+    if (!write("DELETE", path))
         return failure();
     if (!m_printsJson)
         std::printf("deleted %s\n", path.c_str());
-    return Success;
+    return m_lacksCopies ? Failure : Success;
 }
 
 int Commands::showMembers()
 {
-    const std::optional<std::string> text = request("GET", "/cluster");
+    const std::optional<std::string> text = read("/cluster");
     if (!text)
         return failure();
     const ConfigValue cluster = parseResponse(*text);

@@ -49,7 +49,8 @@ public:
     int importResources(const std::string &path, bool isDryRun);
 
 private:
-    std::optional<std::string> request(const std::string &method, const std::string &path, std::string body = {});
+    std::optional<std::string> read(const std::string &path);
+    std::optional<std::string> write(const std::string &method, const std::string &path, std::string body = {});
     std::optional<std::string> send(HttpRequest request);
     int printResponse(const std::string &path, std::size_t maxHeld, bool indents);
     std::optional<int> forEachMember(const std::string &path, std::function<void(const ConfigValue &)> function);
@@ -62,6 +63,8 @@ private:
     Nodes m_nodes;
     bool m_printsJson;
     long m_status = 0; ///< Of the last response; 0: there was none
+    bool m_isRepeated = false; ///< HttpResponse::isRepeated of the last response
+    bool m_lacksCopies = false; ///< A write has succeeded, but its response does not confirm --copies.
 };
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #include "edit.h"
 #include "commands.h"
 #include "config/configfile.h"
+#include "copies.h"
 #include "draft.h"
 #include "hosts.h"
 #include "output.h"
@@ -65,6 +66,8 @@ private:
     int fetch();
     std::optional<Problem> prepareDraft();
     int runEditor();
+    [[nodiscard]] HttpRequest writeRequest(const std::string &text, const ConfigValue *config) const;
+    [[nodiscard]] bool isCurrent(const std::string &text, const ConfigValue *config) const;
     int store(const std::string &text);
     void explainConflict();
     [[nodiscard]] bool hasFile() const { return m_current.source != EffectiveFile::Source::Config; }
@@ -218,49 +221,71 @@ int EditCommand::runEditor()
     return Failure;
 }
 
-int EditCommand::store(const std::string &text)
+/// config: the values of the text if they replace only the member `config`; null if the text becomes the file.
+HttpRequest EditCommand::writeRequest(const std::string &text, const ConfigValue *config) const
 {
     HttpRequest request;
     request.method = "PUT";
     request.fields = {m_draft.etag.empty() ? "If-None-Match: *" : "If-Match: " + m_draft.etag};
-    const Result<ConfigValue, SyntaxError> json = parseStrictJson(decodeText(text).text);
-    const bool isFile = m_draft.isFile || !json;
-    if (isFile) {
+    if (config == nullptr) {
         request.url = m_path + "/config?format=" + std::string(formatName(m_draft.format));
         request.body = text;
     } else {
         ConfigValue document{ConfigValue::Type::Object, {}, m_document.children};
         document.set("name", ConfigValue::string(m_options.application));
-        document.set("config", *json);
+        document.set("config", *config);
         request.url = m_path;
         request.body = printCompact(document);
     }
-    const HttpResponse response = send(std::move(request));
+    request.url = withCopies(request.url, m_nodes);
+    return request;
+}
+
+/// Returns whether the application has this text already. config: as for writeRequest().
+bool EditCommand::isCurrent(const std::string &text, const ConfigValue *config) const
+{
+    if (config == nullptr)
+        return hasFile() && m_current.file.format == m_draft.format && m_current.file.bytes() == text;
+    return !m_etag.empty() && !hasFile() && haveSameValues(memberOf(m_document, "config"), *config);
+}
+
+int EditCommand::store(const std::string &text)
+{
+    const Result<ConfigValue, SyntaxError> json = parseStrictJson(decodeText(text).text);
+    const bool isFile = m_draft.isFile || !json;
+    const ConfigValue *config = isFile ? nullptr : &*json;
+    const bool isNew = m_draft.etag.empty();
+    HttpResponse response = send(writeRequest(text, config));
+    bool hasCurrentVersion = response.status == 412 && fetch() == Success;
+    if (hasCurrentVersion && isCurrent(text, config)) {
+        // An earlier attempt has stored the text, and its response was lost. The next one confirms the copies.
+        m_draft.etag = m_etag;
+        response = send(writeRequest(text, config));
+        hasCurrentVersion = response.status == 412 && fetch() == Success;
+    }
     if (response.status == 412) {
         if (m_options.printsJson)
             printBody(response.body);
-        explainConflict();
+        log(m_path + " has changed while you were editing, so the node has refused your text.");
+        if (hasCurrentVersion)
+            explainConflict();
         return Failure;
     }
     if (response.status / 100 != 2)
         return fail(response);
-    printBody(m_options.printsJson ? response.body
-                                   : (response.status == 201 ? "created " : "replaced ") + m_path + '\n');
+    printBody(m_options.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
     if (isFile && !m_draft.isFile)
         log("The text is no strict JSON, so the application has a file now. Change it through " + m_path + "/config.");
     if (isFile)
         warnOfOldHosts(m_loop, m_nodes, m_options.application);
     else if (printCompact(memberOf(parseResponse(response.body), "config")) != printCompact(*json))
         log("Warning: the node has sorted the keys, as version 0.1.0 does. To keep their order, use a newer node.");
-    return Success;
+    return confirmCopies(response, m_nodes) ? Success : Failure;
 }
 
 /// Shows the user the version that was written meanwhile. The next attempt may replace this version.
 void EditCommand::explainConflict()
 {
-    log(m_path + " has changed while you were editing, so the node has refused your text.");
-    if (fetch() != Success)
-        return;
     if (m_etag.empty()) {
         log("It was deleted. If you go on, it is created again.");
     } else if (const Result<std::string, Problem> other = m_draft.saveOtherVersion(m_current.file.bytes())) {

@@ -260,6 +260,7 @@ void HttpTransfer::readHead()
     m_response.contentType = field("Content-Type");
     m_response.etag = field("ETag");
     m_response.warning = field("Nesoi-Warning");
+    m_response.copies = field("Nesoi-Copies");
     m_response.isCutOff = std::string(field("Nesoi-Cut-Off")) == "true";
 }
 
@@ -273,6 +274,9 @@ void HttpTransfer::finish(CURLcode result)
     const char *address = nullptr;
     curl_easy_getinfo(m_handle, CURLINFO_LOCAL_IP, &address);
     response.localAddress = address != nullptr ? address : "";
+    long sentBytes = 0;
+    curl_easy_getinfo(m_handle, CURLINFO_REQUEST_SIZE, &sentBytes);
+    response.wasSent = sentBytes > 0;
 
     if (response.hasUnreadableFile) {
         response.error = "The file cannot be read to its end, or has become shorter. Nothing was written.";

@@ -102,6 +102,7 @@ struct HttpRequest {
     std::size_t maxResponse = (16U << 20U) + 4096;
     std::optional<std::string> certificates; ///< PEM text of the trusted authorities; nothing: those of the system
     Purpose purpose = Purpose::Data;
+    bool isRepeatable = false; ///< Another node may get this write after a node that is cut off has accepted it.
 };
 
 struct HttpResponse {
@@ -111,9 +112,13 @@ struct HttpResponse {
     std::string contentType;
     std::string etag;
     std::string warning; ///< The field Nesoi-Warning
+    std::string copies; ///< The field Nesoi-Copies
     std::string hint; ///< A sentence that the client adds to a refusal
     std::string localAddress; ///< The address of this machine on the connection
     bool isCutOff = false; ///< The field Nesoi-Cut-Off: the node sees no majority of its cluster.
+    bool wasSent = false; ///< The request has left this machine, also if there was no response.
+    bool isRepeated = false; ///< An earlier node may have processed the request, but its response was lost.
+    std::size_t failedNodes = 0; ///< Number of nodes that have failed before this one responded
     bool isFinal = false; ///< The request must not go to another node, as when a part of the body has been used.
     bool hasUnreadableFile = false; ///< The error is that of HttpRequest::file.
 };

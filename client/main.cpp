@@ -6,6 +6,7 @@
 #include "apipath.h"
 #include "buildversion.h"
 #include "commands.h"
+#include "copies.h"
 #include "edit.h"
 #include "output.h"
 #include "proxy.h"
@@ -92,7 +93,7 @@ private:
             {"get", "[OPTION]... PATH"},
             {"put", "[OPTION]... PATH [FILE]"},
             {"edit", "[OPTION]... PATH"},
-            {"delete", "PATH"},
+            {"delete", "[OPTION]... PATH"},
             {"members", "[OPTION]..."},
             {"watch", "PATH [-- COMMAND [ARGUMENT]...]"},
             {"export", "[PATH]..."},
@@ -155,7 +156,8 @@ void addCommands(CLI::App &app, Arguments &arguments)
     edit->add_option("--resume", arguments.keptFile, "Goes on with a text that could not be stored")
         ->option_text("FILE");
 
-    addPath(app.add_subcommand("delete", "Deletes a resource"), "Such as /app/shop");
+    CLI::App *deleting = app.add_subcommand("delete", "Deletes a resource");
+    addPath(deleting, "Such as /app/shop");
     app.add_subcommand("members", "Shows the nodes of the cluster");
     addPath(app.add_subcommand("watch", "Prints a resource or passes it to a command, now and after each change"),
             "Such as /srv/shop?alive=true");
@@ -177,6 +179,15 @@ void addCommands(CLI::App &app, Arguments &arguments)
     restore->add_flag("--prune", arguments.prunes, "Also deletes what is not in the backup");
     restore->add_flag("--yes", arguments.isConfirmed, "Does not show a preview and ask on a terminal");
 
+    for (CLI::App *command : {put, edit, deleting, importing, restore}) {
+        command
+            ->add_option("--copies", arguments.nodes.copies,
+                         "Succeeds only if N nodes, or a majority, have\nthe change on disk")
+            ->option_text("N|majority")
+            ->check([](const std::string &value) {
+                return isCopiesValue(value) ? "" : "Use majority or a number such as 2, not \"" + value + '"';
+            });
+    }
     for (CLI::App *command : app.get_subcommands({}))
         command->group("Commands");
     app.footer("Instead of --node, --token-file and --ca, you can set the variables NESOI_NODE (with\n"
@@ -227,6 +238,8 @@ std::optional<Problem> checkFileArguments(const std::string &command, const Argu
     const bool isApplication = matchesPath(path, {"/app/*", "/app/*/config"}) && isName(nameInPath(path));
     if (command == "edit" && (!isApplication || path.find('?') != std::string::npos))
         return Problem{"edit needs an application, such as /app/shop, not \"" + path + "\"."};
+    if (!arguments.nodes.copies.empty() && hasParameter(path, "copies"))
+        return Problem{"Use either --copies or ?copies= in the path, not both."};
     if (command == "put" && arguments.file == "-" && (arguments.tokenFile == "-" || arguments.certificates == "-"))
         return Problem{"The standard input can be read only once: name a FILE."};
     if (command == "restore" && arguments.file == "-" && (arguments.tokenFile == "-" || arguments.certificates == "-"))

@@ -4,6 +4,7 @@
 #include "nodes.h"
 #include "apipath.h"
 #include "document.h"
+#include "output.h"
 #include "proxy.h"
 
 #include <algorithm>
@@ -19,6 +20,24 @@ namespace
 {
 
 constexpr std::chrono::seconds longPoll = 15s; ///< Short, because only its end shows that a machine was switched off
+constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is not cut off
+constexpr std::chrono::seconds searchPause = 5s; ///< After a search that has found no such node
+
+bool hasFailed(const HttpResponse &response)
+{
+    return response.status == 0 || isUnavailable(response);
+}
+
+/// Returns whether an error comes from a node, and not from a proxy.
+bool isFromNode(const HttpResponse &response)
+{
+    return response.body.find("urn:nesoi:") != std::string::npos;
+}
+
+std::string cutOffText(const std::string &url)
+{
+    return withoutPassword(url) + " is cut off from the majority of its cluster";
+}
 
 } // namespace
 
@@ -33,6 +52,11 @@ bool isUnknownRoute(const HttpResponse &response)
         && memberOf(parseResponse(response.body), "detail").text.starts_with("Nothing is here");
 }
 
+bool hasProblemType(const HttpResponse &response, const std::string &type)
+{
+    return response.status >= 400 && memberOf(parseResponse(response.body), "type").text == "urn:nesoi:problem:" + type;
+}
+
 std::string problemOf(const HttpResponse &response)
 {
     if (response.status == 0 || !response.error.empty())
@@ -43,17 +67,53 @@ std::string problemOf(const HttpResponse &response)
     if (detail.empty())
         return "The node responded with HTTP status " + std::to_string(response.status) + '.' + hint;
     const std::string place = stringMember(*problem, "pointer");
-    return detail.substr(0, 1000) + (place.empty() ? "" : " (at " + place.substr(0, 200) + ')') + hint;
+    return (hasProblemType(response, "too-few-copies") ? "The change is stored, but not safe. " : "")
+        + detail.substr(0, 1000) + (place.empty() ? "" : " (at " + place.substr(0, 200) + ')') + hint;
 }
 
 NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
     : m_nodes(nodes)
-    , m_transfer(loop)
 {
+    while (m_transfers.size() < nodes.urls.size())
+        m_transfers.emplace_back(loop);
 }
 
 void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
 {
+    prepare(std::move(request));
+    m_done = std::move(done);
+    m_firstNode = m_nodes.current;
+    m_isTried.assign(m_nodes.urls.size(), false);
+    m_failedNodes = 0;
+    m_cutOffNode.reset();
+    m_refusal.reset();
+    m_acceptsCutOff = m_nodes.urls.size() == 1;
+    m_isRepeated = false;
+    m_hasMetOldNode = false;
+    m_errors.clear();
+    tryNode(m_firstNode);
+}
+
+void NodeRequest::sendTo(std::size_t node, HttpRequest request, HttpTransfer::Done done)
+{
+    prepare(std::move(request));
+    m_node = node;
+    sendToNode(std::move(done));
+}
+
+void NodeRequest::cancel()
+{
+    std::ranges::for_each(m_transfers, &HttpTransfer::cancel);
+}
+
+bool NodeRequest::isInFlight() const
+{
+    return std::ranges::any_of(m_transfers, &HttpTransfer::isInFlight);
+}
+
+void NodeRequest::prepare(HttpRequest request)
+{
+    cancel();
     m_request = std::move(request);
     if (isConfigPath(m_request.url))
         m_request.contentType = "application/octet-stream"; // It names no format.
@@ -63,57 +123,186 @@ void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
     m_nodes.tokenFile.refresh();
     if (m_nodes.tokenFile.isOpen())
         m_request.fields.push_back("Authorization: Bearer " + m_nodes.tokenFile.token());
-    m_done = std::move(done);
-    m_node = m_nodes.current;
-    m_failedNodes = 0;
-    m_hasMetOldNode = false;
-    m_errors.clear();
-    sendToNode();
 }
 
-void NodeRequest::sendToNode()
+/// Returns whether another node may get the request after one has responded.
+bool NodeRequest::canBeRepeated() const
+{
+    return m_request.isRepeatable || (m_request.method == "GET" && !m_request.consume);
+}
+
+void NodeRequest::tryNode(std::size_t node)
+{
+    m_node = node;
+    m_isTried[node] = true;
+    if (m_acceptsCutOff || canBeRepeated()) {
+        sendAndReceive();
+        return;
+    }
+    probe(node, m_request.timeout, [this](HttpResponse response) {
+        if (hasFailed(response))
+            skipNode(std::move(response));
+        else if (response.isCutOff)
+            avoidNode(std::nullopt);
+        else
+            sendAndReceive();
+    });
+}
+
+/// Sends a request that only shows whether a node responds and is cut off.
+void NodeRequest::probe(std::size_t node, std::chrono::milliseconds timeout, HttpTransfer::Done done)
+{
+    HttpRequest request;
+    request.url = m_nodes.urls[node] + "/livez";
+    request.timeout = timeout;
+    request.certificates = m_request.certificates;
+    m_transfers[node].send(std::move(request), std::move(done));
+}
+
+void NodeRequest::sendToNode(HttpTransfer::Done done)
 {
     HttpRequest request = m_request;
     request.url = m_nodes.urls[m_node] + m_request.url;
-    m_transfer.send(std::move(request), [this](HttpResponse response) { receive(std::move(response)); });
+    m_transfers[m_node].send(std::move(request), std::move(done));
+}
+
+void NodeRequest::sendAndReceive()
+{
+    sendToNode([this](HttpResponse response) { receive(std::move(response)); });
 }
 
 void NodeRequest::receive(HttpResponse response)
 {
-    const bool hasFailed = response.status == 0 || isUnavailable(response);
-    const bool isOld = isConfigPath(m_request.url) && isUnknownRoute(response);
-    const std::string proxy = describeProxy(m_nodes.urls[m_node]);
-    if (hasFailed && response.isFinal) {
+    if (hasFailed(response) && response.isFinal) {
         if (!response.hasUnreadableFile)
-            response.error = "The response of " + withoutPassword(m_nodes.urls[m_node]) + proxy
-                + " has broken off: " + response.error + '.';
-    } else if (hasFailed || isOld) {
-        m_hasMetOldNode |= isOld;
-        m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(m_nodes.urls[m_node]) + proxy + ": "
-            + (isOld ? "too old" : problemOf(response));
-        m_node = (m_node + 1) % m_nodes.urls.size();
-        if (++m_failedNodes < m_nodes.urls.size()) {
-            sendToNode();
+            response.error = "The response of " + withoutPassword(m_nodes.urls[m_node])
+                + describeProxy(m_nodes.urls[m_node]) + " has broken off: " + response.error + '.';
+        finish(std::move(response));
+    } else if (hasFailed(response) || response.status == 401
+               || (isConfigPath(m_request.url) && isUnknownRoute(response))) {
+        // A node says itself that it has written nothing. Other errors may come from a proxy.
+        m_isRepeated |= hasFailed(response) && response.wasSent && !isFromNode(response);
+        skipNode(std::move(response));
+    } else if (response.isCutOff && !m_acceptsCutOff && canBeRepeated()) {
+        avoidNode(std::move(response));
+    } else {
+        accept(std::move(response));
+    }
+}
+
+/// Goes on with the next node after a failure.
+void NodeRequest::skipNode(HttpResponse response)
+{
+    const std::string &url = m_nodes.urls[m_node];
+    const bool isOld = isUnknownRoute(response);
+    m_hasMetOldNode |= isOld;
+    m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
+        + (isOld ? "too old" : problemOf(response));
+    if (response.status == 401 && !m_refusal)
+        m_refusal = std::move(response);
+    ++m_failedNodes;
+    if (m_cutOffNode) {
+        searchBetterNode();
+        return;
+    }
+    for (std::size_t step = 1; step < m_isTried.size(); ++step) {
+        if (const std::size_t next = (m_node + step) % m_isTried.size(); !m_isTried[next]) {
+            tryNode(next);
             return;
         }
-        response = {};
-        response.error = "No node responds (" + m_errors + ").";
-        if (m_hasMetOldNode) {
-            response.status = 501; // Not 404, which would mean that the application does not exist.
-            response.error = "No node knows configuration files (" + m_errors
-                + "). Upgrade nesoid, or use the JSON document /app/" + nameInPath(m_request.url) + '.';
-        }
-    } else {
-        if (response.status == 401)
-            response.hint = m_nodes.tokenFile.tokenHint();
-        else if (response.status == 400 && response.body.find("urn:nesoi:problem:bad-syntax") != std::string::npos
-                 && isConfigPath(m_request.url))
-            response.hint = "With nesoi, use --format.";
-        else if (response.status >= 300 && !proxy.empty() && response.body.find("urn:nesoi:") == std::string::npos)
-            response.hint = "The request went" + proxy + '.';
-        m_nodes.localAddress = response.localAddress;
     }
-    m_nodes.current = m_node;
+    m_node = m_firstNode;
+    HttpResponse result;
+    if (m_refusal) {
+        result = *std::move(m_refusal);
+        result.hint = m_nodes.tokenFile.tokenHint();
+        m_nodes.localAddress = result.localAddress;
+    } else if (m_hasMetOldNode) {
+        result.status = 501; // Not 404, which would mean that the application does not exist.
+        result.error = "No node knows configuration files (" + m_errors
+            + "). Upgrade nesoid, or use the JSON document /app/" + nameInPath(m_request.url) + '.';
+    } else {
+        result.error = "No node responds (" + m_errors + ").";
+    }
+    finish(std::move(result));
+}
+
+/// Looks for another node, because this one is cut off. response: nothing if it has not received the request.
+void NodeRequest::avoidNode(std::optional<HttpResponse> response)
+{
+    if (!m_cutOffNode)
+        m_cutOffNode = CutOffNode{m_node, std::move(response)};
+    if (!m_isTried[m_nodes.current]) // Another request has found a better node meanwhile.
+        tryNode(m_nodes.current);
+    else if (Clock::now() < m_nodes.nextSearch)
+        useCutOffNode();
+    else
+        searchBetterNode();
+}
+
+/// Probes all remaining nodes at once, so that those that are switched off delay the request only once.
+void NodeRequest::searchBetterNode()
+{
+    const auto giveUpIfLast = [this] {
+        if (isInFlight())
+            return;
+        m_nodes.nextSearch = Clock::now() + searchPause;
+        useCutOffNode();
+    };
+    for (std::size_t node = 0; node < m_isTried.size(); ++node) {
+        if (m_isTried[node])
+            continue;
+        probe(node, std::min(m_request.timeout / 3, maxSearchTime), [=, this](const HttpResponse &response) {
+            if (hasFailed(response) || response.isCutOff) {
+                giveUpIfLast();
+                return;
+            }
+            cancel();
+            if (!m_nodes.hasWarnedOfCutOff && m_nodes.current != node)
+                log(cutOffText(m_nodes.urls[m_cutOffNode->index]) + ", so " + withoutPassword(m_nodes.urls[node])
+                    + " is tried.");
+            m_nodes.current = m_node = node;
+            m_isTried[node] = true;
+            sendAndReceive();
+        });
+    }
+    giveUpIfLast();
+}
+
+void NodeRequest::useCutOffNode()
+{
+    CutOffNode node = *std::exchange(m_cutOffNode, std::nullopt);
+    m_acceptsCutOff = true;
+    m_nodes.current = m_node = node.index;
+    if (node.response)
+        accept(*std::move(node.response));
+    else
+        sendAndReceive();
+}
+
+void NodeRequest::accept(HttpResponse response)
+{
+    const std::string &url = m_nodes.urls[m_node];
+    const std::string proxy = describeProxy(url);
+    if (hasProblemType(response, "bad-syntax") && isConfigPath(m_request.url))
+        response.hint = "With nesoi, use --format.";
+    else if (response.status >= 300 && !proxy.empty() && !isFromNode(response))
+        response.hint = "The request went" + proxy + '.';
+    m_nodes.localAddress = response.localAddress;
+    if (response.isCutOff != std::exchange(m_nodes.hasWarnedOfCutOff, response.isCutOff)) {
+        log(response.isCutOff ? "Warning: " + cutOffText(url)
+                    + ". Its data may be out of date, and changes reach the other nodes only later."
+                              : withoutPassword(url) + " is used, and it is not cut off.");
+    }
+    finish(std::move(response));
+}
+
+void NodeRequest::finish(HttpResponse response)
+{
+    if (m_node != m_firstNode) // Otherwise another request may have chosen a better node meanwhile.
+        m_nodes.current = m_node;
+    response.isRepeated = m_isRepeated;
+    response.failedNodes = m_failedNodes;
     const HttpTransfer::Done done = std::exchange(m_done, {}); // It may send the next request.
     done(std::move(response));
 }
@@ -137,6 +326,26 @@ ResourceWatch::ResourceWatch(EventLoop &loop, Nodes &nodes, std::string path,
 {
 }
 
+void ResourceWatch::stop()
+{
+    m_request.cancel();
+    m_timer.stop();
+}
+
+void ResourceWatch::resume(const std::optional<std::string> &etag)
+{
+    m_request.cancel();
+    m_hasResponse = etag.has_value();
+    m_etag = etag.value_or("");
+    scheduleRequest();
+}
+
+void ResourceWatch::scheduleRequest()
+{
+    // At most one request per second, also if a proxy does not let the node wait.
+    m_timer.start(std::max<Clock::duration>(m_sentAt + 1s - Clock::now(), 0s));
+}
+
 void ResourceWatch::sendRequest()
 {
     HttpRequest request;
@@ -154,8 +363,7 @@ void ResourceWatch::sendRequest()
 
 void ResourceWatch::receive(const HttpResponse &response)
 {
-    // At most one request per second, also if a proxy does not let the node wait.
-    m_timer.start(std::max<Clock::duration>(m_sentAt + 1s - Clock::now(), 0s));
+    scheduleRequest();
     const bool hadVersion = !m_etag.empty();
     const std::string problem = response.status == 200 || response.status == 304 || response.status == 404
         ? std::string()

@@ -7,7 +7,9 @@
 #include "eventloop.h"
 
 #include <cstddef>
+#include <deque>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,8 +21,11 @@ struct Nodes {
     std::vector<std::string> urls; ///< Such as "http://127.0.0.1:6553"; at least one
     CredentialFile tokenFile; ///< Read for each request, so that a new token needs no restart
     CredentialFile certificates; ///< The trusted authorities. If it is not open, those of the system are trusted.
-    std::size_t current = 0; ///< Index of the node that responded last
+    std::string copies; ///< The value of --copies: a number or "majority"; empty if the node decides
+    std::size_t current = 0; ///< Index of the node that gets the next request
     std::string localAddress; ///< The address of this machine when a node responded last
+    Clock::time_point nextSearch; ///< Until then, a node that is cut off is used without a search for another one.
+    bool hasWarnedOfCutOff = false; ///< The last response came from a node that is cut off.
 };
 
 /// Returns a sentence that says why a request failed.
@@ -32,7 +37,13 @@ bool isUnavailable(const HttpResponse &response);
 /// Returns whether a node says that it does not know the path of the request.
 bool isUnknownRoute(const HttpResponse &response);
 
-/// Sends a request to one of several nodes. They are tried in turn until one responds.
+/// Returns whether the response is an error of this type, such as "no-data".
+bool hasProblemType(const HttpResponse &response, const std::string &type);
+
+/// Sends a request to one of several nodes. They are tried in turn until one responds and accepts the token.
+///
+/// A node that is cut off is used only if no other one is better. A request that cannot be repeated, such as most
+/// writes, waits until GET /livez has shown whether its node is cut off.
 class NodeRequest
 {
 public:
@@ -40,19 +51,43 @@ public:
 
     /// Sends a request, whose `url` is only a path. Cancels the previous one if it is still in flight.
     void send(HttpRequest request, HttpTransfer::Done done);
-    void cancel() { m_transfer.cancel(); }
-    [[nodiscard]] bool isInFlight() const { return m_transfer.isInFlight(); }
+    /// Like send(), but only to the node with this index. Its response is passed on as it is.
+    void sendTo(std::size_t node, HttpRequest request, HttpTransfer::Done done);
+    void cancel();
+    [[nodiscard]] bool isInFlight() const;
 
 private:
-    void sendToNode();
+    struct CutOffNode {
+        std::size_t index = 0;
+        std::optional<HttpResponse> response; ///< Nothing if it has not received the request yet
+    };
+
+    void prepare(HttpRequest request);
+    void tryNode(std::size_t node);
+    void probe(std::size_t node, std::chrono::milliseconds timeout, HttpTransfer::Done done);
+    void sendToNode(HttpTransfer::Done done);
+    void sendAndReceive();
     void receive(HttpResponse response);
+    void skipNode(HttpResponse response);
+    void avoidNode(std::optional<HttpResponse> response);
+    void searchBetterNode();
+    void useCutOffNode();
+    void accept(HttpResponse response);
+    void finish(HttpResponse response);
+    [[nodiscard]] bool canBeRepeated() const;
 
     Nodes &m_nodes;
-    HttpTransfer m_transfer;
+    std::deque<HttpTransfer> m_transfers; ///< One for each node
     HttpRequest m_request;
     HttpTransfer::Done m_done;
     std::size_t m_node = 0;
+    std::size_t m_firstNode = 0;
+    std::vector<bool> m_isTried; ///< For each node
     std::size_t m_failedNodes = 0;
+    std::optional<CutOffNode> m_cutOffNode; ///< Is used if there is no better node
+    std::optional<HttpResponse> m_refusal; ///< The first response with the status 401
+    bool m_acceptsCutOff = false;
+    bool m_isRepeated = false; ///< HttpResponse::isRepeated
     bool m_hasMetOldNode = false; ///< A node has responded that it does not know configuration files.
     std::string m_errors; ///< Of the nodes that did not respond
 };
@@ -70,8 +105,13 @@ public:
 
     void setMaxResponse(std::size_t bytes) { m_maxResponse = bytes; }
     void start() { sendRequest(); }
+    void stop();
+    /// Goes on with the current node, and waits for something else than this version. etag: empty if the resource does
+    /// not exist, nothing if that is unknown.
+    void resume(const std::optional<std::string> &etag);
 
 private:
+    void scheduleRequest();
     void sendRequest();
     void receive(const HttpResponse &response);
 

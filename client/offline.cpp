@@ -22,6 +22,7 @@ namespace
 {
 
 constexpr std::size_t maxOfflineBytes = std::size_t{1} << 30; ///< The largest --max-body of a node
+constexpr const char *versionAttribute = "user.nesoi.version";
 
 /// Returns an empty path if no variable names a folder.
 std::filesystem::path cacheFolder()
@@ -54,18 +55,26 @@ std::optional<std::string> readRegularFile(const std::string &path)
     return bytes ? std::optional(*std::move(bytes)) : std::nullopt;
 }
 
-CacheEntry formatEntry(const std::string &file)
+/// Returns the entry that stands in for an extended attribute. It has the last word of the attribute's name.
+CacheEntry attributeEntry(const std::string &file, const std::string &attribute)
 {
     std::error_code error;
-    return {"format", {std::filesystem::canonical(file, error).string()}};
+    return {attribute.substr(attribute.rfind('.') + 1), {std::filesystem::canonical(file, error).string()}};
 }
 
-std::optional<ConfigFormat> recordedFormat(const std::string &file)
+std::string readAttribute(const std::string &file, const char *attribute)
 {
-    std::array<char, 32> name{};
-    if (getxattr(file.c_str(), formatAttribute, name.data(), name.size() - 1) > 0)
-        return parseFormat(name.data());
-    return parseFormat(formatEntry(file).read().value_or(""));
+    std::array<char, 256> value{};
+    if (getxattr(file.c_str(), attribute, value.data(), value.size() - 1) > 0)
+        return value.data();
+    return attributeEntry(file, attribute).read().value_or("");
+}
+
+void writeAttribute(const std::string &file, const char *attribute, const std::string &value)
+{
+    if (readAttribute(file, attribute) != value
+        && setxattr(file.c_str(), attribute, value.data(), value.size(), 0) != 0)
+        std::ignore = attributeEntry(file, attribute).write(value);
 }
 
 ConfigFormat guessFormat(const std::string &file, std::string_view text)
@@ -122,17 +131,23 @@ bool CacheEntry::write(std::string_view bytes) const
 
 void recordFormat(const std::string &file, ConfigFormat format)
 {
-    if (recordedFormat(file) == format)
-        return;
-    const std::string name(formatName(format));
-    if (setxattr(file.c_str(), formatAttribute, name.data(), name.size(), 0) != 0)
-        std::ignore = formatEntry(file).write(name);
+    writeAttribute(file, formatAttribute, std::string(formatName(format)));
+}
+
+void recordPosition(const std::string &file, const std::string &position)
+{
+    writeAttribute(file, versionAttribute, position);
+}
+
+std::string recordedPosition(const std::string &file)
+{
+    return readAttribute(file, versionAttribute);
 }
 
 std::optional<Configuration> readLastFile(const std::string &file)
 {
     const std::optional<std::string> bytes = readRegularFile(file);
-    const std::optional<ConfigFormat> recorded = recordedFormat(file);
+    const std::optional<ConfigFormat> recorded = parseFormat(readAttribute(file, formatAttribute));
     if (!bytes || (bytes->empty() && !recorded)) // Users create an empty file to set its permissions.
         return std::nullopt;
     const std::string text = decodeText(*bytes).text;

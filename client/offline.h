@@ -12,7 +12,7 @@
 namespace nesoi
 {
 
-// What `nesoi run` uses if no node responds at its start.
+// What `nesoi run` and `nesoi watch` keep for their next start.
 
 /// A file in a cache folder that only this user can open.
 class CacheEntry
@@ -33,6 +33,12 @@ private:
 
 /// Records the format of a regular file for readLastFile(): in an extended attribute, or else in the cache.
 void recordFormat(const std::string &file, ConfigFormat format);
+
+/// Records which version a regular file has, in the same way. position: OrderedWatch::position().
+void recordPosition(const std::string &file, const std::string &position);
+
+/// Returns an empty string if nothing was recorded.
+std::string recordedPosition(const std::string &file);
 
 /// Returns the configuration in a regular file, unless it is missing or damaged. If its format was not recorded, the
 /// format is guessed, and the result has a warning.

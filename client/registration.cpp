@@ -22,6 +22,8 @@ using namespace std::chrono_literals;
 namespace
 {
 
+constexpr std::chrono::seconds maxRemovalTime = 2s;
+
 bool isLoopback(const std::string &address)
 {
     return address.starts_with("127.") || address == "::1" || address.starts_with("::ffff:127.");
@@ -172,6 +174,7 @@ void Registration::sendHeartbeat()
     request.method = "PUT";
     request.url = m_path;
     request.body = document();
+    request.isRepeatable = true;
     m_mayBeRegistered = true;
     m_request.send(std::move(request), [this, sentAt = Clock::now()](const HttpResponse &response) {
         if (m_observer)
@@ -264,7 +267,7 @@ void Registration::remove(std::function<void()> done)
     m_removed = std::move(done);
     if (isBeingRemoved)
         return;
-    m_removalLimit.start(2s);
+    m_removalLimit.start(maxRemovalTime);
     if (!m_request.isInFlight()) // Otherwise after the heartbeat, which could register the host again.
         sendDeletion();
 }
@@ -274,6 +277,8 @@ void Registration::sendDeletion()
     HttpRequest request;
     request.method = "DELETE";
     request.url = m_path;
+    request.timeout = maxRemovalTime;
+    request.isRepeatable = true;
     if (!m_etag.empty()) {
         request.fields.push_back("If-Match: " + m_etag);
     } else if (m_writtenAt.empty()) { // No heartbeat has succeeded.

@@ -214,10 +214,8 @@ bool confirmRestore(int terminal)
 int sendAndReport(Nodes &nodes, const UploadFile &file, Upload upload, RestoreReport &report)
 {
     upload.changed = [&](const Change &change) { report.add(change); };
-    const int exitCode = sendUpload(nodes, file, upload);
-    if (exitCode == Success)
-        report.finish(upload.isDryRun);
-    return exitCode;
+    upload.finished = [&] { report.finish(upload.isDryRun); };
+    return sendUpload(nodes, file, upload);
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "upload.h"
 #include "apipath.h"
 #include "commands.h"
+#include "copies.h"
 #include "membersplitter.h"
 #include "output.h"
 #include "progress.h"
@@ -123,6 +124,7 @@ bool UploadResponse::parseLine(std::string_view text)
     if (line.type != ConfigValue::Type::Object || m_lastLine)
         return false;
     if (line.find("status") != nullptr) {
+        m_progress.clear();
         m_lastLine = line;
         return number("status") >= 200 && number("status") < 600;
     }
@@ -174,6 +176,7 @@ HttpResponse UploadResponse::resultOf(HttpResponse response)
     if (m_lastLine) {
         response.status = std::strtol(memberOf(*m_lastLine, "status").text.c_str(), nullptr, 10);
         response.body = printIndented(*m_lastLine);
+        response.copies = memberOf(*m_lastLine, "copies").text; // The fields were sent before the first write.
     } else if (!m_object.isComplete()) {
         response = {};
         response.error = "The response has ended before its result.";
@@ -208,8 +211,7 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
     UploadResponse reader(upload, progress);
     bool isSent = false;
     HttpRequest request = commandRequest("POST", upload.target);
-    if (upload.isDryRun)
-        request.url = withParameter(request.url, "dry_run=true");
+    request.url = upload.isDryRun ? withParameter(request.url, "dry_run=true") : withCopies(request.url, nodes);
     if (file.isDataFile())
         request.contentType = "application/vnd.sqlite3";
     if (file.isGzip())
@@ -253,14 +255,14 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
         notice.emplace();
     bool mayHaveWritten = false;
     for (std::size_t triedNodes = 0;;) {
-        const std::size_t first = nodes.current;
         const Attempt attempt = attemptUpload(nodes, file, upload);
-        triedNodes += (nodes.current + nodes.urls.size() - first) % nodes.urls.size() + 1;
+        triedNodes += attempt.response.failedNodes + 1;
         const HttpResponse &response = attempt.response;
         if (response.status / 100 == 2) {
             if (mayHaveWritten)
                 log("Warning: the list lacks what the first attempt has written, if anything.");
-            return Success;
+            upload.finished();
+            return upload.isDryRun || confirmCopies(response, nodes) ? Success : Failure;
         }
         const bool needsRepeatHint = mayHaveWritten || attempt.needsRepeatHint;
         mayHaveWritten |= attempt.mayHaveWritten;
@@ -290,12 +292,13 @@ int sendAndPrintChanges(Nodes &nodes, const UploadFile &file, Upload upload)
             = upload.printsJson ? separator + quoted(change.path) + ": " + quoted(change.kind) : lineOf(change);
         std::fputs(text.c_str(), stdout);
     };
-    const int exitCode = sendUpload(nodes, file, upload);
-    if (exitCode == Success && upload.printsJson)
-        std::puts(isEmpty ? "{}" : "\n}");
-    else if (exitCode == Success && isEmpty)
-        std::puts("Nothing differs.");
-    return exitCode;
+    upload.finished = [&] {
+        if (upload.printsJson)
+            std::puts(isEmpty ? "{}" : "\n}");
+        else if (isEmpty)
+            std::puts("Nothing differs.");
+    };
+    return sendUpload(nodes, file, upload);
 }
 
 std::string lineOf(const Change &change)

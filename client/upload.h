@@ -24,6 +24,7 @@ struct Upload {
     bool isDryRun = false;
     bool printsJson = false; ///< Whether a refusal is also printed as the node has sent it
     std::function<void(const Change &)> changed; ///< Called for each change when the work is done
+    std::function<void()> finished{}; ///< Called after the last change, unless the node has failed
 };
 
 /// Sends a file to a node, and shows the progress and warnings. Says why it has failed, and returns the exit code.

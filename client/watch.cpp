@@ -4,6 +4,8 @@
 #include "watch.h"
 #include "apipath.h"
 #include "commands.h"
+#include "offline.h"
+#include "orderedwatch.h"
 #include "output.h"
 #include "program.h"
 
@@ -14,6 +16,8 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
+#include <tuple>
 #include <utility>
 
 namespace nesoi
@@ -39,6 +43,19 @@ std::string comparableText(const std::string &path, const std::string &body)
     else
         removeTime(json);
     return printCompact(json);
+}
+
+/// Returns the entry that has the position of the last run. A command must not step back whichever nodes are named,
+/// because it has left its results behind.
+CacheEntry positionEntry(const Nodes &nodes, const std::string &path, const std::vector<std::string> &command)
+{
+    std::error_code error;
+    std::string place = std::filesystem::current_path(error);
+    for (const std::string &word : command)
+        place += '\0' + word;
+    std::vector<std::string> keys = command.empty() ? nodes.urls : std::vector{place};
+    keys.push_back(path);
+    return {"watch", std::move(keys)};
 }
 
 /// `nesoi watch`. At most one command runs at a time, and it is repeated until it succeeds with the newest text.
@@ -67,6 +84,8 @@ private:
     Nodes m_nodes;
     std::string m_path;
     std::vector<std::string> m_command;
+    CacheEntry m_position = positionEntry(m_nodes, m_path, m_command);
+    OrderedWatch m_watch{m_loop, m_nodes, m_path, [this](const HttpResponse &response) { receive(response); }};
     Timer m_retry{m_loop, [this] { m_isPending = true; }};
     std::chrono::seconds m_delay = firstDelay;
     std::string m_text;
@@ -89,9 +108,8 @@ int WatchCommand::run()
     }
     m_loop.handleSignals(signals,
                          [this](const signalfd_siginfo &info) { receiveSignal(static_cast<int>(info.ssi_signo)); });
-    ResourceWatch watch(m_loop, m_nodes, m_path, [this](const HttpResponse &response) { receive(response); });
-    watch.setMaxResponse(maxBodyBytes);
-    watch.start();
+    m_watch.setMaxResponse(maxBodyBytes);
+    m_watch.start(m_position.read().value_or(""));
     while (!m_exitCode || m_process != 0) {
         if (m_process == 0 && std::exchange(m_isPending, false))
             startCommand();
@@ -117,6 +135,7 @@ void WatchCommand::receive(const HttpResponse &response)
     const auto comparable = exists ? std::optional(comparableText(m_path, response.body)) : std::nullopt;
     if (comparable == std::exchange(m_comparable, comparable))
         return;
+    std::ignore = m_position.write(m_watch.position()); // Without a cache, only this process knows it.
     m_text = exists ? response.body : std::string();
     m_delay = firstDelay;
     if (!m_command.empty())

@@ -7,9 +7,12 @@ foreach(case
     Commands
     Connections
     Editing
+    NodeChoice
     Restoring
     Transfers
+    Versions
     Watching
+    Writes
 
     # nesoi run
     Configuration

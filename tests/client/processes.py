@@ -71,10 +71,11 @@ class Node:
     def url(self) -> str:
         return f"{'https' if self.certificate else 'http'}://127.0.0.1:{self.port}"
 
-    def start(self) -> None:
+    def start(self, path: str = "/readyz") -> None:
+        """Waits until the node responds to this path with 200."""
         with self._log.open("ab") as log:
             self._process = subprocess.Popen(self._command, stdout=log, stderr=log, env=clean_environment())
-        eventually(f"{self.url} is ready: {self._log.read_text()}", self._is_ready, LIMIT)
+        eventually(f"{self.url} is ready: {self._log.read_text()}", lambda: self._serves(path), LIMIT)
 
     def kill(self) -> None:
         if self._process is not None:
@@ -109,10 +110,10 @@ class Node:
     def alive_hosts(self, service: str = "shop") -> list[str]:
         return list(self.get(f"/srv/{service}?alive=true"))
 
-    def _is_ready(self) -> bool:
+    def _serves(self, path: str) -> bool:
         assert self._process.poll() is None, self._log.read_text()
         try:
-            return self.request("GET", "/readyz")[0] == 200
+            return self.request("GET", path)[0] == 200
         except (OSError, http.client.HTTPException):
             return False
 
