@@ -13,11 +13,13 @@ add_library(nesoi-simulation STATIC
     longpollclient.cpp
     measurements.cpp
     mutant.cpp
+    racingclients.cpp
     receivers.cpp
     simulatedhooks.cpp
     simulatedlive.cpp
     simulatednetwork.cpp
     simulatednode.cpp
+    simulatedwrites.cpp
     simulation.cpp
     timeline.cpp
     tokenclients.cpp

@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 17> mutantNames{{
+const std::array<MutantName, 20> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -26,6 +26,9 @@ const std::array<MutantName, 17> mutantNames{{
     {"all-reap", Mutant::AllReap},
     {"mute-death", Mutant::MuteDeath},
     {"no-revocation", Mutant::NoRevocation},
+    {"leader-agrees", Mutant::LeaderAgrees},
+    {"forget-verdicts", Mutant::ForgetVerdicts},
+    {"confirm-without-copy", Mutant::ConfirmWithoutCopy},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

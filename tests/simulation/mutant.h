@@ -31,13 +31,16 @@ enum class Mutant : quint8 {
     AllReap, ///< Nodes that do not lead delete dead hosts, too.
     MuteDeath, ///< Web-hooks are not notified of deaths.
     NoRevocation, ///< The newest write of a token wins, also with a secret that was deleted.
+    LeaderAgrees, ///< The leader accepts a conditional write although it has a later version.
+    ForgetVerdicts, ///< The leader decides a repeated call again.
+    ConfirmWithoutCopy, ///< A member confirms a copy that it has not stored.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 17> mutantNames;
+extern const std::array<MutantName, 20> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

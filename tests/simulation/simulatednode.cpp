@@ -56,6 +56,7 @@ void SimulatedNode::start()
     m_hooks = std::make_unique<SimulatedHooks>(m_world, *this, m_random.split(), m_checkpoints);
     m_live = std::make_unique<SimulatedLive>(m_world, *this, m_random.split(), *m_hooks,
                                              std::max(m_notedTime, m_latest.toMicroseconds()));
+    m_writes = std::make_unique<SimulatedWrites>(m_world, *this, m_random.next());
     m_live->start();
     m_world.network.listen(m_number, [this](int from, const QByteArray &datagram) { receive(from, datagram); });
     m_world.timeline.after(m_random.between(0, m_world.gossip.intervalMs * millisecond),
@@ -117,7 +118,7 @@ void SimulatedNode::leave(const std::function<void()> &left)
 
 void SimulatedNode::handOver(VirtualTime end, const std::function<void()> &left)
 {
-    const bool isWritten = !m_isCommitting && m_inbox.empty();
+    const bool isWritten = !m_isCommitting && m_inbox.empty() && m_writes->isIdle();
     if (!(isWritten && m_gossip->isHandedOver()) && m_world.timeline.now() < end) {
         m_gossip->handOver(monotonicNow());
         flush();
@@ -146,6 +147,7 @@ void SimulatedNode::stop()
 {
     m_world.network.stopListening(m_number);
     rememberMembers();
+    m_writes.reset();
     m_live.reset();
     m_hooks.reset();
     m_gossip.reset();
@@ -160,6 +162,7 @@ void SimulatedNode::stop()
 void SimulatedNode::replaceDataFile(DataFile file)
 {
     m_file = std::move(file);
+    m_fileReplacedAt = m_world.timeline.now();
     load();
 }
 
@@ -292,7 +295,7 @@ void SimulatedNode::merge(std::vector<RecordPointer> records, Done done)
     submit(add, std::move(done));
 }
 
-void SimulatedNode::submit(Job job, Done done)
+void SimulatedNode::submit(Batch::Job job, Done done)
 {
     m_inbox.emplace_back(std::move(job), std::move(done));
     beginBatch();
@@ -328,7 +331,7 @@ void SimulatedNode::append(Record *record)
     const RecordPointer pointer(record);
     record->sequence = m_file.size() + 1;
     m_file.push_back({.written = pointer});
-    if (record->author != m_author)
+    if (record->author != m_author && !record->client().startsWith(racerPrefix)) // The leader stores a draft first.
         return;
     if (m_world.mutant == Mutant::WallClockOnly && record->pathKind() != ResourcePath::Kind::Hook)
         record->time = HybridTime::fromMicroseconds(wallMicroseconds());
@@ -346,6 +349,8 @@ void SimulatedNode::commit(Batch &batch)
         const Row &row = m_file[m_synced];
         if (row.dropped)
             m_world.dropped(*this, row.dropped);
+        if (row.written && row.written->client().startsWith(racerPrefix))
+            m_world.racerStored(*this, *row.written);
         if (row.written && m_appliedListener)
             m_appliedListener(*row.written);
     }
@@ -370,6 +375,7 @@ void SimulatedNode::endBatch(Batch &batch)
     m_isCommitting = false;
     for (const Done &done : std::exchange(m_done, {}))
         done(m_isHealthy);
+    m_writes->flush();
     flush();
     beginBatch();
 }
@@ -401,7 +407,9 @@ bool SimulatedNode::speaksFormatOf(const QByteArray &message) const
 
 void SimulatedNode::receive(int from, const QByteArray &datagram)
 {
-    if (!speaksFormatOf(datagram))
+    if (isWriteMessage(datagram) && m_level != oldLevel)
+        return m_writes->receive(from, datagram);
+    if (isWriteMessage(datagram) || !speaksFormatOf(datagram))
         return;
     const quint64 malformed = m_gossip->statistics().refusedMalformed;
     m_gossip->receive(SimulatedNetwork::addressOf(from), datagram, monotonicNow(), wallMicroseconds());
@@ -414,6 +422,7 @@ void SimulatedNode::receive(int from, const QByteArray &datagram)
 void SimulatedNode::tick()
 {
     m_gossip->tick(monotonicNow(), wallMicroseconds());
+    m_writes->forgetRoster();
     const qint64 offset = m_world.mutant == Mutant::OwnClock ? 0 : m_gossip->clusterOffsetUs();
     m_clusterAhead = wallMicroseconds() - steadyMicroseconds() + offset;
     flush();
@@ -422,15 +431,24 @@ void SimulatedNode::tick()
     m_world.timeline.after(tickInterval(), whileAlive([this] { tick(); }));
 }
 
+void SimulatedNode::send(const OutgoingDatagram &datagram)
+{
+    if (datagram.bytes.size() > m_world.gossip.mtu)
+        m_world.writeChecker.violated(name() + " sent a datagram of " + QByteArray::number(datagram.bytes.size())
+                                      + " bytes");
+    if (const int to = SimulatedNetwork::nodeAt(datagram.to); to >= 0)
+        m_world.network.send(m_number, to, datagram.bytes);
+}
+
+void SimulatedNode::push(const RecordPointer &record)
+{
+    m_gossip->push({&record, 1}, monotonicNow());
+}
+
 void SimulatedNode::flush()
 {
-    for (const OutgoingDatagram &datagram : m_gossip->takeDatagrams()) {
-        if (datagram.bytes.size() > m_world.gossip.mtu)
-            m_world.writeChecker.violated(name() + " sent a datagram of " + QByteArray::number(datagram.bytes.size())
-                                          + " bytes");
-        if (const int to = SimulatedNetwork::nodeAt(datagram.to); to >= 0)
-            m_world.network.send(m_number, to, datagram.bytes);
-    }
+    for (const OutgoingDatagram &datagram : m_gossip->takeDatagrams())
+        send(datagram);
     if (std::vector<RecordPointer> records = m_gossip->takeRecords(); !records.empty())
         merge(std::move(records));
     for (const OutgoingComparison &comparison : m_gossip->takeComparisons())

@@ -11,6 +11,7 @@
 #include "simulatedhooks.h"
 #include "simulatedlive.h"
 #include "simulatednetwork.h"
+#include "simulatedwrites.h"
 #include "store/batch.h"
 #include "store/hybridclock.h"
 #include "store/store.h"
@@ -32,6 +33,8 @@ class SimulatedNode;
 constexpr int oldLevel = 0; ///< Such a node drops each message with anything that wire format 2 does not have.
 constexpr int futureLevel = currentLevel + 1; ///< Such a node writes unknown kinds, and adds fields to some writes.
 
+constexpr char racerPrefix[] = "racer"; ///< Record::client of RacingClients begins with it.
+
 /// What all nodes of a run share.
 struct World {
     Timeline &timeline;
@@ -49,6 +52,7 @@ struct World {
     std::vector<NetworkAddress> seeds{};
     std::function<SimulatedNode *(int node)> nodeAt{}; ///< Null if it is down.
     std::function<void(const SimulatedNode &node, const RecordPointer &tombstone)> dropped{};
+    std::function<void(const SimulatedNode &node, const Record &record)> racerStored{};
 };
 
 /// A row of a simulated data file. Only one of its members is set.
@@ -84,6 +88,9 @@ public:
     /// Sets how many writes of a future node get a field.
     void setFieldsChance(double chance) { m_fieldsChance = chance; }
     using Done = std::function<void(bool isOnDisk)>;
+    void submit(Batch::Job job, Done done = {});
+    void send(const OutgoingDatagram &datagram);
+    void push(const RecordPointer &record);
     /// Keeps checkpoints of web-hooks in the data file.
     void keep(std::vector<Checkpoint> &&checkpoints, Done done);
     /// listener: called for each record that becomes visible here. For measurements.
@@ -92,6 +99,7 @@ public:
     [[nodiscard]] SimulatedHooks &hooks() { return *m_hooks; } ///< Only while it is up.
     [[nodiscard]] SimulatedLive &live() { return *m_live; } ///< The same.
     [[nodiscard]] const SimulatedLive &live() const { return *m_live; }
+    [[nodiscard]] SimulatedWrites &writes() { return *m_writes; } ///< The same.
     [[nodiscard]] const GossipNode &gossip() const { return *m_gossip; } ///< The same.
 
     /// Returns the subject of a web-hook as this node's clients see it.
@@ -104,6 +112,7 @@ public:
     [[nodiscard]] const DataFile &dataFile() const { return m_file; }
     [[nodiscard]] size_t synced() const { return m_synced; } ///< The number of rows that survive a crash.
     void replaceDataFile(DataFile file);
+    [[nodiscard]] VirtualTime fileReplacedAt() const { return m_fileReplacedAt; }
     /// Returns the known checkpoints; while it is down, those of its data file.
     [[nodiscard]] const Checkpoints &checkpoints() const;
     /// Makes the disk accept or refuse writes.
@@ -146,10 +155,7 @@ public:
     [[nodiscard]] const Store &store() const { return *m_store; }
 
 private:
-    using Job = std::function<void(Batch &)>;
-
     // The Writer.
-    void submit(Job job, Done done = {});
     [[nodiscard]] Batch::Context batchContext();
     void addWrite(Batch &batch, WriteRequest request);
     void beginBatch();
@@ -192,6 +198,7 @@ private:
 
     DataFile m_file;
     size_t m_synced = 0; ///< Rows.
+    VirtualTime m_fileReplacedAt = 0;
 
     // The content of the rows:
     NodeId m_id;
@@ -204,7 +211,7 @@ private:
 
     NodeId m_author; ///< Of clients' writes.
     HybridClock m_clock;
-    std::vector<std::pair<Job, Done>> m_inbox;
+    std::vector<std::pair<Batch::Job, Done>> m_inbox;
     std::vector<Done> m_done; ///< To be called after the batch that is being written.
     std::vector<RecordPointer> m_withFields; ///< Writes of clients in that batch that got a field.
     bool m_isCommitting = false;
@@ -215,6 +222,7 @@ private:
     std::unique_ptr<GossipNode> m_gossip; ///< Null while the node is down.
     std::unique_ptr<SimulatedHooks> m_hooks; ///< The same.
     std::unique_ptr<SimulatedLive> m_live; ///< The same.
+    std::unique_ptr<SimulatedWrites> m_writes; ///< The same.
     /// All seeds may be gone when this node comes back, or one with a copy of its data file.
     std::set<NetworkAddress> m_knownAddresses;
     std::function<void(const Record &)> m_appliedListener;

@@ -7,6 +7,7 @@
 #include "faultinjector.h"
 #include "hostrefreshers.h"
 #include "liveclients.h"
+#include "racingclients.h"
 #include "tokenclients.h"
 #include "workload.h"
 
@@ -54,6 +55,7 @@ public:
         , m_refreshers(m_cluster)
         , m_clients(m_cluster)
         , m_tokens(m_cluster, scenario.seed)
+        , m_racers(m_cluster, !scenario.faults && !scenario.isMixed)
     {
     }
 
@@ -63,6 +65,7 @@ public:
         m_refreshers.start();
         m_clients.start();
         m_tokens.start();
+        m_racers.start();
         m_faults.start();
         m_cluster.receivers().beginOutages();
         if (!m_scenario.faults)
@@ -72,6 +75,7 @@ public:
         watchClients();
         const VirtualTime end = m_scenario.minutes * minute;
         m_cluster.timeline().after(end - HostRefreshers::maxLife, [this] { m_refreshers.stop(); });
+        m_cluster.timeline().after(end - 5 * second, [this] { m_racers.stop(); });
         // Faults after the last writes matter most, because no later write hides their effects.
         m_cluster.timeline().after(end - m_cluster.random().between(0, 15 * second), [this] { m_workload.stop(); });
         const auto setDown = [this](bool isDown) { return [=, this] { m_cluster.receivers().setAllDown(isDown); }; };
@@ -205,6 +209,7 @@ private:
     HostRefreshers m_refreshers;
     LiveClients m_clients;
     TokenClients m_tokens;
+    RacingClients m_racers;
     VirtualTime m_healing = 0;
 };
 

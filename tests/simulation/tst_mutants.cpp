@@ -36,6 +36,9 @@ private Q_SLOTS:
         QTest::newRow("a follower reaps") << Mutant::AllReap << QByteArray("none");
         QTest::newRow("web-hooks are not told of deaths") << Mutant::MuteDeath << QByteArray("none");
         QTest::newRow("an edit brings a deleted secret back") << Mutant::NoRevocation << QByteArray("partition");
+        QTest::newRow("the leader agrees to everything") << Mutant::LeaderAgrees << QByteArray("none");
+        QTest::newRow("the leader forgets what it accepted") << Mutant::ForgetVerdicts << QByteArray("loss,duplicate");
+        QTest::newRow("a copy is confirmed but not stored") << Mutant::ConfirmWithoutCopy << QByteArray("none");
     }
     void aBrokenAlgorithmIsCaught()
     {

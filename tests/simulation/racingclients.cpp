@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "racingclients.h"
+
+#include "resource/canonicaljson.h"
+
+namespace nesoi::simulation
+{
+
+namespace
+{
+
+constexpr double meanRacePause = 2 * second;
+constexpr VirtualTime responseLimit = 5 * second;
+constexpr VirtualTime firstElectionTime = 10 * second;
+constexpr VirtualTime shortestMemory = 30 * second; // Later, a node may have dropped the tombstone of a winner.
+
+} // namespace
+
+RacingClients::RacingClients(Cluster &cluster, bool isHealthy)
+    : m_cluster(cluster)
+    , m_random(cluster.random().split())
+    , m_isHealthy(isHealthy)
+{
+    cluster.world().racerStored = [this](const SimulatedNode &node, const Record &record) { stored(node, record); };
+}
+
+void RacingClients::start()
+{
+    m_isRunning = true;
+    race();
+}
+
+/// Some clients have read the same version, on any node, and write at about the same time.
+void RacingClients::race()
+{
+    if (!m_isRunning)
+        return;
+    if (const SimulatedNode *node = m_cluster.anyLive()) {
+        const ResourcePath path = *ResourcePath::fromRecordText(m_random.chance(0.5) ? "/app/race0" : "/app/race1");
+        Precondition condition;
+        if (const RecordPointer seen = node->store().find(path))
+            condition.ifMatch = EntityTagList::parse(m_random.chance(0.1) ? "*" : entityTag(*seen));
+        else
+            condition.ifNoneMatch = EntityTagList::parse("*");
+        for (qint64 racers = m_random.between(1, 3); racers > 0; --racers) {
+            const VirtualTime delay = m_random.between(0, m_random.chance(0.8) ? millisecond : 500 * millisecond);
+            m_cluster.timeline().after(delay,
+                                       [=, this] { write(path, m_random.chance(0.8) ? condition : Precondition()); });
+        }
+    }
+    m_cluster.timeline().after(static_cast<VirtualTime>(m_random.exponential(meanRacePause)), [this] { race(); });
+}
+
+void RacingClients::write(const ResourcePath &path, const Precondition &condition)
+{
+    SimulatedNode *node = m_cluster.anyLive();
+    if (!m_isRunning || !node || node->level() == oldLevel || node->isLeaving() || !node->gossip().hasData())
+        return;
+    const QByteArray client = racerPrefix + QByteArray::number(qulonglong(m_writes.size()));
+    WriteRequest request{.document = {path, QByteArray()}, .precondition = condition, .client = client};
+    if (m_random.chance(0.2)) {
+        request.operation = WriteRequest::Operation::Delete;
+    } else {
+        const QByteArray config(m_random.chance(0.15) ? 2000 : 10, 'x');
+        const QByteArray body = R"({"config": ")" + config + R"(", "name": )" + jsonString(path.name()) + '}';
+        request.document = *parseDocument(path, body, {});
+    }
+    if (!request.isConditional() || m_random.chance(0.3)) {
+        const auto required = node->writes().roster().require({m_random.chance(0.5) ? 2 : 0});
+        if (!required)
+            return;
+        request.copies = *required;
+    }
+    m_writes[client]
+        = {.begun = m_cluster.timeline().now(), .isConditional = request.isConditional(), .required = request.copies};
+    m_cluster.timeline().after(responseLimit, node->whileAlive([this, client] {
+        if (!m_writes.at(client).isFinished)
+            violated(client, "has got no response in five seconds");
+    }));
+    node->writes().write(std::move(request),
+                         [this, node, client](WriteOutcome &&outcome) { finished(*node, client, outcome); });
+}
+
+void RacingClients::finished(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome)
+{
+    Write &write = m_writes.at(client);
+    write.isFinished = true;
+    m_cluster.trace().add(node.number(), [&] {
+        return "responds to " + client + ": "
+            + (outcome.problem ? outcome.problem->type : WriteChecker::toText(*outcome.record))
+            + (outcome.decidedBy == DecidedBy::Node ? ", decided alone" : "");
+    });
+    const bool isInTrouble
+        = outcome.decidedBy == DecidedBy::Node || (outcome.problem && outcome.problem->status >= 500);
+    if (isInTrouble && m_isHealthy && m_cluster.size() > 1 && write.begun > firstElectionTime)
+        violated(client, "was decided alone or has failed in a healthy cluster");
+    if (outcome.problem) {
+        write.isRefused = outcome.problem->status != 500;
+        if (write.isRefused && write.firstStoredBy != NodeId())
+            violated(client, "is stored, and was refused");
+        return;
+    }
+    m_cluster.writeChecker().issued(outcome.record); // If it is already outdated, perhaps no node has stored it.
+    m_cluster.writeChecker().acknowledged(*outcome.record);
+    checkCopies(client, outcome);
+    if (write.isConditional)
+        checkOnlyOne(node.author(), client, outcome);
+    if (outcome.decidedBy == DecidedBy::Leader)
+        checkOnlyOne(write.firstStoredBy, client, outcome);
+}
+
+void RacingClients::stored(const SimulatedNode &node, const Record &record)
+{
+    const QByteArray client = record.client().toByteArray();
+    Write &write = m_writes.at(client);
+    if (write.isRefused)
+        violated(client, "was refused, and " + node.name() + " has stored it");
+    if (write.firstStoredBy == NodeId())
+        write.firstStoredBy = node.author();
+}
+
+void RacingClients::checkOnlyOne(NodeId process, const QByteArray &client, const WriteOutcome &outcome)
+{
+    const RecordVersion version = outcome.replaced ? outcome.replaced->version() : RecordVersion();
+    QByteArray &winner = m_replacedBy[{process, outcome.record->path().text(), version}];
+    if (!winner.isEmpty() && winner != client
+        && m_cluster.timeline().now() - m_writes.at(winner).begun < shortestMemory)
+        violated(client, "has replaced the same version as " + winner + ", and one process has accepted both");
+    winner = client;
+}
+
+void RacingClients::checkCopies(const QByteArray &client, const WriteOutcome &outcome)
+{
+    const Write &write = m_writes.at(client);
+    int disks = 0;
+    for (int number = 0; number < m_cluster.size(); ++number) {
+        const SimulatedNode &node = m_cluster.node(number);
+        const RecordPointer held = node.store().findIncludingTombstone(outcome.record->path());
+        // A disk that was lost meanwhile may have had it.
+        if ((held && held->version() >= outcome.record->version()) || node.fileReplacedAt() >= write.begun)
+            ++disks;
+    }
+    if (outcome.copies < write.required || disks < outcome.copies)
+        violated(client,
+                 "is on " + QByteArray::number(disks) + " disks, and its response says "
+                     + QByteArray::number(outcome.copies) + " of " + QByteArray::number(write.required));
+}
+
+void RacingClients::violated(const QByteArray &client, const QByteArray &what)
+{
+    m_cluster.writeChecker().violated("the write of " + client + ' ' + what);
+}
+
+} // namespace nesoi::simulation

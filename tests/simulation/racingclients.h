@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "cluster.h"
+
+#include <map>
+#include <tuple>
+#include <vector>
+
+namespace nesoi::simulation
+{
+
+/// Clients that race for some applications with conditions, and ask for copies. They check:
+///  - No leader accepts two conditional writes of one version, and no node acknowledges two.
+///  - No disk ever has a write that was refused.
+///  - At its response, a write is on as many disks as the response says. So it survives the loss of all but one.
+///  - Each write gets a response within five seconds. Without faults, the leader decides each condition.
+class RacingClients
+{
+public:
+    /// isHealthy: there are no faults and no old members.
+    RacingClients(Cluster &cluster, bool isHealthy);
+
+    void start();
+    void stop() { m_isRunning = false; }
+
+private:
+    struct Write {
+        VirtualTime begun = 0;
+        bool isConditional = false;
+        int required = 0;
+        bool isFinished = false;
+        bool isRefused = false;
+        NodeId
+            firstStoredBy{}; ///< The author of the process. If the leader has accepted the write, that is the leader.
+    };
+
+    void race();
+    void write(const ResourcePath &path, const Precondition &condition);
+    void finished(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome);
+    void stored(const SimulatedNode &node, const Record &record);
+    void checkOnlyOne(NodeId process, const QByteArray &client, const WriteOutcome &outcome);
+    void checkCopies(const QByteArray &client, const WriteOutcome &outcome);
+    void violated(const QByteArray &client, const QByteArray &what);
+
+    Cluster &m_cluster;
+    Random m_random;
+    const bool m_isHealthy;
+    bool m_isRunning = false;
+    std::map<QByteArray, Write> m_writes; ///< By Record::client.
+    /// Which write has replaced a version of a path, by the process that has accepted or acknowledged it.
+    std::map<std::tuple<NodeId, QByteArray, RecordVersion>, QByteArray> m_replacedBy;
+};
+
+} // namespace nesoi::simulation
