@@ -9,6 +9,7 @@ add_library(nesoi-simulation STATIC
     faultinjector.cpp
     faults.cpp
     hostrefreshers.cpp
+    joinchecker.cpp
     liveclients.cpp
     longpollclient.cpp
     measurements.cpp

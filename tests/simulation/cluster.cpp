@@ -81,16 +81,21 @@ Cluster::Cluster(ClusterSettings settings)
     for (int i = 0; i < std::min(settings.nodes, seedNodes); ++i)
         m_world.seeds.push_back(SimulatedNetwork::addressOf(i));
     for (int i = 0; i < settings.nodes; ++i)
-        addNode();
+        addNode(newDataFile(true), oldLevel);
 }
 
 int Cluster::addNode(SimulatedNode::DataFile file)
 {
+    // An old node cannot open the file of a newer one.
+    return file.empty() ? addNode(newDataFile(), oldLevel) : addNode(std::move(file), currentLevel);
+}
+
+int Cluster::addNode(SimulatedNode::DataFile file, int minLevel)
+{
     const int number = size();
     const int level = m_levels[m_nodes.size() % m_levels.size()];
-    const int minLevel = file.empty() ? oldLevel : currentLevel; // An old node cannot open the file of a newer one.
-    m_nodes.push_back(std::make_unique<SimulatedNode>(m_world, number, file.empty() ? newDataFile() : std::move(file),
-                                                      m_random.split(), std::max(level, minLevel)));
+    m_nodes.push_back(
+        std::make_unique<SimulatedNode>(m_world, number, std::move(file), m_random.split(), std::max(level, minLevel)));
     m_nodes.back()->start();
     return number;
 }
@@ -107,7 +112,8 @@ std::vector<SimulatedNode *> Cluster::live() const
 
 SimulatedNode *Cluster::anyLive()
 {
-    const auto nodes = live();
+    auto nodes = live();
+    std::erase_if(nodes, [](const SimulatedNode *node) { return !node->isServing(); });
     return nodes.empty() ? nullptr : nodes[m_random.below(nodes.size())];
 }
 
@@ -154,6 +160,15 @@ std::optional<QByteArray> Cluster::hookTrouble() const
             if (auto objection = m_receivers.objection(*hook, node->subjectOf(hook->path())))
                 return node->name() + ": " + *objection;
         }
+    }
+    return {};
+}
+
+std::optional<QByteArray> Cluster::dataTrouble() const
+{
+    for (const SimulatedNode *node : live()) {
+        if (!node->isServing())
+            return node->name() + " lacks the cluster's data";
     }
     return {};
 }

@@ -24,7 +24,7 @@ struct ClusterSettings {
     double upgradeChance = 0; ///< World::upgradeChance.
 };
 
-/// Nodes on a virtual network, all of them started.
+/// Nodes on a virtual network, all of them started. The first ones have established, empty data files.
 class Cluster
 {
 public:
@@ -32,13 +32,16 @@ public:
 
     /// Starts a node and returns its number. file: its data file; empty: a new one with a new member id.
     int addNode(SimulatedNode::DataFile file = {});
-    [[nodiscard]] SimulatedNode::DataFile newDataFile() { return {{.memberId = {m_random.next() | 1}}}; }
+    [[nodiscard]] SimulatedNode::DataFile newDataFile(bool hasData = false)
+    {
+        return {{.memberId = {m_random.next() | 1}}, {.hasData = hasData}};
+    }
     void runFor(VirtualTime time) { m_timeline.runUntil(m_timeline.now() + time); }
 
     [[nodiscard]] SimulatedNode &node(int number) { return *m_nodes[static_cast<size_t>(number)]; }
     [[nodiscard]] int size() const { return static_cast<int>(m_nodes.size()); }
     [[nodiscard]] std::vector<SimulatedNode *> live() const;
-    [[nodiscard]] SimulatedNode *anyLive(); ///< Returns a random live node, or null if there is none.
+    [[nodiscard]] SimulatedNode *anyLive(); ///< Returns a random node that serves clients, or null if there is none.
     [[nodiscard]] SimulatedNode *leader() const; ///< One of them if there are several; null if there is none.
 
     /// Returns how the records of live nodes differ; nothing if all hold the same, as far as they understand it.
@@ -48,6 +51,8 @@ public:
     /// Returns what is wrong if a web-hook's receiver does not know what all nodes have. Only valid if all nodes have
     /// the same records.
     [[nodiscard]] std::optional<QByteArray> hookTrouble() const;
+    /// Returns which live node lacks the cluster's data.
+    [[nodiscard]] std::optional<QByteArray> dataTrouble() const;
     [[nodiscard]] bool considers(const SimulatedNode &observer, const SimulatedNode &member, MemberState state) const;
 
     [[nodiscard]] Timeline &timeline() { return m_timeline; }
@@ -60,6 +65,8 @@ public:
     [[nodiscard]] Random &random() { return m_random; }
 
 private:
+    int addNode(SimulatedNode::DataFile file, int minLevel);
+
     const std::vector<int> m_levels;
     Random m_random;
     Timeline m_timeline;

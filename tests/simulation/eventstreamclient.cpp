@@ -60,7 +60,7 @@ void EventStreamClient::connectLater(VirtualTime max)
 void EventStreamClient::connect()
 {
     SimulatedNode *former = m_node;
-    if (!m_node || !m_node->isUp() || m_random.chance(0.3))
+    if (!m_node || !m_node->isServing() || m_random.chance(0.3))
         m_node = m_cluster.anyLive();
     if (!m_node) {
         connectLater(second);

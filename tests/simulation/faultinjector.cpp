@@ -12,6 +12,7 @@ namespace
 {
 
 constexpr VirtualTime contactTime = 12 * second; // On a bad network, comparisons may fail for this time.
+constexpr VirtualTime operatorTime = 8 * second; // Until somebody notices that no node has the data.
 constexpr int manyNodes = 10; // Maximum number of nodes.
 constexpr VirtualTime year = 365 * 24 * 60 * minute;
 
@@ -33,6 +34,7 @@ FaultInjector::FaultInjector(Cluster &cluster, Faults faults)
 void FaultInjector::start()
 {
     watchContacts();
+    watchForTotalLoss(0);
     if (m_faults.testFlag(Fault::WrongClock))
         breakClock();
     if (m_kinds.empty())
@@ -359,6 +361,23 @@ void FaultInjector::watchContacts()
         }
     }
     m_cluster.timeline().after(500 * millisecond, [this] { watchContacts(); });
+}
+
+/// Does what an operator must do if all complete copies are lost. since: when a data file last had the cluster's data.
+void FaultInjector::watchForTotalLoss(VirtualTime since)
+{
+    const VirtualTime now = m_cluster.timeline().now();
+    if (anyNode(&SimulatedNode::hasData))
+        since = now;
+    for (SimulatedNode *node : m_cluster.live()) {
+        if (now - since < operatorTime || node->isLeaving())
+            continue;
+        since = now;
+        node->crash(SimulatedNode::Tail::Kept);
+        node->setBeginAlone(BeginAlone::Always);
+        node->start();
+    }
+    m_cluster.timeline().after(second, [this, since] { watchForTotalLoss(since); });
 }
 
 bool FaultInjector::areStrangers(int left, int right, const Record &tombstone) const

@@ -27,6 +27,7 @@ private:
     void injectOne();
     void inject(Fault fault);
     void watchContacts();
+    void watchForTotalLoss(VirtualTime since);
     /// Returns whether two nodes were out of contact for longer than the grace of a tombstone: one may have dropped it
     /// while the other lacks it.
     [[nodiscard]] bool areStrangers(int left, int right, const Record &tombstone) const;

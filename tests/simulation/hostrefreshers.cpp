@@ -49,7 +49,7 @@ void HostRefreshers::refresh(HostRefresher &refresher)
 {
     if (!m_isRunning)
         return;
-    if (!refresher.node || !refresher.node->isUp() || m_random.chance(0.1))
+    if (!refresher.node || !refresher.node->isServing() || m_random.chance(0.1))
         refresher.node = m_cluster.anyLive();
     if (refresher.node)
         write(refresher, *refresher.node);

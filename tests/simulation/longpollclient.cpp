@@ -46,7 +46,7 @@ void LongPollClient::askLater(VirtualTime max)
 
 void LongPollClient::ask()
 {
-    if (!m_node || !m_node->isUp() || m_random.chance(0.1))
+    if (!m_node || !m_node->isServing() || m_random.chance(0.1))
         m_node = m_cluster.anyLive();
     if (!m_node) {
         askLater(second);

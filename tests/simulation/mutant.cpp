@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 20> mutantNames{{
+const std::array<MutantName, 21> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -24,6 +24,7 @@ const std::array<MutantName, 20> mutantNames{{
     {"late-expiry", Mutant::LateExpiry},
     {"own-clock", Mutant::OwnClock},
     {"all-reap", Mutant::AllReap},
+    {"forget-new-file", Mutant::ForgetNewFile},
     {"mute-death", Mutant::MuteDeath},
     {"no-revocation", Mutant::NoRevocation},
     {"leader-agrees", Mutant::LeaderAgrees},

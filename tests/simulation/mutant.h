@@ -29,6 +29,7 @@ enum class Mutant : quint8 {
     LateExpiry, ///< Notices deaths three seconds late.
     OwnClock, ///< Uses its own wall clock for the times of writes and the ages of hosts.
     AllReap, ///< Nodes that do not lead delete dead hosts, too.
+    ForgetNewFile, ///< After a restart, a data file counts as having the cluster's data.
     MuteDeath, ///< Web-hooks are not notified of deaths.
     NoRevocation, ///< The newest write of a token wins, also with a secret that was deleted.
     LeaderAgrees, ///< The leader accepts a conditional write although it has a later version.
@@ -40,7 +41,7 @@ struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 20> mutantNames;
+extern const std::array<MutantName, 21> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

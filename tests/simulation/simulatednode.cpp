@@ -43,6 +43,8 @@ void SimulatedNode::start()
     m_startedAt = m_world.timeline.now();
     m_healthySince = std::max(m_healthySince, m_startedAt);
     m_file.push_back({.generation = ++m_generation});
+    if (m_level == oldLevel && !std::exchange(m_hasData, true)) // It serves whatever it has.
+        m_file.push_back({.hasData = true});
     m_synced = m_file.size();
     m_author = {m_random.next() | 1};
     m_clock = {};
@@ -63,6 +65,7 @@ void SimulatedNode::start()
                            whileAlive([this] { tick(); }));
     m_world.timeline.after(m_random.between(0, second), whileAlive([this] { maintain(); }));
     checkStoredTokens();
+    m_world.started(*this);
 }
 
 /// Derives revocations from the data file, which an old node may have written.
@@ -88,8 +91,11 @@ void SimulatedNode::meetOthers()
                             .startedAtMs = wallMicroseconds() / 1000,
                             .address = SimulatedNetwork::addressOf(m_number),
                             .version = "simulated",
-                            .level = m_level};
-    m_gossip = std::make_unique<GossipNode>(std::move(identity), m_world.gossip, *m_store,
+                            .level = m_level,
+                            .hasData = m_hasData || (m_world.mutant == Mutant::ForgetNewFile && m_generation > 1)};
+    GossipSettings settings = m_world.gossip;
+    settings.beginAlone = m_beginAlone;
+    m_gossip = std::make_unique<GossipNode>(std::move(identity), std::move(settings), *m_store,
                                             [this] { return m_random.next(); });
     m_gossip->setHealthy(m_isHealthy);
     std::vector<NetworkAddress> seeds = m_world.seeds;
@@ -162,6 +168,7 @@ void SimulatedNode::stop()
 void SimulatedNode::replaceDataFile(DataFile file)
 {
     m_file = std::move(file);
+    m_beginAlone = BeginAlone::IfEmpty;
     m_fileReplacedAt = m_world.timeline.now();
     load();
 }
@@ -169,6 +176,7 @@ void SimulatedNode::replaceDataFile(DataFile file)
 void SimulatedNode::load()
 {
     m_store.emplace(m_world.grace);
+    m_hasData = true;
     m_generation = 0;
     m_notedTime = 0;
     m_latest = {};
@@ -195,6 +203,7 @@ void SimulatedNode::apply(size_t number, Commit &commit)
     }
     if (row.memberId != NodeId())
         m_id = row.memberId;
+    m_hasData = row.hasData.value_or(m_hasData);
     m_generation = std::max(m_generation, row.generation);
     if (row.member.port != 0)
         m_knownAddresses.insert(row.member);
@@ -453,6 +462,8 @@ void SimulatedNode::flush()
         merge(std::move(records));
     for (const OutgoingComparison &comparison : m_gossip->takeComparisons())
         compare(comparison);
+    if (m_gossip->takeDataToMark())
+        markData();
 }
 
 void SimulatedNode::compare(const OutgoingComparison &comparison)
@@ -478,6 +489,7 @@ QByteArray SimulatedNode::respond(const QByteArray &request) const
     if (!decoded || !speaksFormatOf(request))
         return {};
     CompareResponse response = respondToComparison(*decoded, *m_store, m_world.compareBytes, monotonicNow());
+    response.lacksData = !m_gossip->hasData();
     if (m_world.mutant == Mutant::SkipPart)
         std::erase_if(response.parts, [](const CompareResponse::Part &part) { return part.number % 4 == 0; });
     return encode(response, cluster);
@@ -501,6 +513,19 @@ void SimulatedNode::takeResponse(const QByteArray &response)
     else
         merge(std::move(records), written);
     flush();
+}
+
+void SimulatedNode::markData()
+{
+    const auto marked = [this, id = m_id](bool isOnDisk) {
+        if (id == m_id)
+            m_gossip->dataMarked(isOnDisk);
+        if (!isOnDisk)
+            return;
+        trace([] { return QByteArray("has the cluster's data"); });
+        m_world.gotData(*this);
+    };
+    submit([this](Batch &) { m_file.push_back({.hasData = true}); }, marked);
 }
 
 /// An older process has this node's id, because one data file is a copy of the other.

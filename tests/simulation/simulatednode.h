@@ -52,6 +52,8 @@ struct World {
     std::vector<NetworkAddress> seeds{};
     std::function<SimulatedNode *(int node)> nodeAt{}; ///< Null if it is down.
     std::function<void(const SimulatedNode &node, const RecordPointer &tombstone)> dropped{};
+    std::function<void(const SimulatedNode &node)> started = [](const SimulatedNode &) {};
+    std::function<void(const SimulatedNode &node)> gotData = [](const SimulatedNode &) {};
     std::function<void(const SimulatedNode &node, const Record &record)> racerStored{};
 };
 
@@ -63,6 +65,7 @@ struct Row {
     NodeId memberId{};
     quint64 generation = 0; ///< The node started.
     qint64 notedTime = 0; ///< Written at the end of each period (TombstoneGrace).
+    std::optional<bool> hasData{}; ///< A file without such a row has the cluster's data.
     NetworkAddress member{}; ///< An additional seed for the next start.
 };
 
@@ -115,6 +118,10 @@ public:
     [[nodiscard]] VirtualTime fileReplacedAt() const { return m_fileReplacedAt; }
     /// Returns the known checkpoints; while it is down, those of its data file.
     [[nodiscard]] const Checkpoints &checkpoints() const;
+    [[nodiscard]] bool hasData() const { return m_hasData; } ///< As the data file says.
+    /// Sets the setting for the next starts with this data file.
+    void setBeginAlone(BeginAlone beginAlone) { m_beginAlone = beginAlone; }
+    [[nodiscard]] BeginAlone beginAlone() const { return m_beginAlone; }
     /// Makes the disk accept or refuse writes.
     void setDisk(bool isWorking);
     [[nodiscard]] bool isHealthy() const { return m_isHealthy; }
@@ -142,6 +149,7 @@ public:
     }
 
     [[nodiscard]] bool isUp() const { return m_gossip != nullptr; }
+    [[nodiscard]] bool isServing() const { return isUp() && m_gossip->hasData(); } ///< Clients can use it.
     [[nodiscard]] bool isLeaving() const { return m_isLeaving; }
     [[nodiscard]] quint64 life() const { return m_life; } ///< Number of the current start.
     [[nodiscard]] VirtualTime startedAt() const { return m_startedAt; }
@@ -177,6 +185,7 @@ private:
     void compare(const OutgoingComparison &comparison);
     [[nodiscard]] QByteArray respond(const QByteArray &request) const;
     void takeResponse(const QByteArray &response);
+    void markData();
     void changeId();
     void rememberMembers();
     [[nodiscard]] VirtualTime tickInterval() const { return m_world.gossip.intervalMs * millisecond / 10; }
@@ -190,6 +199,7 @@ private:
     const int m_number;
     Random m_random;
     int m_level;
+    BeginAlone m_beginAlone = BeginAlone::IfEmpty;
     double m_fieldsChance = 0.5;
     VirtualTime m_clockOffset = 0;
     qint64 m_clusterAhead = 0; ///< The cluster's time minus the steady clock.
@@ -202,6 +212,7 @@ private:
 
     // The content of the rows:
     NodeId m_id;
+    bool m_hasData = true;
     quint64 m_generation = 0;
     qint64 m_notedTime = 0;
     HybridTime m_latest; ///< Of all records.

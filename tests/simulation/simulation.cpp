@@ -6,6 +6,7 @@
 #include "cluster.h"
 #include "faultinjector.h"
 #include "hostrefreshers.h"
+#include "joinchecker.h"
 #include "liveclients.h"
 #include "racingclients.h"
 #include "tokenclients.h"
@@ -21,6 +22,7 @@ namespace
 constexpr TombstoneGrace grace{.periodUs = second, .grace = 40, .shortGrace = 20};
 constexpr qint64 forgetAfterMs = 40'000;
 
+constexpr VirtualTime joiningTime = 20 * second; // Until all nodes serve. It may need an operator.
 constexpr VirtualTime healingTime = 10 * second; // Until all nodes hold the same records.
 constexpr VirtualTime electionTime = 30 * second;
 constexpr VirtualTime notificationTime = 30 * second;
@@ -106,6 +108,9 @@ private:
         const bool gentle = !(m_scenario.faults & ~(Faults(Fault::Loss) | Fault::WrongClock));
         const auto live = m_cluster.live();
         for (const SimulatedNode *observer : live) {
+            if (!observer->isServing()
+                && (observer->gossip().isReady() || observer->gossip().leader() == observer->id()))
+                m_cluster.writeChecker().violated(observer->name() + " is ready or leads without the cluster's data");
             for (const SimulatedNode *member : live) {
                 if (gentle && m_cluster.considers(*observer, *member, MemberState::Dead))
                     m_cluster.writeChecker().violated('n' + QByteArray::number(observer->number()) + " calls n"
@@ -131,6 +136,7 @@ private:
         m_faults.heal();
         m_cluster.receivers().heal();
         const VirtualTime begun = m_cluster.timeline().now();
+        waitUntilFine(joiningTime, [this] { return m_cluster.dataTrouble(); });
         waitUntilFine(healingTime, [this] { return m_cluster.difference(); });
         m_healing = m_cluster.timeline().now() - begun;
         waitUntilFine(electionTime, [this] { return m_cluster.leaderTrouble(); });
@@ -175,7 +181,8 @@ private:
                                                   + QByteArray::number(double(arrival.sentAt) / second)
                                                   + " s after the start");
         }
-        m_refreshers.refreshAll(*m_cluster.anyLive());
+        if (SimulatedNode *node = m_cluster.anyLive())
+            m_refreshers.refreshAll(*node);
         m_cluster.runFor(second);
         waitUntilFine(second, [this] { return m_cluster.hookTrouble(); });
     }
@@ -204,6 +211,7 @@ private:
 
     const Scenario m_scenario;
     Cluster m_cluster;
+    JoinChecker m_joins{m_cluster};
     FaultInjector m_faults;
     Workload m_workload;
     HostRefreshers m_refreshers;

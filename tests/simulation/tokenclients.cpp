@@ -78,7 +78,9 @@ void TokenClients::writeOne()
 {
     if (!m_isRunning)
         return;
-    if (const std::vector<SimulatedNode *> nodes = m_cluster.live(); !nodes.empty()) {
+    std::vector<SimulatedNode *> nodes = m_cluster.live();
+    std::erase_if(nodes, [](const SimulatedNode *node) { return !node->isServing(); });
+    if (!nodes.empty()) {
         const ResourcePath &token = m_tokens[m_random.below(m_tokens.size())];
         SimulatedNode &node = *nodes[m_random.below(nodes.size())];
         // An upgraded node has not checked its data file until its first batch.

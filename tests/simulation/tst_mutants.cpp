@@ -33,6 +33,8 @@ private Q_SLOTS:
         QTest::newRow("a resumed stream loses a change") << Mutant::SkipOnResume << QByteArray("none");
         QTest::newRow("death is seen late") << Mutant::LateExpiry << QByteArray("none");
         QTest::newRow("ages go by a clock that is wrong") << Mutant::OwnClock << QByteArray("wrongclock");
+        QTest::newRow("a restart ends the first copy")
+            << Mutant::ForgetNewFile << QByteArray("replace,restart,partition");
         QTest::newRow("a follower reaps") << Mutant::AllReap << QByteArray("none");
         QTest::newRow("web-hooks are not told of deaths") << Mutant::MuteDeath << QByteArray("none");
         QTest::newRow("an edit brings a deleted secret back") << Mutant::NoRevocation << QByteArray("partition");
