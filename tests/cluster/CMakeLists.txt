@@ -10,6 +10,8 @@ foreach(scenario
     nodes_agree_although_datagrams_and_segments_are_lost
     sides_of_seven_nodes_agree_after_a_partition
     sides_of_three_nodes_agree_after_a_partition
+    a_master_that_is_cut_off_leaves_its_role_to_the_majority
+    a_master_whose_node_is_cut_off_continues_with_another_one
     a_killed_leader_is_replaced
     a_rolling_restart_behind_a_proxy_fails_no_request
     a_rolling_restart_stops_no_writes
@@ -35,6 +37,7 @@ foreach(scenario
     a_hook_that_is_owed_something_is_told_after_all_nodes_were_down
 )
     add_test(NAME cluster_${scenario}
-             COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run --nesoid $<TARGET_FILE:nesoid> ${scenario})
+             COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run --nesoid $<TARGET_FILE:nesoid>
+                     --nesoi $<TARGET_FILE:nesoi> ${scenario})
     set_tests_properties(cluster_${scenario} PROPERTIES LABELS cluster SKIP_RETURN_CODE 77 TIMEOUT 600)
 endforeach()
