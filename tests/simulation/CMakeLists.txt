@@ -36,6 +36,9 @@ target_link_libraries(nesoi-simulation PUBLIC nesoi-core nesoi-daemon)
 add_executable(nesoi-sim main.cpp)
 nesoi_target(nesoi-sim)
 target_link_libraries(nesoi-sim PRIVATE nesoi-simulation)
+if(NESOI_MIMALLOC AND NOT NESOI_SANITIZE)
+    target_link_libraries(nesoi-sim PRIVATE mimalloc)
+endif()
 
 nesoi_tests(simulation-tests nesoi-simulation)
 set_tests_properties(tst_simulation PROPERTIES COST 1000) # Takes longest: begins first, beside the others.
