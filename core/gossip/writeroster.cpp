@@ -21,7 +21,7 @@ std::optional<Copies> Copies::parse(QByteArrayView text)
 
 WriteRoster WriteRoster::of(const Cluster &cluster)
 {
-    WriteRoster roster{.majority = cluster.majority, .isCutOff = cluster.isCutOff};
+    WriteRoster roster{.majority = cluster.majority};
     std::vector<WritePeer> suspects;
     bool hasCandidate = false;
     for (const Member &member : cluster.members) {
@@ -51,8 +51,7 @@ WriteRoster WriteRoster::of(const Cluster &cluster)
 
 Result<int, Problem> WriteRoster::require(Copies copies) const
 {
-    // A node that has never met its seeds does not know the size of its cluster, but it is not the only member.
-    const int required = copies.count > 0 ? copies.count : std::max(majority, isCutOff ? 2 : 1);
+    const int required = copies.count > 0 ? copies.count : majority;
     const int available = static_cast<int>(peers.size()) + 1;
     if (required <= available)
         return required;

@@ -44,7 +44,6 @@ struct WriteRoster {
     size_t suspects = 0;
     int oldMembers = 0; ///< Live members that do not understand calls.
     int majority = 1;
-    bool isCutOff = false;
     /// Set if this node checks conditions without asking: it leads, or there will be no leader that it can ask.
     std::optional<DecidedBy> decidesHere{};
     std::optional<WritePeer> leader{}; ///< One of the peers.
