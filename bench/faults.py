@@ -22,6 +22,9 @@ LIMITS = {
     "a_late_joiner_fetches_everything": {"joined": 20},
     "a_restored_backup_loses_nothing": {"equal": 10},
     "sides_of_seven_nodes_agree_after_a_partition": {"equal": 20, "one leader": 20},
+    "a_node_decides_alone_while_the_leader_is_frozen": {"decided alone": 1.5},
+    "frozen_members_confirm_no_copies": {"too few copies": 5},
+    "members_with_a_full_disk_confirm_no_copies": {"too few copies": 5},
     "a_stream_of_a_client_that_vanished_ends": {"forgotten": 20},
     "each_side_of_a_partition_tells_its_hooks_and_both_are_told_in_the_end": {"delivered": 6, "healed": 20},
 }

@@ -27,6 +27,20 @@ foreach(scenario
     a_dead_member_counts_until_it_is_removed_or_replaced
     an_edit_in_a_partition_does_not_bring_a_secret_back
     clients_can_neither_see_nor_undo_a_revocation
+    counters_through_three_nodes_are_exact
+    each_race_of_three_nodes_has_one_winner
+    the_leader_decides_conditions_with_a_cluster_key
+    a_tag_from_one_node_is_accepted_by_another_at_once
+    counters_are_exact_although_datagrams_are_lost_and_repeated
+    a_node_decides_alone_while_the_leader_is_frozen
+    a_counter_through_one_node_is_exact_while_the_leader_freezes_and_thaws
+    a_cut_off_node_says_that_it_decides_alone
+    a_write_with_copies_survives_the_loss_of_its_node
+    a_write_with_impossible_copies_is_not_stored
+    frozen_members_confirm_no_copies
+    members_with_a_full_disk_confirm_no_copies
+    dead_members_count_for_the_majority_and_those_that_left_do_not
+    the_setting_copies_is_the_default_for_all_but_heartbeats
     a_key_is_rotated_under_load
     nodes_with_other_keys_exchange_nothing
     recorded_and_altered_messages_change_nothing

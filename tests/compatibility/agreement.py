@@ -1,0 +1,45 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Conditions and copies in a cluster with a member that knows neither."""
+
+import json
+import time
+
+from node import Answer, Node
+from partitions import SLOW_GOSSIP
+from patience import eventually
+from releases import Build, ReleaseTest, for_each_release
+from workload import application
+
+
+def _create(node: Node, name: str, query: str = "", fields: dict[str, str] | None = None) -> Answer:
+    return node.ask("PUT", f"/app/{name}{query}", application(name, 0), fields)
+
+
+class Agreement(ReleaseTest):
+    @for_each_release(lambda release: release.can_join_present_nodes and "--copies" not in release.help)
+    def test_an_old_member_decides_no_conditions_and_confirms_no_copies(self, release: Build):
+        with self.cluster(release, 3) as cluster:
+            old, node, other = cluster.nodes
+            self.restart(release, old, **SLOW_GOSSIP)
+            self.restart(self.present, node, other, NESOI_PRIORITY="-1", **SLOW_GOSSIP)
+            cluster.await_meeting()
+            eventually("the old member leads", lambda: node.leader() == old.id)
+
+            times = []
+            for number in range(5):
+                begin = time.monotonic()
+                answer = _create(node, f"once{number}", fields={"If-None-Match": "*"})
+                times.append(time.monotonic() - begin)
+                self.assertEqual((answer.status, answer.fields["Nesoi-Decided-By"]), (201, "node"))
+            self.assertLess(min(times), 0.9, "Each write has waited for the leader.")
+
+            answer = _create(old, "ignored", "?copies=2")
+            self.assertEqual((answer.status, answer.fields["Nesoi-Copies"]), (201, None))
+            answer = _create(node, "two", "?copies=2")
+            self.assertEqual((answer.status, answer.fields["Nesoi-Copies"]), (201, "2"))
+            answer = _create(node, "three", "?copies=3")
+            self.assertEqual(answer.status, 503)
+            self.assertEqual(json.loads(answer.body)["type"], "urn:nesoi:problem:too-few-members")
+            self.assertIsNone(node.get("/app/three"))
