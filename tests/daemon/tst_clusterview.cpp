@@ -51,6 +51,7 @@ ClusterView viewOfTwo()
                      .clockOffsetMs = -1.2504,
                      .hasOldKey = true}};
     view.isReady = true;
+    view.majority = 2;
     view.isOpen = false;
     return view;
 }
@@ -112,7 +113,9 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
     QCOMPARE(text, QByteArray(R"({
   "backup": null,
   "cluster": "staging",
+  "cut_off": false,
   "leader": "0000000000000001",
+  "majority": 2,
   "members": [
     {
       "address": "10.0.0.1:6553",

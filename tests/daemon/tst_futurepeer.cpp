@@ -232,7 +232,7 @@ private Q_SLOTS:
     void aHostWhoseFieldsCameBackStillExpires()
     {
         NodeProcess node;
-        QVERIFY(node.start());
+        QVERIFY(node.start({u"--cut-off-hold"_s, u"0"_s})); // The peer responds to nothing.
         EventClient events(node.port());
         FuturePeer peer;
         const HybridTime time = now();

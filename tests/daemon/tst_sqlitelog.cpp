@@ -653,6 +653,25 @@ private Q_SLOTS:
         QCOMPARE(again->members(), std::vector<NetworkAddress>{last});
     }
 
+    void theRosterIsRemembered()
+    {
+        const NetworkAddress address = *NetworkAddress::fromText("10.0.0.3:6553");
+        Roster roster{.past = Roster::Past::Named, .hasLoneWrites = true, .heldSince = 7};
+        roster.members = {{.id = {1}, .generation = 2, .address = address, .version = "0.2.0 L1", .downMs = 5},
+                          {.id = {~quint64(0)}, .generation = 1, .address = address, .hasLeft = true}};
+        {
+            OpenLog log({.file = m_file});
+            QVERIFY(log->roster() == Roster());
+            QVERIFY(!log->saveMemberAddresses({address})); // As in the file of an earlier release.
+            QVERIFY(log->roster() == Roster{.past = Roster::Past::Unnamed});
+            QVERIFY(!log->saveRoster({.members = {{.id = {9}, .generation = 1, .address = address}}}));
+            QVERIFY(!log->saveRoster(roster));
+        }
+        QCOMPARE(shell(m_file, "INSERT INTO roster VALUES(3, 1, 'no address', '', 0, 0)"), QByteArray());
+        OpenLog again({.file = m_file});
+        QVERIFY(again->roster() == roster);
+    }
+
     void theViewShowsTheCurrentResources()
     {
         const HybridTime time = HybridTime::fromMicroseconds(1'782'000'000'123'456);

@@ -77,6 +77,7 @@ private Q_SLOTS:
     void everyPartOfAMessageComesBack();
     void everyCutDatagramIsMalformed();
     void nothingMayFollow();
+    void deadMembersComeBackInFormat3();
     void tellsOtherClustersAndVersionsFromGarbage();
     void refusesWhatIsNotSound_data();
     void refusesWhatIsNotSound();
@@ -182,6 +183,31 @@ void TestWireCodec::everyCutDatagramIsMalformed()
 void TestWireCodec::nothingMayFollow()
 {
     QVERIFY(!decode(encode(fullMessage(), cluster) + '\0', cluster).ok());
+}
+
+void TestWireCodec::deadMembersComeBackInFormat3()
+{
+    const RosterEntry largest{.id = {5},
+                              .generation = DigestEntry::endOfNumbers - 1,
+                              .address = *NetworkAddress::fromText("[2001:db8::1]:6553"),
+                              .version = QByteArray(MemberDetails::maxVersionSize, 'v'),
+                              .downMs = DigestEntry::endOfNumbers - 1};
+    Message message{.header = {.kind = MessageKind::Push, .sender = {1}, .format = WireFormat::V3}};
+    const qsizetype emptySize = encode(message, cluster).size();
+    message.dead = {largest};
+    const QByteArray datagram = encode(message, cluster);
+    QCOMPARE(datagram.size(), emptySize + 1 + maxDeadMemberSize);
+    QVERIFY(decode(datagram + "more", cluster)->dead == message.dead);
+    for (qsizetype size = 0; size < datagram.size(); ++size)
+        QVERIFY(!decode(datagram.first(size), cluster).ok());
+
+    message.dead = {largest, largest, largest, largest};
+    message.dead[0].id = {};
+    message.dead[1].generation = 0;
+    message.dead[2].address.port = 0;
+    message.dead[3].version = "\n";
+    for (const RosterEntry &invalid : message.dead)
+        QVERIFY(!decode(encode({.header = message.header, .dead = {invalid}}, cluster), cluster).ok());
 }
 
 void TestWireCodec::tellsOtherClustersAndVersionsFromGarbage()
