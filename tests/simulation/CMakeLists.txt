@@ -4,6 +4,7 @@
 add_library(nesoi-simulation STATIC
     cluster.cpp
     curveplot.cpp
+    cutoffchecker.cpp
     eventstreamclient.cpp
     expirychecker.cpp
     faultinjector.cpp

@@ -51,6 +51,9 @@ bool ExpiryChecker::areAgesRight(const Host &host) const
 void ExpiryChecker::died(const SimulatedNode &node, const Record &host)
 {
     checkTime(node, host, false);
+    const Host *known = find(host);
+    const bool isDueKnown = known && areAgesRight(*known);
+    m_cutOffs.died(node, host, isDueKnown ? std::optional(known->writtenAt + *known->lifetime.ttl) : std::nullopt);
 }
 
 void ExpiryChecker::reaped(const SimulatedNode &node, const Record &host)
@@ -58,6 +61,7 @@ void ExpiryChecker::reaped(const SimulatedNode &node, const Record &host)
     if (node.gossip().leader() != node.id())
         m_writeChecker.violated(node.name() + " deletes " + WriteChecker::toText(host) + ", and does not lead");
     checkTime(node, host, true);
+    m_cutOffs.reaped(node, host);
 }
 
 void ExpiryChecker::checkTime(const SimulatedNode &node, const Record &record, bool isReaped)
@@ -74,10 +78,14 @@ void ExpiryChecker::checkTime(const SimulatedNode &node, const Record &record, b
 void ExpiryChecker::check(const SimulatedNode &node)
 {
     const VirtualTime now = m_timeline.now();
+    const qint64 latest = node.gossip().expiryHorizon().untilUs;
+    const qint64 horizon = std::min(latest, std::exchange(m_horizons[node.number()], latest));
     if (!node.gossip().isReady() || now - node.healthySince() <= Liveness::recoveryUs + accuracy)
         return;
     // Liveness notices a second later that other nodes were up before this one.
     const VirtualTime upSince = std::max(node.upSince(), std::exchange(m_upSince[node.number()], node.upSince()));
+    if (now - m_cutOffs.heldAt(node) <= accuracy)
+        return;
     for (const auto &service : node.store().services({}).services) {
         const auto path = *ResourcePath::services().member(service.name);
         for (const RecordPointer &record : node.store().members(path, {}).records) {
@@ -88,7 +96,7 @@ void ExpiryChecker::check(const SimulatedNode &node)
             if (areAgesRight(*host)) // Hosts cannot refresh themselves while no node is up.
                 refreshedAt = std::min(refreshedAt, std::max(host->writtenAt, upSince));
             const VirtualTime due = refreshedAt + *host->lifetime.ttl;
-            if (now > due + accuracy)
+            if (now > due + accuracy && (m_isFlawless || horizon > node.toSteady(due + accuracy)))
                 m_writeChecker.violated(node.name() + " considers " + WriteChecker::toText(*record) + " alive, "
                                         + seconds(now - due) + " after its death");
         }

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "cutoffchecker.h"
 #include "store/expiryindex.h"
 #include "timeline.h"
 #include "writechecker.h"
@@ -31,6 +32,9 @@ public:
         ManyWrong, ///< A host is dead at the latest when its ttl has passed since its record arrived at a node.
     };
     void setClocks(Clocks clocks) { m_clocks = clocks; }
+    /// Without faults, the wait for a majority excuses no late death.
+    void setFlawless(bool isFlawless) { m_isFlawless = isFlawless; }
+    [[nodiscard]] CutOffChecker &cutOffs() { return m_cutOffs; }
 
     void written(const Record &record);
     void died(const SimulatedNode &node, const Record &host); ///< A node has reported a death.
@@ -50,9 +54,12 @@ private:
 
     const Timeline &m_timeline;
     WriteChecker &m_writeChecker;
+    CutOffChecker m_cutOffs{m_timeline, m_writeChecker};
     Clocks m_clocks = Clocks::Right;
+    bool m_isFlawless = false;
     std::map<quint64, Host> m_hosts; ///< Hosts with a ttl, by the fingerprint of their record.
     std::map<int, VirtualTime> m_upSince; ///< SimulatedNode::upSince() at the last check(), by node.
+    std::map<int, qint64> m_horizons; ///< ExpiryHorizon::untilUs, likewise.
 };
 
 } // namespace nesoi::simulation

@@ -103,6 +103,8 @@ void FaultInjector::inject(Fault fault)
         return blackOut();
     case Fault::Copy:
         return join(node.dataFile());
+    case Fault::Remove:
+        return removeMember(node);
     case Fault::WrongClock:
         return; // Active from the start.
     }
@@ -312,6 +314,14 @@ void FaultInjector::breakDisk(SimulatedNode &node)
     node.setDisk(false);
     later(m_random.between(5 * second, 20 * second),
           [this, number = node.number()] { m_cluster.node(number).setDisk(true); });
+}
+
+void FaultInjector::removeMember(SimulatedNode &node)
+{
+    std::vector<Member> dead = node.gossip().members(node.monotonicNow());
+    std::erase_if(dead, [](const Member &member) { return member.state != MemberState::Dead; });
+    if (!dead.empty() && node.level() != oldLevel)
+        node.remove(dead[m_random.below(dead.size())].id);
 }
 
 void FaultInjector::blackOut()

@@ -48,6 +48,7 @@ private:
     void breakClock();
     void breakDisk(SimulatedNode &node);
     void replace(SimulatedNode &node);
+    void removeMember(SimulatedNode &node);
     void blackOut();
     void join(SimulatedNode::DataFile file = {});
     void leave(SimulatedNode &node);

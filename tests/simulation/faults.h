@@ -34,6 +34,7 @@ enum class Fault : quint32 {
     Replace = 1 << 16, ///< A node comes back with an empty data file.
     Blackout = 1 << 17, ///< All nodes crash at once.
     Copy = 1 << 18, ///< A new node starts with a copy of another one's data file.
+    Remove = 1 << 19, ///< An administrator removes a member that a node considers dead. It may still run.
 };
 Q_DECLARE_FLAGS(Faults, Fault)
 Q_DECLARE_OPERATORS_FOR_FLAGS(Faults)
@@ -42,7 +43,7 @@ struct FaultName {
     QByteArrayView name;
     Fault fault;
 };
-extern const std::array<FaultName, 19> faultNames;
+extern const std::array<FaultName, 20> faultNames;
 
 /// Parses "loss,crash", "all" or "none". Returns nothing if a name is unknown.
 [[nodiscard]] std::optional<Faults> faultsFromText(QByteArrayView text);

@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 21> mutantNames{{
+const std::array<MutantName, 24> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -26,6 +26,9 @@ const std::array<MutantName, 21> mutantNames{{
     {"all-reap", Mutant::AllReap},
     {"forget-new-file", Mutant::ForgetNewFile},
     {"mute-death", Mutant::MuteDeath},
+    {"expire-cut-off", Mutant::ExpireCutOff},
+    {"expire-unconfirmed", Mutant::ExpireUnconfirmed},
+    {"expire-at-healing", Mutant::ExpireAtHealing},
     {"no-revocation", Mutant::NoRevocation},
     {"leader-agrees", Mutant::LeaderAgrees},
     {"forget-verdicts", Mutant::ForgetVerdicts},

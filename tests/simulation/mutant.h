@@ -31,6 +31,9 @@ enum class Mutant : quint8 {
     AllReap, ///< Nodes that do not lead delete dead hosts, too.
     ForgetNewFile, ///< After a restart, a data file counts as having the cluster's data.
     MuteDeath, ///< Web-hooks are not notified of deaths.
+    ExpireCutOff, ///< A node that is cut off expires hosts.
+    ExpireUnconfirmed, ///< Expires hosts until it has detected that it is cut off.
+    ExpireAtHealing, ///< Expires hosts as soon as it sees a majority again.
     NoRevocation, ///< The newest write of a token wins, also with a secret that was deleted.
     LeaderAgrees, ///< The leader accepts a conditional write although it has a later version.
     ForgetVerdicts, ///< The leader decides a repeated call again.
@@ -41,7 +44,7 @@ struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 21> mutantNames;
+extern const std::array<MutantName, 24> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

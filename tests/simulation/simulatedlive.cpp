@@ -95,7 +95,19 @@ Liveness::Clocks SimulatedLive::clocks() const
 {
     return {.cluster = [this] { return m_node.clusterMicroseconds(); },
             .steady = [this] { return m_node.steadyMicroseconds(); },
-            .upSince = [this] { return m_node.toSteady(m_node.upSince()); }};
+            .upSince = [this] { return m_node.toSteady(m_node.upSince()); },
+            .horizon = [this] { return horizon(); },
+            .advanceHorizon = [this] { m_node.advanceHorizon(); }};
+}
+
+ExpiryHorizon SimulatedLive::horizon() const
+{
+    const ExpiryHorizon horizon = m_node.gossip().expiryHorizon();
+    const Mutant mutant = m_world.mutant;
+    const bool isIgnored = (mutant == Mutant::ExpireCutOff && m_node.gossip().isCutOff())
+        || (mutant == Mutant::ExpireUnconfirmed && !horizon.isHeld)
+        || (mutant == Mutant::ExpireAtHealing && horizon.isHeld && !m_node.gossip().isCutOff());
+    return isIgnored ? ExpiryHorizon() : horizon;
 }
 
 Liveness::Reaper SimulatedLive::reaper()

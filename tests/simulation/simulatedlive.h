@@ -29,7 +29,7 @@ struct World;
 class SimulatedLive
 {
 public:
-    /// hooks: called before the clients are informed. notedTime: Writer::notedTime().
+    /// hooks: called before the clients are informed. notedTime: Roster::expiredUntil().
     SimulatedLive(World &world, SimulatedNode &node, Random random, CommitListener &hooks, qint64 notedTime);
 
     void start();
@@ -90,6 +90,7 @@ private:
     };
 
     [[nodiscard]] Liveness::Clocks clocks() const;
+    [[nodiscard]] ExpiryHorizon horizon() const;
     [[nodiscard]] Liveness::Reaper reaper();
     [[nodiscard]] LongPolls::Callbacks longPollCallbacks();
     [[nodiscard]] EventStreams::Callbacks streamCallbacks();

@@ -57,7 +57,7 @@ void SimulatedNode::start()
     meetOthers();
     m_hooks = std::make_unique<SimulatedHooks>(m_world, *this, m_random.split(), m_checkpoints);
     m_live = std::make_unique<SimulatedLive>(m_world, *this, m_random.split(), *m_hooks,
-                                             std::max(m_notedTime, m_latest.toMicroseconds()));
+                                             m_roster.expiredUntil(notedTime()));
     m_writes = std::make_unique<SimulatedWrites>(m_world, *this, m_random.next());
     m_live->start();
     m_world.network.listen(m_number, [this](int from, const QByteArray &datagram) { receive(from, datagram); });
@@ -95,8 +95,14 @@ void SimulatedNode::meetOthers()
                             .hasData = m_hasData || (m_world.mutant == Mutant::ForgetNewFile && m_generation > 1)};
     GossipSettings settings = m_world.gossip;
     settings.beginAlone = m_beginAlone;
+    if (m_level == oldLevel)
+        settings.holdMs = 0;
     m_gossip = std::make_unique<GossipNode>(std::move(identity), std::move(settings), *m_store,
                                             [this] { return m_random.next(); });
+    Roster roster = m_roster;
+    if (roster.past == Roster::Past::Alone && !m_knownAddresses.empty())
+        roster.past = Roster::Past::Unnamed;
+    m_gossip->restore(roster, notedTime(), monotonicNow(), wallMicroseconds());
     m_gossip->setHealthy(m_isHealthy);
     std::vector<NetworkAddress> seeds = m_world.seeds;
     seeds.insert(seeds.end(), m_knownAddresses.begin(), m_knownAddresses.end());
@@ -182,6 +188,7 @@ void SimulatedNode::load()
     m_latest = {};
     m_periodEnds.clear();
     m_checkpoints = {};
+    m_roster = {};
     Commit ignored;
     for (size_t row = 0; row < m_file.size(); ++row)
         apply(row, ignored);
@@ -207,6 +214,8 @@ void SimulatedNode::apply(size_t number, Commit &commit)
     m_generation = std::max(m_generation, row.generation);
     if (row.member.port != 0)
         m_knownAddresses.insert(row.member);
+    if (row.roster)
+        m_roster = *row.roster;
     if (row.notedTime != 0) {
         m_notedTime = row.notedTime;
         m_periodEnds.push_back(number);
@@ -372,6 +381,8 @@ void SimulatedNode::commit(Batch &batch)
     }
     for (const RecordPointer &record : written)
         m_world.writeChecker.acknowledged(*record);
+    if (!written.empty())
+        m_gossip->noteWrite(monotonicNow());
     m_gossip->push(written, monotonicNow());
 }
 
@@ -402,6 +413,7 @@ void SimulatedNode::maintain()
         }
         m_file.push_back({.notedTime = clusterMicroseconds()});
         rememberMembers();
+        saveRoster();
     });
     m_world.timeline.after(second, whileAlive([this] { maintain(); }));
 }
@@ -420,6 +432,7 @@ void SimulatedNode::receive(int from, const QByteArray &datagram)
         return m_writes->receive(from, datagram);
     if (isWriteMessage(datagram) || !speaksFormatOf(datagram))
         return;
+    m_world.deaths.cutOffs().received(*this, datagram);
     const quint64 malformed = m_gossip->statistics().refusedMalformed;
     m_gossip->receive(SimulatedNetwork::addressOf(from), datagram, monotonicNow(), wallMicroseconds());
     if (m_gossip->statistics().refusedMalformed > malformed)
@@ -432,6 +445,7 @@ void SimulatedNode::tick()
 {
     m_gossip->tick(monotonicNow(), wallMicroseconds());
     m_writes->forgetRoster();
+    m_world.deaths.cutOffs().ticked(*this);
     const qint64 offset = m_world.mutant == Mutant::OwnClock ? 0 : m_gossip->clusterOffsetUs();
     m_clusterAhead = wallMicroseconds() - steadyMicroseconds() + offset;
     flush();
@@ -544,6 +558,24 @@ void SimulatedNode::rememberMembers()
         if (member.id != m_id && member.address.port != 0 && m_knownAddresses.insert(member.address).second)
             m_file.push_back({.member = member.address});
     }
+}
+
+void SimulatedNode::saveRoster()
+{
+    if (Roster roster = m_gossip->roster(); m_level != oldLevel && roster != m_roster)
+        m_file.push_back({.roster = std::make_shared<Roster>(std::move(roster))});
+}
+
+GossipNode::Removal SimulatedNode::remove(NodeId member)
+{
+    trace([member] { return "is asked to remove member " + member.toHex().first(4); });
+    return m_gossip->remove(member, monotonicNow());
+}
+
+void SimulatedNode::advanceHorizon()
+{
+    m_gossip->advanceHorizon(monotonicNow());
+    flush();
 }
 
 // ---- What is known

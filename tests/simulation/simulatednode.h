@@ -19,6 +19,7 @@
 #include "tracelog.h"
 #include "writechecker.h"
 
+#include <algorithm>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -67,6 +68,7 @@ struct Row {
     qint64 notedTime = 0; ///< Written at the end of each period (TombstoneGrace).
     std::optional<bool> hasData{}; ///< A file without such a row has the cluster's data.
     NetworkAddress member{}; ///< An additional seed for the next start.
+    std::shared_ptr<const Roster> roster{};
 };
 
 /// One node: small replacements for nesoid's Writer and gossip thread, with the real Store, Batch and GossipNode. Its
@@ -88,6 +90,8 @@ public:
     /// A client's PUT (a body) or DELETE (none).
     void write(const ResourcePath &path, const std::optional<QByteArray> &body);
     void submit(WriteRequest &&request);
+    GossipNode::Removal remove(NodeId member);
+    void advanceHorizon();
     /// Sets how many writes of a future node get a field.
     void setFieldsChance(double chance) { m_fieldsChance = chance; }
     using Done = std::function<void(bool isOnDisk)>;
@@ -154,6 +158,7 @@ public:
     [[nodiscard]] quint64 life() const { return m_life; } ///< Number of the current start.
     [[nodiscard]] VirtualTime startedAt() const { return m_startedAt; }
     [[nodiscard]] VirtualTime upSince() const; ///< Since when the cluster has been up, as far as this node knows.
+    [[nodiscard]] const World &world() const { return m_world; }
     [[nodiscard]] int level() const { return m_level; }
     [[nodiscard]] WireFormat bestFormat() const { return m_level == oldLevel ? WireFormat::V2 : WireFormat::V3; }
     [[nodiscard]] int number() const { return m_number; }
@@ -188,6 +193,8 @@ private:
     void markData();
     void changeId();
     void rememberMembers();
+    void saveRoster();
+    [[nodiscard]] qint64 notedTime() const { return std::max(m_notedTime, m_latest.toMicroseconds()); }
     [[nodiscard]] VirtualTime tickInterval() const { return m_world.gossip.intervalMs * millisecond / 10; }
     void handOver(VirtualTime end, const std::function<void()> &left);
     void finishLeaving(const std::function<void()> &left);
@@ -218,6 +225,7 @@ private:
     HybridTime m_latest; ///< Of all records.
     std::vector<quint64> m_periodEnds; ///< The last row of each period for which the node ran.
     Checkpoints m_checkpoints;
+    Roster m_roster;
     std::optional<Store> m_store; ///< Created again at each start.
 
     NodeId m_author; ///< Of clients' writes.

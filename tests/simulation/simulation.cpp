@@ -21,6 +21,7 @@ namespace
 // Scaled down, so that it happens within a run.
 constexpr TombstoneGrace grace{.periodUs = second, .grace = 40, .shortGrace = 20};
 constexpr qint64 forgetAfterMs = 40'000;
+constexpr qint64 holdMs = 20'000;
 
 constexpr VirtualTime joiningTime = 20 * second; // Until all nodes serve. It may need an operator.
 constexpr VirtualTime healingTime = 10 * second; // Until all nodes hold the same records.
@@ -34,6 +35,7 @@ ClusterSettings settingsOf(const Scenario &scenario, const TraceLog::Listener &t
     ClusterSettings settings{.seed = scenario.seed, .nodes = scenario.nodes};
     settings.gossip.mtu = random.chance(0.5) ? 1400 : 512;
     settings.gossip.forgetAfterMs = forgetAfterMs;
+    settings.gossip.holdMs = holdMs;
     settings.grace = grace;
     settings.compareBytes = random.chance(0.5) ? 1024 * 1024 : 1000;
     settings.bufferedEvents = random.chance(0.5) ? 16'384 : random.between(10, 60);
@@ -73,6 +75,8 @@ public:
         if (!m_scenario.faults)
             m_cluster.receivers().setBehavior(Receivers::Behavior::Honest);
         m_cluster.deaths().setClocks(clocks());
+        m_cluster.deaths().setFlawless(!m_scenario.faults);
+        m_cluster.deaths().cutOffs().start([this] { return m_cluster.live(); });
         watch();
         watchClients();
         const VirtualTime end = m_scenario.minutes * minute;
@@ -140,11 +144,25 @@ private:
         waitUntilFine(healingTime, [this] { return m_cluster.difference(); });
         m_healing = m_cluster.timeline().now() - begun;
         waitUntilFine(electionTime, [this] { return m_cluster.leaderTrouble(); });
+        waitUntilFine(electionTime, [this] { return memberTrouble(); });
         checkWrites();
         if (const auto trouble = m_tokens.trouble())
             m_cluster.writeChecker().violated(*trouble);
         if (!m_cluster.writeChecker().violation())
             checkHooks();
+    }
+
+    /// A member that was removed must count again when it is back.
+    [[nodiscard]] std::optional<QByteArray> memberTrouble() const
+    {
+        const auto live = m_cluster.live();
+        for (const SimulatedNode *observer : live) {
+            for (const SimulatedNode *member : live) {
+                if (m_cluster.considers(*observer, *member, MemberState::Left))
+                    return observer->name() + " does not count " + member->name();
+            }
+        }
+        return {};
     }
 
     /// trouble: returns what is wrong.

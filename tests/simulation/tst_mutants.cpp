@@ -37,6 +37,9 @@ private Q_SLOTS:
             << Mutant::ForgetNewFile << QByteArray("replace,restart,partition");
         QTest::newRow("a follower reaps") << Mutant::AllReap << QByteArray("none");
         QTest::newRow("web-hooks are not told of deaths") << Mutant::MuteDeath << QByteArray("none");
+        QTest::newRow("hosts expire without a majority") << Mutant::ExpireCutOff << QByteArray("partition");
+        QTest::newRow("hosts expire before a cut is detected") << Mutant::ExpireUnconfirmed << QByteArray("partition");
+        QTest::newRow("hosts expire when a cut ends") << Mutant::ExpireAtHealing << QByteArray("partition");
         QTest::newRow("an edit brings a deleted secret back") << Mutant::NoRevocation << QByteArray("partition");
         QTest::newRow("the leader agrees to everything") << Mutant::LeaderAgrees << QByteArray("none");
         QTest::newRow("the leader forgets what it accepted") << Mutant::ForgetVerdicts << QByteArray("loss,duplicate");

@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "cutoffchecker.h"
+
+#include "simulatednode.h"
+
+#include <QtEndian>
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi::simulation
+{
+
+namespace
+{
+
+constexpr VirtualTime cutOffTolerance = ExpiryChecker::accuracy + 200 * millisecond;
+constexpr VirtualTime cutDetectionTime = 10 * second; // 20 intervals.
+constexpr qsizetype senderOffset = 8; // In a datagram.
+
+/// Returns a number that changes when a node starts or stops.
+quint64 livesOf(const CutOffChecker::Nodes &nodes)
+{
+    quint64 lives = 0;
+    for (const SimulatedNode *node : nodes)
+        lives = lives * 1021 + node->life() * 16 + static_cast<quint64>(node->number());
+    return lives;
+}
+
+std::map<QByteArray, RecordVersion> hostsOfAllOthers(const SimulatedNode &node, const CutOffChecker::Nodes &nodes)
+{
+    std::map<QByteArray, RecordVersion> hosts;
+    for (const auto &service : node.store().services({}).services) {
+        for (const RecordPointer &host :
+             node.store().members(*ResourcePath::services().member(service.name), {}).records) {
+            std::optional<RecordVersion> oldest;
+            for (const SimulatedNode *other : nodes) {
+                const RecordPointer theirs = other->store().find(host->path());
+                const RecordVersion version = theirs ? theirs->version() : RecordVersion();
+                if (other != &node)
+                    oldest = std::min(oldest.value_or(version), version);
+            }
+            hosts[host->path().text()] = oldest.value_or(RecordVersion());
+        }
+    }
+    return hosts;
+}
+
+} // namespace
+
+CutOffChecker::CutOffChecker(const Timeline &timeline, WriteChecker &writeChecker)
+    : m_timeline(timeline)
+    , m_writeChecker(writeChecker)
+{
+}
+
+CutOffChecker::State &CutOffChecker::stateOf(const SimulatedNode &node)
+{
+    State &state = m_states[node.number()];
+    const VirtualTime now = m_timeline.now();
+    if (state.life != node.life() || state.id != node.id())
+        state = {.life = node.life(), .id = node.id(), .aloneAt = now, .heldAt = now};
+    return state;
+}
+
+void CutOffChecker::received(const SimulatedNode &node, const QByteArray &datagram)
+{
+    if (m_running)
+        stateOf(node).heardAt[qFromBigEndian<quint64>(datagram.constData() + senderOffset)] = m_timeline.now();
+}
+
+void CutOffChecker::ticked(const SimulatedNode &node)
+{
+    if (node.level() == oldLevel || !m_running)
+        return;
+    const VirtualTime now = m_timeline.now();
+    State &state = stateOf(node);
+    const int majority = node.gossip().majority();
+    const ExpiryHorizon horizon = node.gossip().expiryHorizon();
+    const bool wasCutOff = std::exchange(state.isCutOff, node.gossip().isCutOff());
+    if (majority == 1)
+        state.aloneAt = now;
+    if (horizon.isHeld)
+        state.heldAt = now;
+    if (state.isCutOff) {
+        state.cutAt = state.cutAt.value_or(now);
+        state.majority = majority;
+        state.missed.clear();
+    } else if (wasCutOff && mustHold(node, state)) {
+        state.missed = hostsOfAllOthers(node, m_running());
+        state.lives = livesOf(m_running());
+    }
+    if (horizon.isHeld && now - state.cutAt.value_or(0) > node.world().gossip.holdMs * millisecond + cutOffTolerance)
+        m_writeChecker.violated(node.name() + " holds back expiries for too long");
+    if (!horizon.isHeld && horizon.untilUs < node.toSteady(now - cutDetectionTime - cutOffTolerance))
+        m_writeChecker.violated(node.name() + " is not cut off, and waits for a majority for too long");
+    if (majority < state.majority || (state.cutAt && !mustHold(node, state)))
+        state.missed.clear(); // Nobody may have come back, or the time is over.
+    if (!state.isCutOff && !horizon.isHeld)
+        state.cutAt.reset();
+}
+
+bool CutOffChecker::mustHold(const SimulatedNode &node, const State &state) const
+{
+    return state.cutAt && m_timeline.now() - *state.cutAt < node.world().gossip.holdMs * millisecond - cutOffTolerance;
+}
+
+void CutOffChecker::died(const SimulatedNode &node, const Record &host, std::optional<VirtualTime> due)
+{
+    const VirtualTime now = m_timeline.now();
+    const State &state = stateOf(node);
+    // A record that has just arrived, or that waited for the disk, may have expired before the cut.
+    if (node.level() == oldLevel || !m_running || now - node.live().heardAt(host.path()) < cutOffTolerance
+        || now - node.healthySince() < Liveness::recoveryUs + cutOffTolerance)
+        return;
+    if (!state.cutAt && due)
+        checkConfirmed(node, host, *due);
+    if (state.cutAt && now - *state.cutAt < cutOffTolerance)
+        return;
+    if (node.gossip().isCutOff() && mustHold(node, state))
+        violated(node, host, "while it is cut off");
+    const auto missed = state.missed.find(host.path().text());
+    if (missed != state.missed.end() && missed->second > host.version() && state.lives == livesOf(m_running()))
+        violated(node, host, "after a cut, before it has the later version of all others");
+}
+
+void CutOffChecker::checkConfirmed(const SimulatedNode &node, const Record &host, VirtualTime due)
+{
+    const State &state = stateOf(node);
+    const VirtualTime since = due - cutOffTolerance;
+    if (since < std::max({state.aloneAt, state.heldAt, m_timeline.now() - cutDetectionTime}))
+        return;
+    const auto heard = std::ranges::count_if(state.heardAt, [since](const auto &one) { return one.second >= since; });
+    if (heard + 1 < node.gossip().majority())
+        violated(node, host, "without having heard from a majority");
+}
+
+void CutOffChecker::reaped(const SimulatedNode &node, const Record &host)
+{
+    if (const State &state = stateOf(node); state.isCutOff && mustHold(node, state))
+        m_writeChecker.violated(node.name() + " deletes " + WriteChecker::toText(host) + " while it is cut off");
+}
+
+void CutOffChecker::violated(const SimulatedNode &node, const Record &host, const char *why)
+{
+    m_writeChecker.violated(node.name() + " considers " + WriteChecker::toText(host) + " dead " + why);
+}
+
+} // namespace nesoi::simulation

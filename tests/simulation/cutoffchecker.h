@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "store/record.h"
+#include "timeline.h"
+#include "writechecker.h"
+
+#include <QByteArray>
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace nesoi::simulation
+{
+
+class SimulatedNode;
+
+/// Checks that a node expires no host for a silence that a cut may have caused: before it has detected the cut, while
+/// it is cut off, and while it catches up. Also checks that this ends in time.
+class CutOffChecker
+{
+public:
+    CutOffChecker(const Timeline &timeline, WriteChecker &writeChecker);
+
+    using Nodes = std::vector<SimulatedNode *>;
+    /// Turns the checks on. running: returns the nodes that are up.
+    void start(std::function<Nodes()> running) { m_running = std::move(running); }
+
+    void received(const SimulatedNode &node, const QByteArray &datagram);
+    void ticked(const SimulatedNode &node);
+    /// due: the real end of its ttl, if the clocks allow a node to know it.
+    void died(const SimulatedNode &node, const Record &host, std::optional<VirtualTime> due);
+    void reaped(const SimulatedNode &node, const Record &host);
+
+    /// Returns the last time at which a node has held back all expiries.
+    [[nodiscard]] VirtualTime heldAt(const SimulatedNode &node) { return stateOf(node).heldAt; }
+
+private:
+    struct State {
+        quint64 life = 0;
+        NodeId id{};
+        std::map<quint64, VirtualTime> heardAt{}; ///< By the id of the sender.
+        VirtualTime aloneAt = 0; ///< When it was last a majority of one.
+        VirtualTime heldAt = 0;
+        std::optional<VirtualTime> cutAt{}; ///< Until it has caught up.
+        bool isCutOff = false;
+        int majority = 0; ///< When it was last cut off.
+        /// The versions of hosts that all other nodes had at least, when this node saw a majority again.
+        std::map<QByteArray, RecordVersion> missed{};
+        quint64 lives = 0; ///< Of all nodes at that time.
+    };
+    [[nodiscard]] State &stateOf(const SimulatedNode &node);
+    [[nodiscard]] bool mustHold(const SimulatedNode &node, const State &state) const;
+    void checkConfirmed(const SimulatedNode &node, const Record &host, VirtualTime due);
+    void violated(const SimulatedNode &node, const Record &host, const char *why);
+
+    const Timeline &m_timeline;
+    WriteChecker &m_writeChecker;
+    std::function<Nodes()> m_running;
+    std::map<int, State> m_states; ///< By node.
+};
+
+} // namespace nesoi::simulation
