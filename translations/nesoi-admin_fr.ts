@@ -921,6 +921,11 @@
         <source>Nothing was sent, because the connection is read-only.</source>
         <translation>Rien n’a été envoyé, car la connexion est en lecture seule.</translation>
     </message>
+    <message>
+        <source>%1 is cut off from the majority of its cluster.</source>
+        <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
+        <translation>%1 est isolé de la majorité de sa grappe.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
@@ -1198,6 +1203,15 @@
         <source>Now connected to %1, because %2 doesn’t answer any more.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
         <translation>Connecté maintenant à %1, car %2 ne répond plus.</translation>
+    </message>
+    <message>
+        <source>Now connected to %1 instead of %2.</source>
+        <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
+        <translation>Connecté maintenant à %1 au lieu de %2.</translation>
+    </message>
+    <message>
+        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
+        <translation>Ses données sont peut-être périmées, et vos modifications n’atteindront les autres nœuds que plus tard.</translation>
     </message>
 </context>
 <context>

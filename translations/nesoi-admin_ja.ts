@@ -908,6 +908,11 @@
         <source>Nothing was sent, because the connection is read-only.</source>
         <translation>接続が読み取り専用のため、何も送信されませんでした。</translation>
     </message>
+    <message>
+        <source>%1 is cut off from the majority of its cluster.</source>
+        <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
+        <translation>%1 はクラスターの過半数から切り離されています。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
@@ -1184,6 +1189,15 @@
         <source>Now connected to %1, because %2 doesn’t answer any more.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
         <translation>%2 が応答しなくなったため、%1 に接続しました。</translation>
+    </message>
+    <message>
+        <source>Now connected to %1 instead of %2.</source>
+        <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
+        <translation>%2 の代わりに %1 に接続しました。</translation>
+    </message>
+    <message>
+        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
+        <translation>データが古い可能性があります。変更が他のノードに届くのは後になります。</translation>
     </message>
 </context>
 <context>

@@ -908,6 +908,11 @@
         <source>Nothing was sent, because the connection is read-only.</source>
         <translation>没有发送任何内容，因为此连接为只读。</translation>
     </message>
+    <message>
+        <source>%1 is cut off from the majority of its cluster.</source>
+        <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
+        <translation>%1 已与集群中的多数节点失去联系。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
@@ -1184,6 +1189,15 @@
         <source>Now connected to %1, because %2 doesn’t answer any more.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
         <translation>%2 不再响应，现已连接到 %1。</translation>
+    </message>
+    <message>
+        <source>Now connected to %1 instead of %2.</source>
+        <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
+        <translation>现已从 %2 改为连接到 %1。</translation>
+    </message>
+    <message>
+        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
+        <translation>其数据可能已过时，所做的更改要稍后才能到达其他节点。</translation>
     </message>
 </context>
 <context>

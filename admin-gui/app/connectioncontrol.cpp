@@ -18,6 +18,7 @@ namespace
 {
 
 constexpr auto failOverKey = "failOver"_L1;
+constexpr auto cutOffKey = "cutOff"_L1;
 
 ShownConnection::Phase shownPhase(ConnectionState::Phase phase)
 {
@@ -55,7 +56,10 @@ ConnectionControl::ConnectionControl(MainWindow &window, ClusterClient &client, 
     connect(&client, &ClusterClient::stateChanged, this, [this](const ConnectionState &state) {
         updateWindow();
         showFailOverBanner(state);
+        if (state.phase != ConnectionState::Phase::Online)
+            showCutOffBanner();
     });
+    connect(&client, &ClusterClient::statusRead, this, &ConnectionControl::showCutOffBanner);
     connect(&client, &ClusterClient::statusRead, this,
             &ConnectionControl::updateWindow); // Provides the cluster's name.
 }
@@ -95,12 +99,37 @@ void ConnectionControl::showFailOverBanner(const ConnectionState &state)
         return;
     Banner banner;
     banner.severity = Banner::Severity::Info;
-    //: Both are addresses of nodes. The console has moved from the second to the first by itself.
-    banner.text
-        = tr("Now connected to %1, because %2 doesn’t answer any more.").arg(state.node.toText(), before.node.toText());
+    if (before.nodeResponds) {
+        //: Both are addresses of nodes. The console has moved from the second to the first by itself.
+        banner.text = tr("Now connected to %1 instead of %2.");
+    } else {
+        //: Both are addresses of nodes. The console has moved from the second to the first by itself.
+        banner.text = tr("Now connected to %1, because %2 doesn’t answer any more.");
+    }
+    banner.text = banner.text.arg(state.node.toText(), before.node.toText());
     banner.reason = before.reason;
     banner.key = failOverKey;
     banner.lifetime = 10s;
+    m_window.banners().post(banner);
+}
+
+/// Shows a banner while the entry node is cut off, and otherwise removes it.
+void ConnectionControl::showCutOffBanner()
+{
+    const bool isCutOff = m_client.isOnline() && m_client.status().isCutOff;
+    const QString text = isCutOff ? ClusterClient::cutOffText(m_client.state().node) : QString();
+    if (text == std::exchange(m_cutOffText, text))
+        return;
+    if (!isCutOff) {
+        m_window.banners().remove(cutOffKey);
+        return;
+    }
+    Banner banner;
+    banner.severity = Banner::Severity::Warning;
+    banner.text = text;
+    banner.reason = tr("Its data may be out of date, and your changes reach the other nodes only later.");
+    banner.key = cutOffKey;
+    banner.dismissible = false;
     m_window.banners().post(banner);
 }
 

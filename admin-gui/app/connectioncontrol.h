@@ -31,11 +31,13 @@ public:
 private:
     void updateWindow();
     void showFailOverBanner(const ConnectionState &state);
+    void showCutOffBanner();
 
     MainWindow &m_window;
     ClusterClient &m_client;
     Connector m_connector;
     ConnectionState m_before{};
+    QString m_cutOffText; ///< Of the banner; empty if the entry node is not cut off
 };
 
 } // namespace nesoi

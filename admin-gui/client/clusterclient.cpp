@@ -66,6 +66,7 @@ void ClusterClient::connectTo(const QList<NodeAddress> &addresses, const Credent
 {
     leaveEntryNode();
     m_givenNodes = addresses;
+    m_chosenNode.reset();
     m_credentials = credentials;
     m_status = {};
     m_ownToken.reset();
@@ -80,7 +81,7 @@ void ClusterClient::setCredentials(const Credentials &credentials)
 {
     m_credentials = credentials;
     if (isOnline())
-        moveTo(m_state.node); // Opens the event stream with them.
+        searchFrom(m_state.node); // Opens the event stream with them.
     else
         retryNow();
 }
@@ -102,6 +103,12 @@ void ClusterClient::disconnectFromCluster()
 }
 
 void ClusterClient::moveTo(const NodeAddress &node)
+{
+    m_chosenNode = node;
+    searchFrom(node);
+}
+
+void ClusterClient::searchFrom(const NodeAddress &node)
 {
     QList<NodeAddress> nodes = knownNodes();
     nodes.removeOne(node);
@@ -154,13 +161,25 @@ std::optional<NodeAddress> ClusterClient::addressOf(const MemberStatus &member) 
     return address;
 }
 
+QString ClusterClient::cutOffText(const NodeAddress &node)
+{
+    //: %1 is the address of a node, which cannot reach more than half of the members.
+    return tr("%1 is cut off from the majority of its cluster.").arg(node.toText());
+}
+
 RequestHandle ClusterClient::send(const ApiRequest &request, const QObject *context, HttpClient::Callback callback,
                                   const RequestLimits &limits)
 {
-    if (isOnline())
-        return sendTo(m_state.node, request, context, std::move(callback), limits);
-    return m_control.fail({NetworkError::Kind::NotConnected, tr("No node of the cluster can be reached.")}, context,
-                          std::move(callback));
+    if (!isOnline()) {
+        return m_control.fail({NetworkError::Kind::NotConnected, tr("No node of the cluster can be reached.")}, context,
+                              std::move(callback));
+    }
+    auto receive = [this, callback = std::move(callback)](const ApiResponse &response) {
+        if (response.problemType() == "no-data")
+            searchForBetterNode(response.reason());
+        callback(response);
+    };
+    return sendTo(m_state.node, request, context, std::move(receive), limits);
 }
 
 RequestHandle ClusterClient::sendTo(const NodeAddress &node, const ApiRequest &request, const QObject *context,
@@ -188,11 +207,23 @@ void ClusterClient::search()
     searchAmong(knownNodes());
 }
 
+/// Leaves the entry node only if another node responds that is not cut off.
+void ClusterClient::searchForBetterNode(const QString &reason)
+{
+    if (!isOnline() || !m_probes.empty() || !m_searchPause.hasExpired())
+        return;
+    m_leaveReason = reason;
+    m_searchPause.setRemainingTime(maxBackoff);
+    searchAmong(knownNodes().sliced(1)); // The first one is the entry node.
+}
+
 void ClusterClient::searchAmong(const QList<NodeAddress> &nodes)
 {
     m_nextSearch.stop();
     m_probes.clear();
     m_searchReason.clear();
+    m_isTokenRefused = false;
+    m_cutOffNode.reset();
     m_candidates.assign(nodes.begin(), nodes.end());
     probeNext();
 }
@@ -221,12 +252,13 @@ void ClusterClient::processProbeResponse(const NodeAddress &node, const ApiRespo
     std::erase_if(m_probes, [&](const Probe &probe) { return probe.node == node; });
     auto status = response.ok() ? parseClusterStatus(response.body) : std::nullopt;
     const QString reason = rejectionReason(node, response, status);
-    if (reason.isEmpty()) {
+    if (reason.isEmpty() && (!status->isCutOff || node == m_chosenNode)) {
         setEntryNode(node, *std::move(status));
         return;
     }
-    if (response.status == 401)
-        Q_EMIT tokenRefused();
+    if (reason.isEmpty() && !m_cutOffNode)
+        m_cutOffNode.emplace(node, *std::move(status));
+    m_isTokenRefused |= response.status == 401;
     if (m_searchReason.isEmpty())
         m_searchReason = reason;
     probeNext();
@@ -249,14 +281,28 @@ QString ClusterClient::rejectionReason(const NodeAddress &node, const ApiRespons
 
 void ClusterClient::searchFailed()
 {
+    m_nextProbe.stop();
+    if (isOnline())
+        return;
+    if (auto found = std::exchange(m_cutOffNode, std::nullopt)) {
+        setEntryNode(found->first, std::move(found->second));
+        return;
+    }
     const QString reason = m_searchReason.isEmpty() ? tr("No address of a node is known.") : m_searchReason;
     m_nextSearch.start(m_backoff);
     m_backoff = std::min(m_backoff * 2, maxBackoff);
     setState({ConnectionState::Phase::Offline, m_state.node, m_state.since, reason});
+    if (m_isTokenRefused)
+        Q_EMIT tokenRefused();
 }
 
 void ClusterClient::setEntryNode(const NodeAddress &node, ClusterStatus status)
 {
+    if (isOnline()) {
+        leaveEntryNode();
+        setState(
+            {ConnectionState::Phase::Connecting, m_state.node, QDateTime::currentDateTimeUtc(), m_leaveReason, true});
+    }
     m_probes.clear();
     m_candidates.clear();
     m_nextProbe.stop();
@@ -291,12 +337,17 @@ void ClusterClient::setStatus(ClusterStatus status)
 {
     m_status = std::move(status);
     m_lastContact = QDateTime::currentDateTimeUtc();
+    if (!m_status.isCutOff || m_chosenNode != m_state.node)
+        m_chosenNode.reset();
+    if (m_status.isCutOff && !m_chosenNode)
+        searchForBetterNode(cutOffText(m_state.node));
     Q_EMIT statusRead(m_status);
 }
 
 void ClusterClient::loseEntryNode(const QString &reason)
 {
     const NodeAddress node = m_state.node;
+    m_chosenNode.reset();
     leaveEntryNode();
     setState({ConnectionState::Phase::Connecting, node, QDateTime::currentDateTimeUtc(), reason});
     search();

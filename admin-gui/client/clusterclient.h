@@ -11,6 +11,7 @@
 #include "resource/token.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
 #include <QList>
 #include <QObject>
 #include <QTimer>
@@ -18,6 +19,7 @@
 #include <chrono>
 #include <deque>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -37,6 +39,7 @@ struct ConnectionState {
     NodeAddress node{};
     QDateTime since{}; ///< Offline and Connecting: when the last node was lost, or when the search began.
     QString reason{}; ///< Offline and Connecting: the reason as a sentence for the user. Empty during the first search.
+    bool nodeResponds = false; ///< Connecting: the last node still responds, but another one is better.
 
     bool operator==(const ConnectionState &) const = default;
 };
@@ -47,6 +50,9 @@ struct ConnectionState {
 /// the entry node fails or does not respond, it tries the other nodes, 200 ms apart. The first one that responds is the
 /// new entry node. If none responds, it repeats the search. It ignores nodes of other clusters. It follows the event
 /// stream of the entry node. If there is none, it uses long polling.
+///
+/// A node that is cut off becomes the entry node only if the search finds no other. While the entry node is cut off or
+/// lacks the data of the cluster, the client uses it and searches for a better one.
 ///
 /// Threads: one, with Qt's event loop, which it never blocks.
 class ClusterClient : public QObject
@@ -74,7 +80,8 @@ public:
     void setReadOnly(bool isReadOnly);
     [[nodiscard]] bool isReadOnly() const { return m_isReadOnly; }
     void disconnectFromCluster();
-    /// Makes this node of the same cluster the entry node. If it does not respond, tries other nodes.
+    /// Makes this node of the same cluster the entry node. If it does not respond, tries other nodes. If it is cut off
+    /// already, the client stays with it.
     void moveTo(const NodeAddress &node);
     void retryNow(); ///< If offline, searches at once instead of waiting.
 
@@ -88,6 +95,9 @@ public:
     [[nodiscard]] QList<NodeAddress> knownNodes() const;
     /// Returns the address of a member. For the entry node, this is the address that the console uses.
     [[nodiscard]] std::optional<NodeAddress> addressOf(const MemberStatus &member) const;
+
+    /// Returns a sentence for the user that says that this node is cut off.
+    [[nodiscard]] static QString cutOffText(const NodeAddress &node);
 
     /// Returns the name and the rules of the token that the console uses. Nothing: the cluster is open, or they are not
     /// known yet.
@@ -107,7 +117,7 @@ public:
 Q_SIGNALS:
     void stateChanged(const nesoi::ConnectionState &state);
     void statusRead(const nesoi::ClusterStatus &status); ///< Emitted once a second while online.
-    void tokenRefused(); ///< A node needs a token, or does not know this one.
+    void tokenRefused(); ///< A search has failed, and a node needs a token or does not know this one.
     void certificateRefused(const QSslCertificate &certificate, const QString &reason); ///< NodeNetwork
     void rightsChanged(); ///< ownToken(), isReadOnly() and mayWrite() may have changed.
     void clusterLeft(); ///< The data of this cluster is no longer valid: the next one may be another.
@@ -125,6 +135,8 @@ private:
 
     void setState(ConnectionState state);
     void search();
+    void searchFrom(const NodeAddress &node);
+    void searchForBetterNode(const QString &reason);
     void searchAmong(const QList<NodeAddress> &nodes); ///< Tries the nodes in this order.
     void probeNext();
     void processProbeResponse(const NodeAddress &node, const ApiResponse &response);
@@ -153,6 +165,11 @@ private:
     ClusterStatus m_status;
     QDateTime m_lastContact;
     QString m_searchReason; ///< Why the first node of this search was refused.
+    bool m_isTokenRefused = false; ///< By a node of this search
+    std::optional<std::pair<NodeAddress, ClusterStatus>> m_cutOffNode; ///< The first one that this search has found
+    std::optional<NodeAddress> m_chosenNode; ///< The user wants this node, although it may be cut off.
+    QString m_leaveReason; ///< Why the client searches while it is online
+    QDeadlineTimer m_searchPause; ///< Until it expires, no search begins while the client is online.
 
     std::deque<NodeAddress> m_candidates; ///< Nodes that this search has not tried yet.
     std::vector<Probe> m_probes;

@@ -51,6 +51,7 @@ struct ClusterStatus {
     QByteArray leader; ///< Id of the leader. Empty: there is none at present.
     QList<MemberStatus> members{}; ///< Ordered by id.
     bool isOpen = false; ///< The node has no cluster key, so everybody may read and change everything.
+    bool isCutOff = false; ///< The node sees no majority of the members, or has never met its seeds.
 
     /// Returns whether there is nothing to compare with.
     [[nodiscard]] bool hasSingleMember() const { return std::ranges::count_if(members, &MemberStatus::isLive) <= 1; }

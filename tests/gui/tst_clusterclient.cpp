@@ -79,6 +79,9 @@ private Q_SLOTS:
     void failsOverIfTheEntryNodeIsKilled();
     void failsOverIfTheEntryNodeHangs();
     void doesNotFailOverToAnotherCluster();
+    void prefersANodeThatIsNotCutOffUnlessTheUserChoosesIt();
+    void leavesANodeWithoutData();
+    void asksForNoTokenIfAnotherNodeAcceptsIt();
     void reportsChangesOfOtherNodes();
     void requestsAReloadAfterARestart();
     void usesLongPollingWithoutAnEventStream();
@@ -246,6 +249,55 @@ void ClusterClientTest::doesNotFailOverToAnotherCluster()
     const qsizetype before = searches();
     QVERIFY(waitFor([&] { return searches() >= before + 2 && client.state().reason.contains(u"other"_s); }));
     QCOMPARE(client.state().phase, Phase::Offline);
+}
+
+void ClusterClientTest::prefersANodeThatIsNotCutOffUnlessTheUserChoosesIt()
+{
+    NodeProcess lonely;
+    NodeProcess partner;
+    NodeProcess good;
+    QVERIFY(lonely.start(options()) && partner.start(options(&lonely)) && good.start());
+    ClusterClient client;
+    client.connectTo({addressOf(lonely)});
+    QVERIFY(waitForMembers(client, 2));
+    partner.kill();
+    QTRY_VERIFY(client.status().isCutOff);
+
+    client.connectTo({addressOf(lonely), addressOf(partner)});
+    QVERIFY(waitForPhase(client, Phase::Online));
+    QCOMPARE(client.state().node, addressOf(lonely));
+    client.connectTo({addressOf(lonely), addressOf(good)});
+    QVERIFY(waitForPhase(client, Phase::Online));
+    QCOMPARE(client.state().node, addressOf(good));
+
+    client.moveTo(addressOf(lonely));
+    const QSignalSpy statusRead(&client, &ClusterClient::statusRead);
+    QTRY_VERIFY(statusRead.size() >= 3);
+    QCOMPARE(client.state().node, addressOf(lonely));
+}
+
+void ClusterClientTest::leavesANodeWithoutData()
+{
+    NodeProcess empty;
+    NodeProcess good;
+    QVERIFY(empty.start({u"--begin-alone"_s, u"never"_s}) && good.start());
+    ClusterClient client;
+    client.connectTo({addressOf(empty), addressOf(good)});
+    QVERIFY(waitFor([&] { return responseTo(client, ApiRequest::get(ResourcePath::applications())).ok(); }));
+    QCOMPARE(client.state().node, addressOf(good));
+}
+
+void ClusterClientTest::asksForNoTokenIfAnotherNodeAcceptsIt()
+{
+    NodeProcess node;
+    QVERIFY(node.start());
+    const RejectingProxy refusing(node.port(), {"GET /"}, "401 Unauthorized");
+    ClusterClient client;
+    const QSignalSpy tokenRefused(&client, &ClusterClient::tokenRefused);
+    client.connectTo({{u"127.0.0.1"_s, refusing.port()}, addressOf(node)});
+    QVERIFY(waitForPhase(client, Phase::Online));
+    QCOMPARE(client.state().node, addressOf(node));
+    QVERIFY(tokenRefused.isEmpty());
 }
 
 void ClusterClientTest::reportsChangesOfOtherNodes()

@@ -46,6 +46,7 @@ private Q_SLOTS:
     void showsTheConnectionState();
     void badgesPreferItemsThatNeedAttention();
     void connectsAndReportsAFailOver();
+    void showsThatItsNodeIsCutOffUntilItFindsAnotherOne();
     void keepsTheLastStateWhileOffline();
     void disconnects();
     void draftsAreNotKeptForAnotherCluster();
@@ -164,6 +165,29 @@ void ConsoleTest::connectsAndReportsAFailOver()
     QVERIFY(fixture.waitUntil([&] {
         return window.findChild<SidebarButton *>(pageId::members)->badge() == Badge{1, true};
     }));
+}
+
+void ConsoleTest::showsThatItsNodeIsCutOffUntilItFindsAnotherOne()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(2));
+    const ReservedPort port;
+    const QString otherAddress = u"127.0.0.1:%1"_s.arg(port.number());
+    MainWindow &window = fixture.console().window();
+    window.connectTo(Connection{{}, {fixture.address(0), otherAddress}});
+    QVERIFY(fixture.waitForMembers(2));
+    const QString warning = fixture.address(0) + u" is cut off"_s;
+
+    fixture.node(1).kill();
+    QTRY_VERIFY(fixture.isBannerShown(warning));
+    QCOMPARE(window.connectionState().phase, ShownConnection::Phase::Connected);
+    fixture.picture(u"cut-off"_s);
+
+    NodeProcess other;
+    QVERIFY(other.start({u"--port"_s, QString::number(port.number())}));
+    QTRY_VERIFY(fixture.isBannerShown(otherAddress + u" instead of "_s + fixture.address(0)));
+    QCOMPARE(window.connectionState().node, otherAddress);
+    QTRY_VERIFY(!fixture.isBannerShown(warning));
 }
 
 void ConsoleTest::keepsTheLastStateWhileOffline()
