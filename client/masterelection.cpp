@@ -90,6 +90,8 @@ void MasterElection::stop()
     m_isStarted = false;
     m_request.cancel();
     m_requestTimer.stop();
+    if (m_isMaster) // Otherwise a program that is restarted again and again could win each election.
+        m_rule.holdBack(Clock::now());
     m_rule.resign("The program stops.");
     update();
 }
@@ -166,7 +168,7 @@ void MasterElection::processFailure(const std::string &problem)
     logStatus("This instance cannot follow the election of " + m_service + ": " + problem);
     m_etag.clear();
     m_requestTimer.start(1s);
-    m_rule.noteFailure(Clock::now());
+    m_rule.holdBack(Clock::now());
     update();
 }
 
@@ -208,7 +210,7 @@ void MasterElection::changeRole()
     if (problem && !m_isMaster) { // Another instance can do better.
         logStatus("This instance cannot become the master of " + m_service + ": " + problem->text);
         m_rule.resign(problem->text);
-        m_rule.noteFailure(Clock::now());
+        m_rule.holdBack(Clock::now());
         return;
     }
     if (problem) {

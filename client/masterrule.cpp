@@ -75,7 +75,7 @@ bool MasterRule::yieldsTo(const Host &other) const
         && (other.instance.empty() || std::tie(other.since, other.name) > std::tie(m_self.since, m_self.name));
 }
 
-void MasterRule::noteFailure(Time now)
+void MasterRule::holdBack(Time now)
 {
     m_waitEnd = now + recoveryTime;
 }

@@ -52,8 +52,8 @@ public:
     void confirmHeartbeat(Time sentAt, const std::string &updatedAt, Time now);
     /// A node that is not cut off has listed the live hosts.
     void observe(const std::vector<Host> &hosts, Time sentAt, Time now);
-    /// A request has failed. Delays the next step towards the role of the master.
-    void noteFailure(Time now);
+    /// Delays the next step towards the role of the master by `recoveryTime`.
+    void holdBack(Time now);
     void resign(std::string reason);
 
 private:
