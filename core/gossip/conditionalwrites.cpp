@@ -3,6 +3,7 @@
 
 #include "gossip/conditionalwrites.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -80,9 +81,21 @@ void ConditionalWrites::tick()
     for (const WritePointer &write : first) {
         if (!write->hasBegun)
             advance(write->path);
-        else if (write->call && hasWaitedEnough(m_queues.at(write->path), *write))
+        else if (write->call && (hasWaitedEnough(m_queues.at(write->path), *write) || isGone(write->leader)))
             giveUp(write);
     }
+}
+
+bool ConditionalWrites::isBusyWith(const ResourcePath &path) const
+{
+    const auto queue = m_queues.find(path.text());
+    return queue != m_queues.end() && queue->second.writes.front()->hasBegun;
+}
+
+bool ConditionalWrites::isGone(const WritePeer &leader) const
+{
+    const WriteRoster &roster = m_environment.roster();
+    return roster.leader != leader && std::ranges::count(roster.peers, leader) == 0;
 }
 
 /// Begins the next writes of a path, until one of them has to wait.
@@ -175,11 +188,13 @@ void ConditionalWrites::receive(const WritePointer &write, const RecordPointer &
 void ConditionalWrites::giveUp(const WritePointer &write)
 {
     m_caller.cancel(*std::exchange(write->call, std::nullopt));
-    if (write->outcome.problem)
-        decideHere(write, DecidedBy::Node);
-    else
+    if (write->outcome.problem) { // No draft was sent, so another leader may decide, if there is time left.
+        write->hasBegun = false;
+        advance(write->path);
+    } else {
         storeDraft(write, DecidedBy::Node);
-    endTurn(*write);
+        endTurn(*write);
+    }
 }
 
 void ConditionalWrites::refuse(const WritePointer &write, Problem problem, DecidedBy decidedBy)

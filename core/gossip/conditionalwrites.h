@@ -23,6 +23,7 @@ namespace nesoi
 ///  1. The writes of one path take turns. So they see each other, also when the node decides alone.
 ///  2. A draft goes to one process only, and only its answer can refuse the write. Without an answer it may be stored
 ///     there, so the node stores it, too.
+///  3. Meanwhile the node decides no call for this path, even if it has become the leader: see isBusyWith().
 class ConditionalWrites
 {
 public:
@@ -33,6 +34,8 @@ public:
 
     void add(WriteRequest &&request, Decided decided);
     void tick();
+    /// Returns whether a write of this path may still be stored without another check.
+    [[nodiscard]] bool isBusyWith(const ResourcePath &path) const;
 
     /// Returns how many writes were refused without reaching Batch::decide(), which counts the others.
     [[nodiscard]] quint64 refused() const { return m_refused; }
@@ -48,6 +51,7 @@ private:
     void advance(const QByteArray &path);
     void endTurn(const Write &write);
     [[nodiscard]] bool hasWaitedEnough(const Queue &queue, const Write &write) const;
+    [[nodiscard]] bool isGone(const WritePeer &leader) const;
     void draft(const WritePointer &write);
     void ask(const WritePointer &write);
     void receive(const WritePointer &write, const RecordPointer &later);

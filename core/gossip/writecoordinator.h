@@ -73,8 +73,8 @@ private:
 
     const WriteEnvironment m_environment;
     WriteCaller m_caller{m_environment};
-    WriteResponder m_responder{m_environment};
     ConditionalWrites m_conditional{m_environment, m_caller};
+    WriteResponder m_responder{m_environment, m_conditional};
     quint64 m_lastId = 0;
     std::map<quint64, Write> m_writes;
     qint64 m_bytes = 0; ///< Of these writes.

@@ -43,8 +43,9 @@ struct CallInProgress {
 
 } // namespace
 
-WriteResponder::WriteResponder(const WriteEnvironment &environment)
+WriteResponder::WriteResponder(const WriteEnvironment &environment, const ConditionalWrites &ownWrites)
     : m_environment(environment)
+    , m_ownWrites(ownWrites)
 {
 }
 
@@ -56,6 +57,8 @@ void WriteResponder::receive(const WritePeer &addressee, WriteCall &&call, Respo
         return respond(std::nullopt);
     if (hasAccepted(number))
         return respond(WriteAnswer{.number = number});
+    if (call.condition && m_ownWrites.isBusyWith(call.condition->path))
+        return respond(std::nullopt);
     if (m_inProgress.size() >= maxCallsInProgress || m_bytesInProgress >= maxCallBytesInProgress
         || !m_inProgress.insert(number).second)
         return respond(std::nullopt);

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "gossip/conditionalwrites.h"
 #include "gossip/writecodec.h"
 #include "gossip/writeenvironment.h"
 
@@ -21,10 +22,10 @@ namespace nesoi
 class WriteResponder
 {
 public:
-    /// Called once. There is no answer if the disk fails or is too busy, or if the call is still in progress.
+    /// Called once. There is no answer if the disk fails, the node is busy, or the call is still in progress.
     using Respond = std::function<void(const std::optional<WriteAnswer> &answer)>;
 
-    explicit WriteResponder(const WriteEnvironment &environment);
+    WriteResponder(const WriteEnvironment &environment, const ConditionalWrites &ownWrites);
 
     void receive(const WritePeer &addressee, WriteCall &&call, Respond respond);
 
@@ -33,6 +34,7 @@ private:
     void remember(quint64 number);
 
     const WriteEnvironment &m_environment;
+    const ConditionalWrites &m_ownWrites;
     std::unordered_set<quint64> m_inProgress;
     qint64 m_bytesInProgress = 0;
     std::array<std::unordered_set<quint64>, 2> m_accepted; ///< Since m_acceptedSince, and in the minute before.

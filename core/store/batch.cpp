@@ -98,11 +98,15 @@ void sendReplies(std::vector<WriteReply> &&replies)
     }
 }
 
+bool isHeartbeat(const WriteRequest &request, const Store &store)
+{
+    const ResourcePath &path = request.document.path;
+    return path.kind() == ResourcePath::Kind::Host && repeatsHost(request, store.find(path));
+}
+
 bool onlyRefreshes(const WriteRequest &request, const Store &store)
 {
-    const bool isHost = request.document.path.kind() == ResourcePath::Kind::Host;
-    const RecordPointer current = isHost ? store.find(request.document.path) : RecordPointer();
-    return repeatsHost(request, current) && lifetimeOf(current->body()).ttl;
+    return isHeartbeat(request, store) && lifetimeOf(request.document.text).ttl;
 }
 
 std::vector<RecordPointer> recordsOf(const WriteOutcome &outcome)

@@ -25,6 +25,8 @@ struct WriteReply {
 /// Calls each listener once, with all its outcomes.
 void sendReplies(std::vector<WriteReply> &&replies);
 
+/// Returns whether the request repeats what a host is.
+[[nodiscard]] bool isHeartbeat(const WriteRequest &request, const Store &store);
 /// Returns whether the request only refreshes a host with a ttl.
 [[nodiscard]] bool onlyRefreshes(const WriteRequest &request, const Store &store);
 

@@ -48,7 +48,7 @@ struct WriteRequest {
     std::shared_ptr<const Derivation> derivation{}; ///< Null if the client has sent the whole document.
 
     int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
-    bool isHeartbeat = false; ///< onlyRefreshes()
+    bool isHeartbeat = false;
     DecidedBy decidedBy = DecidedBy::None; ///< For the outcome of Batch::decide().
 };
 

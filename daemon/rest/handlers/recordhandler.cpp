@@ -215,7 +215,7 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
                        .listener = &call.worker.writes,
                        .token = call.request.token,
                        .client = call.client()};
-    write.isHeartbeat = onlyRefreshes(write, call.node.store);
+    write.isHeartbeat = isHeartbeat(write, call.node.store);
     const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat);
     if (!copies)
         return copies.error();
