@@ -17,7 +17,7 @@ namespace nesoi::simulation
 namespace
 {
 
-constexpr double meanTokenPause = 4 * second;
+constexpr double meanTokenPause = 8 * second;
 
 bool haveSameSecret(const Record &left, const Record &right)
 {
