@@ -4686,6 +4686,15 @@ Kinds of files.</extracomment>
         <source>Choose one in the list to see and change its rules.</source>
         <translation>Wählen Sie eines in der Liste, um seine Regeln zu sehen und zu ändern.</translation>
     </message>
+    <message>
+        <source>secret revoked</source>
+        <extracomment>State of a token, in place of the time at which it expires.</extracomment>
+        <translation>Geheimnis widerrufen</translation>
+    </message>
+    <message>
+        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <translation>Niemand kann dieses Token benutzen. Löschen Sie es, oder speichern Sie eine Änderung, um ein neues Geheimnis zu erhalten.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>

@@ -4686,6 +4686,15 @@ Kinds of files.</extracomment>
         <source>Choose one in the list to see and change its rules.</source>
         <translation>Choose one in the list to see and change its rules.</translation>
     </message>
+    <message>
+        <source>secret revoked</source>
+        <extracomment>State of a token, in place of the time at which it expires.</extracomment>
+        <translation>secret revoked</translation>
+    </message>
+    <message>
+        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <translation>Nobody can use this token. Delete it, or save a change to get a new secret.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>

@@ -4686,6 +4686,15 @@ Kinds of files.</extracomment>
         <source>Choose one in the list to see and change its rules.</source>
         <translation>Elija uno en la lista para ver y modificar sus reglas.</translation>
     </message>
+    <message>
+        <source>secret revoked</source>
+        <extracomment>State of a token, in place of the time at which it expires.</extracomment>
+        <translation>secreto revocado</translation>
+    </message>
+    <message>
+        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <translation>Nadie puede usar este token. Elimínelo o guarde un cambio para obtener un secreto nuevo.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>

@@ -4686,6 +4686,15 @@ Kinds of files.</extracomment>
         <source>Choose one in the list to see and change its rules.</source>
         <translation>Choisissez-en un dans la liste pour voir et modifier ses règles.</translation>
     </message>
+    <message>
+        <source>secret revoked</source>
+        <extracomment>State of a token, in place of the time at which it expires.</extracomment>
+        <translation>secret révoqué</translation>
+    </message>
+    <message>
+        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <translation>Personne ne peut utiliser ce jeton. Supprimez-le, ou enregistrez une modification pour obtenir un nouveau secret.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>

@@ -4614,6 +4614,15 @@ Kinds of files.</extracomment>
         <source>Choose one in the list to see and change its rules.</source>
         <translation>リストから選ぶと、ルールの表示と変更ができます。</translation>
     </message>
+    <message>
+        <source>secret revoked</source>
+        <extracomment>State of a token, in place of the time at which it expires.</extracomment>
+        <translation>シークレット失効済み</translation>
+    </message>
+    <message>
+        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <translation>このトークンは使用できません。削除するか、変更を保存して新しいシークレットを取得してください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>

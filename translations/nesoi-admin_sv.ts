@@ -4686,6 +4686,15 @@ Kinds of files.</extracomment>
         <source>Choose one in the list to see and change its rules.</source>
         <translation>Välj en i listan för att visa och ändra dess regler.</translation>
     </message>
+    <message>
+        <source>secret revoked</source>
+        <extracomment>State of a token, in place of the time at which it expires.</extracomment>
+        <translation>hemlighet återkallad</translation>
+    </message>
+    <message>
+        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <translation>Ingen kan använda denna token. Ta bort den, eller spara en ändring för att få en ny hemlighet.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>

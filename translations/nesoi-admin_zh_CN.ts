@@ -4614,6 +4614,15 @@ Kinds of files.</extracomment>
         <source>Choose one in the list to see and change its rules.</source>
         <translation>在列表中选择一个令牌即可查看和更改其规则。</translation>
     </message>
+    <message>
+        <source>secret revoked</source>
+        <extracomment>State of a token, in place of the time at which it expires.</extracomment>
+        <translation>密钥已吊销</translation>
+    </message>
+    <message>
+        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <translation>此令牌已无法使用。请删除它，或保存一项更改以获得新的密钥。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>

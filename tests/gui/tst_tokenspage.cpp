@@ -14,11 +14,13 @@
 #include "pages/search/searchpage.h"
 #include "pages/tokens/tokenspage.h"
 #include "pagewindow.h"
+#include "restclient.h"
 
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
+#include <QFile>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
@@ -95,6 +97,7 @@ private Q_SLOTS:
     void doesNotSendInvalidRules();
     void changesRules();
     void showsTheSecretOfATokenThatIsCreatedAgain();
+    void showsARevokedTokenAndItsNewSecret();
     void deletesAToken();
     void openClusterHasNoTokens();
     void editorsAreReadOnlyWithoutWriteAccess();
@@ -242,6 +245,35 @@ void TokensPageTest::showsTheSecretOfATokenThatIsCreatedAgain()
     QVERIFY(secret);
     QVERIFY(secret->informativeText().startsWith("nesoi_"_L1));
     QVERIFY(!page->editor().json().text().contains("nesoi_"));
+}
+
+void TokensPageTest::showsARevokedTokenAndItsNewSecret()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    // Another node creates the same token between two writes. A restore makes its version known.
+    const QByteArray body = R"({"name": "ci", "allow": {"/srv": "read"}})";
+    const QByteArray authorization = "Authorization: Bearer " + fixture.key.adminToken() + "\r\n";
+    NodeProcess other;
+    QVERIFY(other.start(fixture.key.options()));
+    QCOMPARE(fixture.put(ci, body).status, 201);
+    QCOMPARE(RestClient(other.port()).put(ci.text(), body, authorization).status, 201);
+    QCOMPARE(other.terminate(), 0);
+    QCOMPARE(fixture.put(ci, body).status, 200);
+    QFile backup(other.dataFile());
+    QVERIFY(backup.open(QIODevice::ReadOnly));
+    QCOMPARE(RestClient(fixture.node.port()).post("/restore", backup.readAll(), authorization).status, 200);
+
+    auto *page = new TokensPage(fixture.context);
+    fixture.show(page);
+    QVERIFY(waitFor([&] { return cell(*page, 0, 2) == "secret revoked"_L1 && page->editor().base().has_value(); }));
+    child<QLineEdit>(page->editor(), u"memberName"_s).setText(u"/app"_s);
+    QVERIFY(click(page->editor(), u"save"_s));
+    QVERIFY(confirmReview(*page));
+    auto *secret = openDialog<QMessageBox>(*page);
+    QVERIFY(secret);
+    QVERIFY(secret->informativeText().startsWith("nesoi_"_L1));
+    QVERIFY(waitFor([&] { return cell(*page, 0, 2) == "never"_L1; }));
 }
 
 void TokensPageTest::deletesAToken()

@@ -259,6 +259,12 @@ void TokensPage::showTokens(const ApiResponse &response)
                                          {QString::fromUtf8(token->name), summaryOf(token->rules),
                                           isLimited ? timeText(token->expires) : tr("never"),
                                           ageText(changedAt, nowMicroseconds())});
+        if (token->isRevoked) {
+            //: State of a token, in place of the time at which it expires.
+            item->setText(Expires, tr("secret revoked"));
+            item->setToolTip(Expires,
+                             tr("Nobody can use this token. Delete it, or save a change to get a new secret."));
+        }
         item->setToolTip(Rules, item->text(Rules));
         item->setToolTip(Changed, timeText(changedAt));
         if (m_selection == "/tokens/" + token->name)
