@@ -4692,7 +4692,7 @@ Kinds of files.</extracomment>
         <translation>Geheimnis widerrufen</translation>
     </message>
     <message>
-        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Niemand kann dieses Token benutzen. Löschen Sie es, oder speichern Sie eine Änderung, um ein neues Geheimnis zu erhalten.</translation>
     </message>
 </context>

@@ -4692,8 +4692,8 @@ Kinds of files.</extracomment>
         <translation>secret revoked</translation>
     </message>
     <message>
-        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
-        <translation>Nobody can use this token. Delete it, or save a change to get a new secret.</translation>
+        <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
+        <translation>This token cannot be used. Delete it, or save a change to get a new secret.</translation>
     </message>
 </context>
 <context>

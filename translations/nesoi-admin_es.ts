@@ -4692,7 +4692,7 @@ Kinds of files.</extracomment>
         <translation>secreto revocado</translation>
     </message>
     <message>
-        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Nadie puede usar este token. Elimínelo o guarde un cambio para obtener un secreto nuevo.</translation>
     </message>
 </context>

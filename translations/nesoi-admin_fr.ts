@@ -4692,7 +4692,7 @@ Kinds of files.</extracomment>
         <translation>secret révoqué</translation>
     </message>
     <message>
-        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Personne ne peut utiliser ce jeton. Supprimez-le, ou enregistrez une modification pour obtenir un nouveau secret.</translation>
     </message>
 </context>

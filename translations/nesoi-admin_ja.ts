@@ -4620,7 +4620,7 @@ Kinds of files.</extracomment>
         <translation>シークレット失効済み</translation>
     </message>
     <message>
-        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>このトークンは使用できません。削除するか、変更を保存して新しいシークレットを取得してください。</translation>
     </message>
 </context>

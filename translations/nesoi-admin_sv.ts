@@ -4692,7 +4692,7 @@ Kinds of files.</extracomment>
         <translation>hemlighet återkallad</translation>
     </message>
     <message>
-        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Ingen kan använda denna token. Ta bort den, eller spara en ändring för att få en ny hemlighet.</translation>
     </message>
 </context>

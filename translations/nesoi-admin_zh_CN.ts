@@ -4620,7 +4620,7 @@ Kinds of files.</extracomment>
         <translation>密钥已吊销</translation>
     </message>
     <message>
-        <source>Nobody can use this token. Delete it, or save a change to get a new secret.</source>
+        <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>此令牌已无法使用。请删除它，或保存一项更改以获得新的密钥。</translation>
     </message>
 </context>

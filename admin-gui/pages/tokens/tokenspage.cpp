@@ -263,7 +263,7 @@ void TokensPage::showTokens(const ApiResponse &response)
             //: State of a token, in place of the time at which it expires.
             item->setText(Expires, tr("secret revoked"));
             item->setToolTip(Expires,
-                             tr("Nobody can use this token. Delete it, or save a change to get a new secret."));
+                             tr("This token cannot be used. Delete it, or save a change to get a new secret."));
         }
         item->setToolTip(Rules, item->text(Rules));
         item->setToolTip(Changed, timeText(changedAt));
