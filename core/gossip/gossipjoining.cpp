@@ -85,7 +85,9 @@ void GossipNode::Private::considerBeginning()
 {
     if (data == DataState::Complete)
         return;
-    if (store.size().stored > 0 || std::ranges::any_of(members.all(), [](const auto &one) { return holdsData(*one); }))
+    const auto showsCluster
+        = [](const auto &member) { return holdsData(*member) || member->data == DataState::Partial; };
+    if (store.size().stored > 0 || std::ranges::any_of(members.all(), showsCluster))
         noteClusterFound();
     const bool isForced = settings.beginAlone == BeginAlone::Always;
     const auto isWithoutData = [isForced](const auto &member) {

@@ -54,6 +54,8 @@ GossipNode::Private::Private(GossipIdentity identity, GossipSettings nodeSetting
           .version = VersionAndLevel{self.version, self.level, data}.toText()}
     , members(membershipSettings(settings))
 {
+    if (!hasData && store.size().stored > 0) // An earlier start has copied a part.
+        noteClusterFound();
 }
 
 GossipNode::GossipNode(GossipIdentity self, GossipSettings settings, const Store &store, Random random)
@@ -298,7 +300,7 @@ void GossipNode::Private::beginRound()
     const std::vector<NodeId> &lost = members.lost();
     if (!lost.empty() && randomBelow(peers.size() + 1) < lost.size())
         sendSynTo(lost[randomBelow(lost.size())]);
-    if (randomBelow(peers.size() + 1) == 0)
+    if (!hasData || randomBelow(peers.size() + 1) == 0)
         sendSynsToSeeds();
 }
 
@@ -332,7 +334,7 @@ void GossipNode::Private::sendSynsToSeeds()
 {
     std::vector<NetworkAddress> unknown;
     std::ranges::copy_if(seeds, std::back_inserter(unknown), [this](const auto &seed) { return !isSeedKnown(seed); });
-    const size_t wanted = members.peers().empty() ? maxSeedsTried : 1;
+    const size_t wanted = members.peers().empty() || !hasData ? maxSeedsTried : 1;
     for (size_t i = 0; i < wanted && !unknown.empty(); ++i) {
         const auto chosen = unknown.begin() + static_cast<ptrdiff_t>(randomBelow(unknown.size()));
         sendSynTo(*chosen, WireFormat::V2);

@@ -12,7 +12,7 @@ namespace
 {
 
 constexpr VirtualTime contactTime = 12 * second; // On a bad network, comparisons may fail for this time.
-constexpr VirtualTime operatorTime = 8 * second; // Until somebody notices that no node has the data.
+constexpr VirtualTime operatorTime = 8 * second; // Until an operator notices that no node has the data.
 constexpr int manyNodes = 10; // Maximum number of nodes.
 constexpr VirtualTime year = 365 * 24 * 60 * minute;
 
