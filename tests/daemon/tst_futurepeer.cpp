@@ -256,7 +256,7 @@ private Q_SLOTS:
         const auto status
             = [&] { return RestClient(node.port()).get("/app", "Authorization: Bearer secret\r\n").status; };
         const QByteArray members
-            = R"("_sha256": )" + jsonString(hashOf("secret").toHex()) + R"(, "allow": {"/": "read"},)";
+            = R"("_sha256": )" + jsonString(hashOf("secret").toHex()) + ",\n  " + R"("allow": {"/": "read"},)";
         const HybridTime time = now();
         QVERIFY(peer.send(node, {record("/tokens/t", members, "f", time)}));
         QTRY_COMPARE(status(), 200);
