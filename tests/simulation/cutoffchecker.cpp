@@ -97,7 +97,7 @@ void CutOffChecker::ticked(const SimulatedNode &node)
     if (!horizon.isHeld && horizon.untilUs < node.toSteady(now - cutDetectionTime - cutOffTolerance))
         m_writeChecker.violated(node.name() + " is not cut off, and waits for a majority for too long");
     if (majority < state.majority || (state.cutAt && !mustHold(node, state)))
-        state.missed.clear(); // Nobody may have come back, or the time is over.
+        state.missed.clear(); // Perhaps no member has come back, or the time is over.
     if (!state.isCutOff && !horizon.isHeld)
         state.cutAt.reset();
 }

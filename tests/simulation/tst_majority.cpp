@@ -145,7 +145,7 @@ private Q_SLOTS:
         cluster.runFor(2 * second);
         QCOMPARE(stateAt(cluster.node(1), id), MemberState::Left);
 
-        // Node 2 has missed it, and nobody has it in memory any more.
+        // Node 2 has missed it, and no node has it in memory any more.
         cluster.node(1).crash(SimulatedNode::Tail::Kept);
         restart(cluster.node(0));
         cluster.node(1).start();
