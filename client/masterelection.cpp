@@ -136,10 +136,6 @@ void MasterElection::processHosts(const HttpResponse &response, Clock::time_poin
         processFailure(problemOf(response));
         return;
     }
-    if (response.isCutOff) {
-        processFailure("The node is cut off from the majority of its cluster. See `nesoi members`.");
-        return;
-    }
     if (response.status == 200) {
         const std::optional<Json> hosts = parseJson(response.body);
         if (!hosts || !hosts->is_object()) {
@@ -175,7 +171,7 @@ void MasterElection::processFailure(const std::string &problem)
 void MasterElection::processHeartbeat(const HttpResponse &response, Clock::time_point sentAt)
 {
     const std::optional<Json> entry = response.status / 100 == 2 ? parseJson(response.body) : std::nullopt;
-    if (entry && !response.isCutOff)
+    if (entry)
         m_rule.confirmHeartbeat(sentAt, stringMember(*entry, "updated_at"), Clock::now());
     else if (response.status != 412) // After 412, the heartbeat is repeated at once.
         m_heartbeatRetry.start(500ms);

@@ -10,8 +10,7 @@
 namespace nesoi
 {
 
-// The lease outlasts one missing heartbeat of three. Its end also leaves a margin for one heartbeat that a node has
-// confirmed before it noticed that it is cut off.
+// The lease outlasts one missing heartbeat of three.
 MasterRule::MasterRule(std::string name, std::string instance, std::chrono::seconds ttl)
     : m_self{.name = std::move(name), .instance = std::move(instance), .state = State::Standby, .since = {}}
     , m_lease(std::chrono::milliseconds(ttl) * 3 / 4)
@@ -21,7 +20,7 @@ MasterRule::MasterRule(std::string name, std::string instance, std::chrono::seco
 void MasterRule::advanceTo(Time now)
 {
     if (m_self.state != State::Standby && now >= m_leaseEnd)
-        resign("Its check fails, or no node with a majority has confirmed a heartbeat in time.");
+        resign("Its check fails, or no node has confirmed a heartbeat in time.");
 }
 
 void MasterRule::confirmHeartbeat(Time sentAt, const std::string &updatedAt, Time now)

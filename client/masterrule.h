@@ -48,9 +48,9 @@ public:
 
     /// Ends the lease if it is over.
     void advanceTo(Time now);
-    /// A node that is not cut off has stored a heartbeat, which has said what self() was at `sentAt`.
+    /// A node has stored a heartbeat, which has said what self() was at `sentAt`.
     void confirmHeartbeat(Time sentAt, const std::string &updatedAt, Time now);
-    /// A node that is not cut off has listed the live hosts.
+    /// A node has listed the live hosts.
     void observe(const std::vector<Host> &hosts, Time sentAt, Time now);
     /// Delays the next step towards the role of the master by `recoveryTime`.
     void holdBack(Time now);

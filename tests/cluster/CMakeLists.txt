@@ -10,7 +10,7 @@ foreach(scenario
     nodes_agree_although_datagrams_and_segments_are_lost
     sides_of_seven_nodes_agree_after_a_partition
     sides_of_three_nodes_agree_after_a_partition
-    a_master_that_is_cut_off_leaves_its_role_to_the_majority
+    one_of_the_two_masters_of_a_partition_stays
     a_master_whose_node_is_cut_off_continues_with_another_one
     a_killed_leader_is_replaced
     a_rolling_restart_behind_a_proxy_fails_no_request

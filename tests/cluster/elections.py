@@ -18,7 +18,7 @@ from scenario import Scenario
 class Elections(Scenario):
     client: Path
 
-    def test_a_master_that_is_cut_off_leaves_its_role_to_the_majority(self):
+    def test_one_of_the_two_masters_of_a_partition_stays(self):
         with self.cluster(3) as cluster:
             alone, *majority = cluster.nodes
 
@@ -36,9 +36,11 @@ class Elections(Scenario):
 
             cluster.split([alone], majority)
             begin = time.monotonic()
-            self.report_time("the master gave up", eventually("a gives up", lambda: not is_master("a"), since=begin))
             self.report_time("another took over", eventually("c takes over", lambda: is_master("c"), since=begin))
-            eventually("b says why it waits", lambda: "cut off" in log("b"))
+            times = set()
+            eventually("a sends heartbeats to its node", lambda: len(times) > 2 or
+                       times.add(json.loads(alone.get("/srv/shop/a"))["updated_at"]))
+            self.assertEqual([name for name in "abc" if is_master(name)], ["a", "c"])
 
             cluster.network.heal()
             eventually("all know the master", lambda: all("The master of /srv/shop is c" in log(name) for name in "ab"))
