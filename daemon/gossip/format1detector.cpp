@@ -79,14 +79,16 @@ void Format1Detector::sendRequest(const NetworkAddress &seed)
     request.setRawHeader("Accept-Encoding", "identity");
     request.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
     request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
-    QNetworkReply *reply = m_network.post(request, QByteArray("?"));
+    QNetworkReply *reply = m_network.post(request, QByteArray(probe));
     connect(reply, &QNetworkReply::readyRead, this, [reply] {
         if (reply->bytesAvailable() > maxSeedResponseBytes)
             reply->abort();
     });
     connect(reply, &QNetworkReply::finished, this, [this, reply, seed] {
         reply->deleteLater();
-        if (reply->isOpen() && reply->readAll().contains("urn:nesoi:problem:bad-catch-up"))
+        const QByteArray problem = reply->isOpen() ? reply->readAll() : QByteArray();
+        // This version has the same type of problem, and names the format in it.
+        if (problem.contains("urn:nesoi:problem:bad-catch-up") && !problem.contains("wire format 1"))
             report(seed);
     });
     QTimer::singleShot(seedRequestTimeoutMs, reply, &QNetworkReply::abort);

@@ -27,6 +27,8 @@ class Format1Detector : public QObject
     Q_OBJECT
 
 public:
+    static constexpr char probe[] = "?"; ///< The body of the request to a silent seed.
+
     explicit Format1Detector(QObject *parent);
 
     [[nodiscard]] static bool isFormat1(QByteArrayView datagram);

@@ -4,6 +4,7 @@
 #include "rest/handlers/clusterhandler.h"
 
 #include "clocks.h"
+#include "gossip/format1detector.h"
 #include "gossip/gossipservice.h"
 #include "logging.h"
 #include "rest/handlers/handlers.h"
@@ -129,7 +130,8 @@ std::optional<Response> postCatchUp(const ApiCall &call)
 {
     static std::atomic<MonotonicMs> nextWarning{0}; // At most one a minute, because any host can send this.
     const MonotonicMs now = monotonicMilliseconds();
-    if (MonotonicMs due = nextWarning; now >= due && nextWarning.compare_exchange_strong(due, now + 60'000))
+    const bool isProbe = call.request.body == QByteArrayView(Format1Detector::probe);
+    if (MonotonicMs due = nextWarning; !isProbe && now >= due && nextWarning.compare_exchange_strong(due, now + 60'000))
         qCWarning(lcGossip,
                   "%s has sent a request of wire format 1, which this node does not speak. Upgrade all nodes of that "
                   "format together.",
