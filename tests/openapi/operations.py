@@ -98,7 +98,7 @@ class ApiTest(ClientTest):
     def write_and_read(self, path: str, first: object, second: object) -> None:
         """Creates a resource, replaces it, and reads it and its history."""
         self.send(404, "GET", path, fields={"Prefer": "wait=0"})
-        old = self.send(201, "PUT", path, first, {"If-None-Match": "*"}).fields["ETag"]
+        old = self.send(201, "PUT", f"{path}?copies=1", first, {"If-None-Match": "*"}).fields["ETag"]
         self.send(412, "PUT", path, second, {"If-None-Match": "*"})
         new = self.send(200, "PUT", path, second, {"If-Match": old}).fields["ETag"].strip('"')
         self.read_conditionally(f"{path}?seen={new}")
@@ -110,7 +110,7 @@ class ApiTest(ClientTest):
 
     def delete(self, path: str) -> None:
         self.send(412, "DELETE", path, fields={"If-Match": OTHER_TAG})
-        self.send(204, "DELETE", path, fields={"If-Match": "*", "If-None-Match": OTHER_TAG})
+        self.send(204, "DELETE", f"{path}?copies=1", fields={"If-Match": "*", "If-None-Match": OTHER_TAG})
         self.send(404, "DELETE", path)
         self.assertEqual(self.send(200, "GET", f"{path}/history").json()[0]["event"], "deleted")
 
@@ -183,7 +183,7 @@ class OpenNode(ApiTest):
         self.send(200, "PUT", "/app/shop?restore=true", document)
         self.assertIn("Nesoi-Warning", self.send(200, "GET", "/app/shop/config").fields)
         file = {"nesoi_export": 1, "resources": {"/app/shop": document | {"config": 3}}}
-        self.assertIn("Nesoi-Warning", self.send(200, "POST", "/import", file).fields)
+        self.assertIn("Nesoi-Warning", self.send(200, "POST", "/import?copies=1", file).fields)
 
     def test_services(self) -> None:
         self.write_and_read("/srv/shop/web1", HOST | {"master": False}, HOST)
@@ -204,7 +204,7 @@ class OpenNode(ApiTest):
             self.write_and_read(f"{hooks}/mine", hook, hook | {"secret": SECRET, "refreshes": True})
             self.send(409, "POST", hooks, hook)
             other = hook | {"name": "history"}  # Its path also matches /srv/{name}/{host}/history.
-            self.send(201, "POST", hooks, other, {"If-None-Match": "*"})
+            self.send(201, "POST", f"{hooks}?copies=1", other, {"If-None-Match": "*"})
             self.send(412, "POST", hooks, other, {"If-None-Match": "*"})
             self.send(200, "GET", f"{hooks}/history")
             self.read_collection(hooks)
@@ -259,7 +259,7 @@ class OpenNode(ApiTest):
         with contextlib.closing(sqlite3.connect(self.folder / f"{self.node.port}.db")) as data_file:
             data_file.execute("VACUUM INTO ?", [str(backup)])
         self.send(204, "DELETE", "/app/shop")
-        changes = self.send(200, "POST", "/restore?path=/app&dry_run=true&prune=true", backup.read_bytes())
+        changes = self.send(200, "POST", "/restore?path=/app&dry_run=true&prune=true&copies=1", backup.read_bytes())
         self.assertEqual(changes.json(), {"/app/shop": "created"})
         self.send(400, "POST", "/restore", b"no backup")
 
