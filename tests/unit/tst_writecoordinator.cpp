@@ -38,9 +38,9 @@ WriteRequest put(const QByteArray &config, const QByteArray &ifMatch = {}, int c
     return request;
 }
 
-WritePeer peerOf(quint16 number)
+WritePeer peerOf(int number)
 {
-    return {.id = {quint64(number) + 1}, .startedAtMs = 1, .address = {.port = number}};
+    return {.id = {quint64(number) + 1}, .startedAtMs = 1, .address = {.port = quint16(number)}};
 }
 
 /// A member with the real Store, Batch and WriteCoordinator. The test decides when its disk works.
