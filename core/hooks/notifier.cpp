@@ -239,8 +239,11 @@ std::optional<HookDelivery> Notifier::next(MonotonicMs now, qint64 clusterUs)
         }
         // Receivers ignore known ids, so a repeated notification cannot report a newer state than the first one.
         Sent &sent = m_sent[due->hook];
+        const Checkpoint *last = m_checkpoints.find(due->hook);
         if (!due->isRepeated)
             sent.state = stateOf(due->hook.subject());
+        else if (last && last->state != sent.state) // Nor can it correct what another leader has reported since.
+            notify(*hook, unknownChange(m_store, due->hook.subject()), now);
         recordAttempt(*hook, sent.state, due->pendingMs, clusterUs);
         sent.revision = m_checkpoints.revisionOf(due->hook);
         m_waiting.push_back({*std::move(due), hook, sent.revision});

@@ -648,6 +648,27 @@ private Q_SLOTS:
         QCOMPARE(next.deliver(), 1);
     }
 
+    /// The receiver may have got the first attempt, and then ignores the repetition.
+    void aNewNotificationFollowsARepetitionAfterAnotherLeader()
+    {
+        TestNode leader(ann);
+        TestNode other(ben);
+        leader.notifier.becomeLeader(leader.now);
+        other.apply({leader.write(host), leader.registerHook(serviceHook)});
+        leader.die(host);
+        QCOMPARE(leader.deliver(false), 1);
+        other.learnFrom(leader);
+        other.notifier.becomeLeader(other.now);
+        QCOMPARE(other.deliver(), 1); // There the host is alive.
+        leader.now += 2000;
+        for (const Checkpoint &one : other.notifier.checkpoints().since(0))
+            leader.notifier.receive(one, leader.now);
+        QCOMPARE(leader.deliver(), 1);
+        leader.now += Notifier::settlingMs;
+        QCOMPARE(leader.deliver(), 1);
+        QCOMPARE(leader.deliver(), 0);
+    }
+
     void aLeaderThatRestartsRepeatsNothing()
     {
         TestNode leader(ann);
