@@ -471,9 +471,15 @@ void Node::close()
     qCInfo(lcNode, "Stopping: finishing the requests in flight.");
     // Then the node leaves the cluster. By then the next leader has the last checkpoints of this node.
     d->hooks->stop();
-    d->listener->close();
-    for (const auto &worker : d->workers)
-        worker->drain();
+    const auto drain = [this] {
+        d->listener->close();
+        for (const auto &worker : d->workers)
+            worker->drain();
+    };
+    if (d->writer->isStopping() && d->gossip->view()->isLeading()) // Large calls of other members come over TCP.
+        connect(d->gossip.get(), &GossipService::left, this, drain);
+    else
+        drain();
     d->drainUntil = std::chrono::steady_clock::now() + std::chrono::milliseconds(drainLimitMs);
     connect(&d->drainCheck, &QTimer::timeout, this, &Node::finishWhenIdle);
     d->drainCheck.start(5);

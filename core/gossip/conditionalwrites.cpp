@@ -14,6 +14,7 @@ namespace
 
 constexpr MonotonicMs leaderPatience = 1000;
 constexpr MonotonicMs heartbeatPatience = 300; // Clients give a heartbeat only a second, or a third of the ttl.
+constexpr MonotonicMs lastAnswerPatience = 250; // A leader that has left still answers for a moment.
 constexpr int maxLaterVersions = 50;
 constexpr int maxLaterValues = 5;
 
@@ -41,6 +42,7 @@ struct ConditionalWrites::Write {
     bool hasBegun = false; ///< It has the turn, and is being drafted or decided.
     WritePeer leader{};
     std::optional<quint64> call{};
+    MonotonicMs calledAt = 0;
     RecordPointer later{}; ///< The leader's last answer.
     int laterVersions = 0; ///< All such answers.
     int laterValues = 0; ///< Those that were no tombstones.
@@ -81,7 +83,7 @@ void ConditionalWrites::tick()
     for (const WritePointer &write : first) {
         if (!write->hasBegun)
             advance(write->path);
-        else if (write->call && (hasWaitedEnough(m_queues.at(write->path), *write) || isGone(write->leader)))
+        else if (write->call && (hasWaitedEnough(m_queues.at(write->path), *write) || hasLostLeader(*write)))
             giveUp(write);
     }
 }
@@ -92,10 +94,11 @@ bool ConditionalWrites::isBusyWith(const ResourcePath &path) const
     return queue != m_queues.end() && queue->second.writes.front()->hasBegun;
 }
 
-bool ConditionalWrites::isGone(const WritePeer &leader) const
+bool ConditionalWrites::hasLostLeader(const Write &write) const
 {
     const WriteRoster &roster = m_environment.roster();
-    return roster.leader != leader && std::ranges::count(roster.peers, leader) == 0;
+    return m_environment.now() >= write.calledAt + lastAnswerPatience && roster.leader != write.leader
+        && std::ranges::count(roster.peers, write.leader) == 0;
 }
 
 /// Begins the next writes of a path, until one of them has to wait.
@@ -163,6 +166,7 @@ void ConditionalWrites::ask(const WritePointer &write)
     WriteCall call{.condition = WriteCall::Condition{write->request.document.path,
                                                      replaced ? replaced->version() : RecordVersion()},
                    .records = recordsOf(write->outcome)};
+    write->calledAt = m_environment.now();
     write->call = m_caller.call(write->leader, std::move(call),
                                 [this, write](const RecordPointer &later) { receive(write, later); });
 }

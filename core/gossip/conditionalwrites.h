@@ -51,7 +51,7 @@ private:
     void advance(const QByteArray &path);
     void endTurn(const Write &write);
     [[nodiscard]] bool hasWaitedEnough(const Queue &queue, const Write &write) const;
-    [[nodiscard]] bool isGone(const WritePeer &leader) const;
+    [[nodiscard]] bool hasLostLeader(const Write &write) const;
     void draft(const WritePointer &write);
     void ask(const WritePointer &write);
     void receive(const WritePointer &write, const RecordPointer &later);

@@ -20,6 +20,8 @@ namespace
 {
 
 constexpr int ticksAnInterval = 10;
+constexpr int minLingerMs = 250; // A leader that has left still answers calls for this time.
+constexpr int maxLingerMs = 2000;
 constexpr int maintenanceMs = 1000;
 constexpr MonotonicMs viewLifetime = 100;
 constexpr MonotonicMs handOverLimit = 10'000;
@@ -114,9 +116,17 @@ void GossipLoop::leave()
     m_gossip->leave(monotonicMilliseconds());
     for (const OutgoingDatagram &datagram : m_gossip->takeDatagrams())
         m_transport->send(datagram);
-    m_transport->close();
     publish();
-    Q_EMIT left();
+    const auto close = [this] {
+        m_isClosed = true;
+        m_transport->close();
+        Q_EMIT left();
+    };
+    // The others notice at their next tick that the leader has left. Without an answer, they would decide alone.
+    if (m_gossip->leader() == m_id && m_gossip->hasPeers())
+        QTimer::singleShot(std::clamp(3 * m_tick->interval(), minLingerMs, maxLingerMs), this, close);
+    else
+        close();
 }
 
 void GossipLoop::finish()
@@ -212,7 +222,7 @@ std::unique_ptr<GossipNode> GossipLoop::newNode() const
 WriteService *GossipLoop::newWriteService()
 {
     const auto send = [this](const OutgoingDatagram &datagram) {
-        if (!m_hasLeft)
+        if (!m_isClosed)
             m_transport->send(datagram);
     };
     const auto push = [this](std::span<const RecordPointer> records) {

@@ -41,7 +41,7 @@ public:
     /// Waits until a live member has all writes of this node, at most for handOverLimit. Then emits handedOver().
     void handOver();
     void askToCompare();
-    void leave(); ///< Nothing is sent afterwards.
+    void leave(); ///< GossipService::leave().
     void finish(); ///< GossipService::finish().
     void advanceHorizon();
     [[nodiscard]] GossipNode::Removal remove(NodeId member);
@@ -101,6 +101,7 @@ private:
     KnownAddresses m_knownAddresses;
     std::optional<MonotonicMs> m_handsOverBy; ///< Deadline of handOver() while it is waiting.
     bool m_hasLeft = false;
+    bool m_isClosed = false; ///< The socket.
     bool m_hasBeenReady = false;
     bool m_hadStorageError = false; ///< At the last saveRoster().
     MonotonicMs m_published = 0;

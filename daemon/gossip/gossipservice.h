@@ -51,7 +51,8 @@ public:
     void start();
     /// Waits until another member has all writes of this node, at most a few seconds. Then emits handedOver().
     void handOver();
-    /// Tells the other members that this node leaves. Afterwards it sends nothing. Then emits left().
+    /// Tells the other members that this node leaves. A leader still answers their calls for a moment. Then emits
+    /// left(), and sends nothing more.
     void leave();
     [[nodiscard]] bool hasLeft() const { return m_hasLeft.load(std::memory_order_acquire); }
 

@@ -32,6 +32,7 @@ foreach(scenario
     the_leader_decides_conditions_with_a_cluster_key
     a_tag_from_one_node_is_accepted_by_another_at_once
     counters_are_exact_although_datagrams_are_lost_and_repeated
+    no_node_decides_alone_when_the_leader_stops_normally
     a_node_decides_alone_while_the_leader_is_frozen
     a_counter_through_one_node_is_exact_while_the_leader_freezes_and_thaws
     a_cut_off_node_says_that_it_decides_alone

@@ -200,6 +200,21 @@ class Conditions(Scenario):
             self.assertGreater(dropped, 0)
             self.assertGreater(repeater.repeated, 0)
 
+    def test_no_node_decides_alone_when_the_leader_stops_normally(self):
+        with self.cluster(3, SLOW_GOSSIP) as cluster:
+            for kind in APPLICATION, MEDIUM:
+                def stop_is_unnoticed() -> bool:
+                    leader = cluster.await_leader()
+                    with Counter(cluster, kind, 2 * [node for node in cluster.nodes if node is not leader]) as counter:
+                        counter.await_increments(5)
+                        self.assertEqual(leader.stop(), 0)
+                        counter.await_increments(5)
+                    leader.start()
+                    cluster.await_meeting()
+                    return all(write.decider == "leader" for write in counter.writes)
+
+                self.assertTrue(any(stop_is_unnoticed() for _ in range(5)))  # The machine may stall.
+
     def test_a_node_decides_alone_while_the_leader_is_frozen(self):
         metric = 'nesoi_conditional_writes_total{decided_by="node"}'
         with self.cluster(3, SLOW_GOSSIP) as cluster:

@@ -265,9 +265,27 @@ private Q_SLOTS:
         trio.run(100);
         QCOMPARE(resultOf(other), "waits");
         trio.nodes[1].roster = {.self = peerOf(1), .peers = {peerOf(2)}, .decidesHere = DecidedBy::Leader};
-        trio.run(100);
+        trio.run(300);
         QCOMPARE(resultOf(own), "200 node");
         QCOMPARE(resultOf(other), "412 leader");
+    }
+
+    void theLastAnswerOfALeaderThatHasLeftCounts()
+    {
+        Trio trio;
+        trio.nodes[0].write(put("second"));
+        trio.nodes[0].isMute = true;
+        const auto outcome = trio.nodes[1].write(put("a", trio.first));
+        trio.run();
+        trio.nodes[1].roster = {.self = peerOf(1), .peers = {peerOf(2)}};
+        trio.run();
+        trio.nodes[0].isMute = false;
+        trio.run(100);
+        QCOMPARE(resultOf(outcome), "waits"); // With the later version, for the next leader.
+        QVERIFY(trio.nodes[1].has("first"));
+        trio.nodes[1].roster.decidesHere = DecidedBy::Leader;
+        trio.run();
+        QCOMPARE(resultOf(outcome), "412 leader");
     }
 
     void aLongQueueIsNoReasonToDecideAlone()
