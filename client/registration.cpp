@@ -317,8 +317,8 @@ void Registration::finishRemoval(const std::string &problem)
     m_mayBeRegistered = false;
     m_problem.clear();
     if (!problem.empty())
-        log("The host " + m_path + " could not be deleted. It expires within " + std::to_string(m_options.ttl) + " s. "
-            + problem);
+        log("The host " + m_path + " could not be deleted. It expires within " + std::to_string(m_options.ttl)
+            + " s, or later on a node that is cut off. " + problem);
     const std::function<void()> done = std::exchange(m_removed, {});
     done();
 }

@@ -80,7 +80,8 @@ void ClusterLogger::noteData(const ClusterView &view, MonotonicMs now)
         qCWarning(
             lcGossip,
             "This node lacks the cluster's data and refuses requests. Check that it reaches a member with data by "
-            "UDP and TCP. If there is none, start it once with --begin-alone always.");
+            "UDP and TCP. If there is none, start it once with --begin-alone if-empty, or with always if all complete "
+            "copies are lost.");
     }
 }
 
