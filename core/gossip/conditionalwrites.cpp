@@ -23,13 +23,6 @@ Problem contended(const ResourcePath &path)
     return {503, "overloaded", "Nothing was stored, because " + path.text() + " changes all the time: try again."};
 }
 
-Problem notStoredHere(const Problem &reason)
-{
-    return {500, "too-few-copies",
-            "The leader may have stored the write, but this node has not: read the resource on another node. "
-                + reason.detail};
-}
-
 } // namespace
 
 /// While a job has it, only the job may use request, later, outcome and isOutdated.
@@ -204,7 +197,7 @@ void ConditionalWrites::giveUp(const WritePointer &write)
 void ConditionalWrites::refuse(const WritePointer &write, Problem problem, DecidedBy decidedBy)
 {
     m_refused += problem.status == 503 ? 0 : 1;
-    write->decided({.problem = std::move(problem), .decidedBy = decidedBy}, std::nullopt);
+    write->decided({.problem = std::move(problem), .decidedBy = decidedBy});
     endTurn(*write);
 }
 
@@ -218,14 +211,13 @@ void ConditionalWrites::storeDraft(const WritePointer &write, DecidedBy decidedB
     };
     m_environment.addToBatch(job, [this, write, decidedBy](bool isOnDisk) {
         if (!isOnDisk)
-            return write->decided({.problem = notStoredHere(m_environment.storageProblem())}, std::nullopt);
+            return write->decided({.problem = notStoredHere(m_environment.storageProblem())});
         if (!write->isOutdated)
             m_environment.push(write->outcome.record);
         else if (decidedBy == DecidedBy::Node && !write->outcome.record->isRefresh()) // Perhaps no disk has it.
             m_environment.keepInHistory(write->outcome.record);
         write->outcome.decidedBy = decidedBy;
-        write->decided(std::move(write->outcome),
-                       decidedBy == DecidedBy::Leader ? std::optional(write->leader) : std::nullopt);
+        write->decided(std::move(write->outcome));
     });
 }
 
@@ -241,7 +233,7 @@ void ConditionalWrites::decideHere(const WritePointer &write, DecidedBy decidedB
             write->outcome = {.problem = m_environment.storageProblem()};
         else if (write->outcome.record)
             m_environment.push(write->outcome.record);
-        write->decided(std::move(write->outcome), std::nullopt);
+        write->decided(std::move(write->outcome));
     });
 }
 

@@ -27,8 +27,7 @@ namespace nesoi
 class ConditionalWrites
 {
 public:
-    /// holder: the leader, if it has stored the write.
-    using Decided = std::function<void(WriteOutcome &&outcome, const std::optional<WritePeer> &holder)>;
+    using Decided = std::function<void(WriteOutcome &&outcome)>;
 
     ConditionalWrites(const WriteEnvironment &environment, WriteCaller &caller);
 

@@ -33,7 +33,7 @@ struct WriteCall {
 
 struct WriteAnswer {
     enum class Kind : quint8 {
-        Stored = 1, ///< The disk has these records or later ones.
+        Stored = 1, ///< The disk has these records or later ones. With a condition: it is about to have them.
         Later = 2, ///< Nothing was stored, and nothing will be.
         TooLarge = 3, ///< The same, but the later version does not fit into a datagram.
     };

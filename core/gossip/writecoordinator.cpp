@@ -41,38 +41,54 @@ void WriteCoordinator::write(WriteRequest &&request, Finished finished)
                            .begun = m_environment.now()});
     if (!request.isConditional())
         return storeHere(id, std::move(request));
-    m_conditional.add(std::move(request), [this, id](WriteOutcome &&outcome, const std::optional<WritePeer> &holder) {
-        stored(id, std::move(outcome), holder);
-    });
+    m_conditional.add(std::move(request), [this, id](WriteOutcome &&outcome) { stored(id, std::move(outcome)); });
 }
 
 void WriteCoordinator::storeHere(quint64 id, WriteRequest &&request)
 {
     const auto work = std::make_shared<std::pair<WriteRequest, WriteOutcome>>(std::move(request), WriteOutcome());
-    const auto done = [this, id, work](bool isOnDisk) {
+    const auto job = [this, id, work](Batch &batch) {
+        work->second = batch.decide(work->first);
+        const std::vector<RecordPointer> records = recordsOf(work->second);
+        if (work->first.copies > 1 && !records.empty() && batch.promise(records))
+            m_environment.post([this, id, records] { beginCopies(id, records); });
+    };
+    m_environment.addToBatch(job, [this, id, work](bool isOnDisk) {
         WriteOutcome outcome = isOnDisk ? work->second : WriteOutcome{.problem = m_environment.storageProblem()};
         if (outcome.record)
             m_environment.push(outcome.record);
-        stored(id, std::move(outcome), std::nullopt);
-    };
-    m_environment.addToBatch([work](Batch &batch) { work->second = batch.decide(work->first); }, done);
+        stored(id, std::move(outcome));
+    });
 }
 
-void WriteCoordinator::stored(quint64 id, WriteOutcome &&outcome, const std::optional<WritePeer> &holder)
+void WriteCoordinator::stored(quint64 id, WriteOutcome &&outcome)
 {
     const auto found = m_writes.find(id);
     if (found == m_writes.end())
         return; // Its time is over.
+    Write &write = found->second;
+    if (outcome.problem && !write.records.empty())
+        outcome.problem = notStoredHere(*outcome.problem);
     if (outcome.problem)
         return finish(id, std::move(outcome));
-    Write &write = found->second;
     write.outcome = std::move(outcome);
-    if (holder)
-        write.holders.push_back(*holder);
-    if (write.copies() >= write.required)
+    if (write.required > 1 && write.records.empty())
+        beginCopies(id, recordsOf(*write.outcome));
+    finishIfCopied(id);
+}
+
+void WriteCoordinator::beginCopies(quint64 id, std::vector<RecordPointer> records)
+{
+    if (const auto found = m_writes.find(id); found != m_writes.end()) {
+        found->second.records = std::move(records);
+        askForCopies(id, found->second);
+    }
+}
+
+void WriteCoordinator::finishIfCopied(quint64 id)
+{
+    if (const Write &write = m_writes.at(id); write.outcome && write.copies() >= write.required)
         finish(id, *write.outcome);
-    else
-        askForCopies(id, write);
 }
 
 /// Calls one member more than needed, so that a slow one causes no delay. Each further time, it doubles the calls.
@@ -80,14 +96,13 @@ void WriteCoordinator::askForCopies(quint64 id, Write &write)
 {
     const WriteRoster &roster = m_environment.roster();
     const size_t alive = roster.peers.size() - roster.suspects;
-    const auto missing = static_cast<size_t>(write.required - write.copies());
-    const size_t wanted = std::max(missing + 1, 2 * write.calls.size());
+    const size_t wanted = std::max(static_cast<size_t>(write.required), 2 * write.calls.size());
     for (size_t i = 0; i < roster.peers.size() && write.calls.size() < wanted; ++i) {
         const WritePeer &peer = roster.peers[i < alive ? (id + i) % alive : i];
-        if (write.calls.contains(peer) || std::ranges::count(write.holders, peer) > 0)
+        if (write.calls.contains(peer))
             continue;
         write.calls[peer]
-            = m_caller.call(peer, {.records = recordsOf(*write.outcome)}, [this, id, peer](const RecordPointer &later) {
+            = m_caller.call(peer, {.records = write.records}, [this, id, peer](const RecordPointer &later) {
                   if (!later)
                       addHolder(id, peer);
               });
@@ -103,8 +118,7 @@ void WriteCoordinator::addHolder(quint64 id, const WritePeer &peer)
         = [&peer](const WritePeer &other) { return other.id == peer.id || other.address == peer.address; };
     if (std::ranges::none_of(write.holders, hasSameDisk))
         write.holders.push_back(peer);
-    if (write.copies() >= write.required)
-        finish(id, *write.outcome);
+    finishIfCopied(id);
 }
 
 void WriteCoordinator::finish(quint64 id, WriteOutcome outcome)
@@ -125,7 +139,7 @@ void WriteCoordinator::tick()
     for (auto &[id, write] : m_writes) {
         if (write.required > 1 && now >= write.begun + copiesPatience)
             late.push_back(id);
-        else if (write.outcome && now >= write.askMoreAt)
+        else if (!write.records.empty() && now >= write.askMoreAt)
             askForCopies(id, write);
     }
     for (const quint64 id : late) {

@@ -57,16 +57,19 @@ private:
         int required = 0; ///< WriteRequest::copies.
         qint64 bytes = 0;
         MonotonicMs begun = 0;
+        std::vector<RecordPointer> records{}; ///< From the moment at which other members are asked for copies.
         std::optional<WriteOutcome> outcome{}; ///< From the moment at which this node's disk has it.
         std::vector<WritePeer> holders{}; ///< Other members that have it.
         std::map<WritePeer, quint64> calls{};
         MonotonicMs askMoreAt = 0;
 
-        [[nodiscard]] int copies() const { return outcome ? static_cast<int>(holders.size()) + 1 : 0; }
+        [[nodiscard]] int copies() const { return static_cast<int>(holders.size()) + (outcome ? 1 : 0); }
     };
 
     void storeHere(quint64 id, WriteRequest &&request);
-    void stored(quint64 id, WriteOutcome &&outcome, const std::optional<WritePeer> &holder);
+    void stored(quint64 id, WriteOutcome &&outcome);
+    void beginCopies(quint64 id, std::vector<RecordPointer> records);
+    void finishIfCopied(quint64 id);
     void askForCopies(quint64 id, Write &write);
     void addHolder(quint64 id, const WritePeer &peer);
     void finish(quint64 id, WriteOutcome outcome);

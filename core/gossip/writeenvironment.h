@@ -23,6 +23,8 @@ struct WriteEnvironment {
     std::function<const WriteRoster &()> roster;
     /// Runs a job, perhaps on another thread. Jobs and their done run in the order of the calls.
     std::function<void(Batch::Job job, Done done)> addToBatch;
+    /// For a job: runs a task on the thread of WriteCoordinator, before the job's done.
+    std::function<void(std::function<void()> task)> post;
     std::function<Problem()> storageProblem; ///< Why the last batch is not on disk.
     std::function<void(const RecordPointer &record)> push; ///< GossipNode::push().
     /// Stores a version that was replaced before this node could store it.

@@ -19,6 +19,7 @@ constexpr qint64 maxCallBytesInProgress = 128 * 1024 * 1024;
 
 struct CallInProgress {
     WriteCall call;
+    WriteResponder::Respond respond; ///< Empty once it was called. Not for the job.
     RecordPointer later{};
     std::vector<RecordPointer> added{};
     bool isHeld = true;
@@ -67,21 +68,34 @@ void WriteResponder::receive(const WritePeer &addressee, WriteCall &&call, Respo
     for (const RecordPointer &record : call.records)
         bytes += record->body().size();
     m_bytesInProgress += bytes;
-    const auto work = std::make_shared<CallInProgress>(CallInProgress{.call = std::move(call)});
-    const auto done = [this, work, number, bytes, respond = std::move(respond)](bool isOnDisk) {
+    const auto work
+        = std::make_shared<CallInProgress>(CallInProgress{.call = std::move(call), .respond = std::move(respond)});
+    const bool isDraft = work->call.condition && !work->call.records.empty();
+    const auto accept = [this, work, number, isDraft] {
+        if (isDraft)
+            remember(number);
+        std::exchange(work->respond, {})(WriteAnswer{.number = number});
+    };
+    const auto job = [this, work, isDraft, accept](Batch &batch) {
+        work->applyTo(batch);
+        if (isDraft && !work->later && work->isHeld && batch.promise(work->call.records))
+            m_environment.post(accept); // The caller responds to its client only after its own commit.
+    };
+    m_environment.addToBatch(job, [this, work, number, bytes, accept](bool isOnDisk) {
         m_inProgress.erase(number);
         m_bytesInProgress -= bytes;
-        if (!isOnDisk || !work->isHeld)
-            return respond(std::nullopt);
-        if (work->later)
-            return respond(WriteAnswer{.number = number, .kind = WriteAnswer::Kind::Later, .later = work->later});
-        if (work->call.condition && !work->call.records.empty())
-            remember(number);
-        respond(WriteAnswer{.number = number});
-        for (const RecordPointer &record : work->added) // A push of the caller is no longer new here, and ends here.
-            m_environment.push(record);
-    };
-    m_environment.addToBatch([work](Batch &batch) { work->applyTo(batch); }, done);
+        if (work->respond && (!isOnDisk || !work->isHeld))
+            work->respond(std::nullopt);
+        else if (work->later)
+            work->respond(WriteAnswer{.number = number, .kind = WriteAnswer::Kind::Later, .later = work->later});
+        else if (work->respond)
+            accept();
+        // The caller's push will not be new here, so it ends here. Among three members, it reaches all directly.
+        if (isOnDisk && m_environment.roster().peers.size() > 2) {
+            for (const RecordPointer &record : work->added)
+                m_environment.push(record);
+        }
+    });
 }
 
 bool WriteResponder::hasAccepted(quint64 number) const

@@ -70,4 +70,11 @@ Problem tooFewCopies(int confirmed, int required)
                   "then read the resource or repeat the write."};
 }
 
+Problem notStoredHere(const Problem &reason)
+{
+    return {500, "too-few-copies",
+            "Other members may have stored the write, but this node has not: read the resource on another node. "
+                + reason.detail};
+}
+
 } // namespace nesoi

@@ -65,5 +65,7 @@ struct WriteRoster {
 
 /// Returns the 500 Problem of a write that may be stored, but not on enough disks.
 [[nodiscard]] Problem tooFewCopies(int confirmed, int required);
+/// Returns the 500 Problem of a write that other members may have, although the disk of this node has refused it.
+[[nodiscard]] Problem notStoredHere(const Problem &reason);
 
 } // namespace nesoi

@@ -121,7 +121,18 @@ std::vector<RecordPointer> recordsOf(const WriteOutcome &outcome)
 
 Batch::Batch(const Context &context)
     : m_context(context)
+    , m_promised(context.owed)
 {
+    for (const RecordPointer &record : m_promised)
+        add(record);
+}
+
+bool Batch::promise(std::span<const RecordPointer> records)
+{
+    if (m_context.isDiskFailing || !m_context.owed.empty())
+        return false;
+    m_promised.insert(m_promised.end(), records.begin(), records.end());
+    return true;
 }
 
 void Batch::add(WriteRequest &&request)

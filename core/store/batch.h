@@ -44,6 +44,8 @@ public:
         NodeId author; ///< Of clients' writes.
         qint64 maxStorage; ///< Clients' writes that would make the stored data larger than this are refused.
         bool acceptsTokens = false; ///< The node has a cluster key.
+        bool isDiskFailing = false;
+        std::vector<RecordPointer> owed{}; ///< promised() of the previous batch if it has failed. They are added first.
     };
     using Job = std::function<void(Batch &)>;
 
@@ -66,6 +68,11 @@ public:
     void addRevocations(std::span<const RecordPointer> others = {});
     /// The records that addRevocations() has added. They are the last ones of records().
     [[nodiscard]] const std::vector<RecordPointer> &derived() const { return m_derived; }
+
+    /// Returns whether other members may be told of these added records before the commit, so that their disks work
+    /// at the same time. If so, no later batch is without them, even if this one fails.
+    [[nodiscard]] bool promise(std::span<const RecordPointer> records);
+    [[nodiscard]] const std::vector<RecordPointer> &promised() const { return m_promised; }
 
     /// Returns the record or tombstone that a path has after the writes so far.
     [[nodiscard]] RecordPointer current(const ResourcePath &path) const;
@@ -104,6 +111,7 @@ private:
     std::vector<RecordPointer> m_owned; ///< Owns the records of m_records.
     std::vector<RecordPointer> m_seenBelowTokens; ///< Added records, and those that were not newer.
     std::vector<RecordPointer> m_derived;
+    std::vector<RecordPointer> m_promised;
     QHash<ResourcePath, RecordPointer> m_pending; ///< The current record of a path once the batch is committed.
 };
 

@@ -59,6 +59,7 @@ WriteEnvironment WriteService::environment()
             .now = monotonicMilliseconds,
             .roster = [this]() -> const WriteRoster & { return *m_roster; },
             .addToBatch = addToBatch,
+            .post = [this](std::function<void()> task) { post(std::move(task)); },
             .storageProblem = storageProblem,
             .push = push,
             .keepInHistory = [this](const RecordPointer &record) { m_setup.writer.addHistory({record}, {}); }};

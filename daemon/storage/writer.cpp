@@ -134,6 +134,7 @@ struct Writer::Private {
 
     std::mutex writeMutex; // Locked while writing a batch and during maintenance. Guards what follows, and the log.
     HybridClock clock;
+    std::vector<RecordPointer> owed; // Batch::Context::owed
     Statistics counters;
     DiskHealth disk{*log}; // Any thread may ask for its errors.
     LogMaintenance maintenance{*log, disk, store, clusterClock};
@@ -509,6 +510,7 @@ std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requ
     }
     batch.addRevocations();
     const bool isOnDisk = commit(batch);
+    owed = isOnDisk ? std::vector<RecordPointer>() : batch.promised();
     publish(batch.requests(), bytes);
     for (const Merge &merge : merges) {
         if (merge.done)
@@ -524,7 +526,9 @@ Batch::Context Writer::Private::batchContext()
             .now = clusterClock.now(),
             .author = author,
             .maxStorage = settings.maxStorage,
-            .acceptsTokens = acceptsTokens};
+            .acceptsTokens = acceptsTokens,
+            .isDiskFailing = disk.isFailing(),
+            .owed = owed};
 }
 
 /// Writes a batch. Returns whether all of it is on disk and in the Store.

@@ -79,7 +79,7 @@ void CutOffChecker::ticked(const SimulatedNode &node)
     State &state = stateOf(node);
     const int majority = node.gossip().majority();
     const ExpiryHorizon horizon = node.gossip().expiryHorizon();
-    const bool wasCutOff = std::exchange(state.isCutOff, node.gossip().isCutOff());
+    state.isCutOff = node.gossip().isCutOff();
     if (majority == 1)
         state.aloneAt = now;
     if (horizon.isHeld)
@@ -87,17 +87,16 @@ void CutOffChecker::ticked(const SimulatedNode &node)
     if (state.isCutOff) {
         state.cutAt = state.cutAt.value_or(now);
         state.majority = majority;
-        state.missed.clear();
-    } else if (wasCutOff && mustHold(node, state)) {
-        state.missed = hostsOfAllOthers(node, m_running());
-        state.lives = livesOf(m_running());
+        if (now >= state.latest.at + second)
+            state.missed
+                = std::exchange(state.latest, {now, hostsOfAllOthers(node, m_running()), livesOf(m_running())});
     }
     if (horizon.isHeld && now - state.cutAt.value_or(0) > node.world().gossip.holdMs * millisecond + cutOffTolerance)
         m_writeChecker.violated(node.name() + " holds back expiries for too long");
     if (!horizon.isHeld && horizon.untilUs < node.toSteady(now - cutDetectionTime - cutOffTolerance))
         m_writeChecker.violated(node.name() + " is not cut off, and waits for a majority for too long");
     if (majority < state.majority || (state.cutAt && !mustHold(node, state)))
-        state.missed.clear(); // Perhaps no member has come back, or the time is over.
+        state.missed = state.latest = {}; // Perhaps no member has come back, or the time is over.
     if (!state.isCutOff && !horizon.isHeld)
         state.cutAt.reset();
 }
@@ -121,8 +120,9 @@ void CutOffChecker::died(const SimulatedNode &node, const Record &host, std::opt
         return;
     if (node.gossip().isCutOff() && mustHold(node, state))
         violated(node, host, "while it is cut off");
-    const auto missed = state.missed.find(host.path().text());
-    if (missed != state.missed.end() && missed->second > host.version() && state.lives == livesOf(m_running()))
+    const auto missed = state.missed.hosts.find(host.path().text());
+    if (missed != state.missed.hosts.end() && missed->second > host.version()
+        && state.missed.lives == livesOf(m_running()))
         violated(node, host, "after a cut, before it has the later version of all others");
 }
 

@@ -50,9 +50,13 @@ private:
         std::optional<VirtualTime> cutAt{}; ///< Until it has caught up.
         bool isCutOff = false;
         int majority = 0; ///< When it was last cut off.
-        /// The versions of hosts that all other nodes had at least, when this node saw a majority again.
-        std::map<QByteArray, RecordVersion> missed{};
-        quint64 lives = 0; ///< Of all nodes at that time.
+        struct Others {
+            VirtualTime at = 0;
+            std::map<QByteArray, RecordVersion> hosts{}; ///< The versions that all other nodes had at least.
+            quint64 lives = 0; ///< Of all nodes.
+        };
+        Others latest{}; ///< Taken each second while this node is cut off.
+        Others missed{}; ///< The one before. A comparison that ends the hold has begun after it.
     };
     [[nodiscard]] State &stateOf(const SimulatedNode &node);
     [[nodiscard]] bool mustHold(const SimulatedNode &node, const State &state) const;

@@ -239,7 +239,7 @@ void FaultInjector::accountForLoss(const SimulatedNode::DataFile &file)
     }
     m_cluster.receivers().accountForLoss([this](const Checkpoint &checkpoint) {
         return anyNode([&](const SimulatedNode &node) {
-            const Checkpoint *known = node.checkpoints().find(checkpoint.hook);
+            const Checkpoint *known = node.keptCheckpoints().find(checkpoint.hook); // A crash may follow.
             return known && known->includes(checkpoint);
         });
     });

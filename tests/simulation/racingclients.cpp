@@ -23,7 +23,8 @@ RacingClients::RacingClients(Cluster &cluster, bool isHealthy)
     , m_random(cluster.random().split())
     , m_isHealthy(isHealthy)
 {
-    cluster.world().racerStored = [this](const SimulatedNode &node, const Record &record) { stored(node, record); };
+    cluster.world().racerStored
+        = [this](const SimulatedNode &node, const Record &record, bool isSynced) { stored(node, record, isSynced); };
 }
 
 void RacingClients::start()
@@ -98,7 +99,7 @@ void RacingClients::finished(const SimulatedNode &node, const QByteArray &client
         violated(client, "was decided alone or has failed in a healthy cluster");
     if (outcome.problem) {
         write.isRefused = outcome.problem->status != 500;
-        if (write.isRefused && write.firstStoredBy != NodeId())
+        if (write.isRefused && write.isOnDisk)
             violated(client, "is stored, and was refused");
         return;
     }
@@ -111,10 +112,11 @@ void RacingClients::finished(const SimulatedNode &node, const QByteArray &client
         checkOnlyOne(write.firstStoredBy, client, outcome);
 }
 
-void RacingClients::stored(const SimulatedNode &node, const Record &record)
+void RacingClients::stored(const SimulatedNode &node, const Record &record, bool isSynced)
 {
     const QByteArray client = record.client().toByteArray();
     Write &write = m_writes.at(client);
+    write.isOnDisk = write.isOnDisk || isSynced;
     if (write.isRefused)
         violated(client, "was refused, and " + node.name() + " has stored it");
     if (write.firstStoredBy == NodeId())

@@ -33,6 +33,7 @@ private:
         int required = 0;
         bool isFinished = false;
         bool isRefused = false;
+        bool isOnDisk = false;
         NodeId
             firstStoredBy{}; ///< The author of the process. If the leader has accepted the write, that is the leader.
     };
@@ -40,7 +41,7 @@ private:
     void race();
     void write(const ResourcePath &path, const Precondition &condition);
     void finished(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome);
-    void stored(const SimulatedNode &node, const Record &record);
+    void stored(const SimulatedNode &node, const Record &record, bool isSynced);
     void checkOnlyOne(NodeId process, const QByteArray &client, const WriteOutcome &outcome);
     void checkCopies(const QByteArray &client, const WriteOutcome &outcome);
     void violated(const QByteArray &client, const QByteArray &what);

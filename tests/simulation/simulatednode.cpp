@@ -165,6 +165,7 @@ void SimulatedNode::stop()
     m_gossip.reset();
     m_inbox.clear();
     m_done.clear();
+    m_owed.clear();
     m_isCommitting = false;
     m_isLeaving = false;
 }
@@ -291,7 +292,9 @@ Batch::Context SimulatedNode::batchContext()
             .now = clusterMicroseconds(),
             .author = m_author,
             .maxStorage = std::numeric_limits<qint64>::max(),
-            .acceptsTokens = true};
+            .acceptsTokens = true,
+            .isDiskFailing = !m_isHealthy,
+            .owed = m_owed};
 }
 
 void SimulatedNode::keep(std::vector<Checkpoint> &&checkpoints, Done done)
@@ -349,7 +352,9 @@ void SimulatedNode::append(Record *record)
     const RecordPointer pointer(record);
     record->sequence = m_file.size() + 1;
     m_file.push_back({.written = pointer});
-    if (record->author != m_author && !record->client().startsWith(racerPrefix)) // The leader stores a draft first.
+    if (record->client().startsWith(racerPrefix)) // The leader stores a draft before its author does.
+        m_world.racerStored(*this, *record, false);
+    else if (record->author != m_author)
         return;
     if (m_world.mutant == Mutant::WallClockOnly && record->pathKind() != ResourcePath::Kind::Hook)
         record->time = HybridTime::fromMicroseconds(wallMicroseconds());
@@ -368,7 +373,7 @@ void SimulatedNode::commit(Batch &batch)
         if (row.dropped)
             m_world.dropped(*this, row.dropped);
         if (row.written && row.written->client().startsWith(racerPrefix))
-            m_world.racerStored(*this, *row.written);
+            m_world.racerStored(*this, *row.written, true);
         if (row.written && m_appliedListener)
             m_appliedListener(*row.written);
     }
@@ -392,6 +397,7 @@ void SimulatedNode::endBatch(Batch &batch)
         commit(batch);
     else
         m_file.resize(m_synced);
+    m_owed = m_isHealthy ? std::vector<RecordPointer>() : batch.promised();
     m_isCommitting = false;
     for (const Done &done : std::exchange(m_done, {}))
         done(m_isHealthy);

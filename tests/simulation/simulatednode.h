@@ -55,7 +55,7 @@ struct World {
     std::function<void(const SimulatedNode &node, const RecordPointer &tombstone)> dropped{};
     std::function<void(const SimulatedNode &node)> started = [](const SimulatedNode &) {};
     std::function<void(const SimulatedNode &node)> gotData = [](const SimulatedNode &) {};
-    std::function<void(const SimulatedNode &node, const Record &record)> racerStored{};
+    std::function<void(const SimulatedNode &node, const Record &record, bool isSynced)> racerStored{};
 };
 
 /// A row of a simulated data file. Only one of its members is set.
@@ -122,6 +122,7 @@ public:
     [[nodiscard]] VirtualTime fileReplacedAt() const { return m_fileReplacedAt; }
     /// Returns the known checkpoints; while it is down, those of its data file.
     [[nodiscard]] const Checkpoints &checkpoints() const;
+    [[nodiscard]] const Checkpoints &keptCheckpoints() const { return m_checkpoints; } ///< Those of its data file.
     [[nodiscard]] bool hasData() const { return m_hasData; } ///< As the data file says.
     /// Sets the setting for the next starts with this data file.
     void setBeginAlone(BeginAlone beginAlone) { m_beginAlone = beginAlone; }
@@ -233,6 +234,7 @@ private:
     std::vector<std::pair<Batch::Job, Done>> m_inbox;
     std::vector<Done> m_done; ///< To be called after the batch that is being written.
     std::vector<RecordPointer> m_withFields; ///< Writes of clients in that batch that got a field.
+    std::vector<RecordPointer> m_owed; ///< Batch::Context::owed.
     bool m_isCommitting = false;
     bool m_isHealthy = true;
     VirtualTime m_healthySince = 0;

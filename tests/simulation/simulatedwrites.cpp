@@ -37,6 +37,13 @@ WriteEnvironment SimulatedWrites::environment(quint64 firstNumber)
             .roster = [this]() -> const WriteRoster & { return roster(); },
             .addToBatch
             = [this](Batch::Job job, WriteEnvironment::Done done) { m_node.submit(std::move(job), std::move(done)); },
+            .post =
+                [this](std::function<void()> task) {
+                    m_world.timeline.after(0, m_node.whileAlive([this, task = std::move(task)] {
+                        task();
+                        flush();
+                    }));
+                },
             .storageProblem =
                 [] {
                     return Problem{503, "storage", "The disk refuses writes."};

@@ -12,6 +12,8 @@
 #include "tokenclients.h"
 #include "workload.h"
 
+#include <algorithm>
+
 namespace nesoi::simulation
 {
 
@@ -199,10 +201,22 @@ private:
                                                   + QByteArray::number(double(arrival.sentAt) / second)
                                                   + " s after the start");
         }
+        // The wrong clocks of dead members count until these are forgotten, and then hosts have different ages.
+        waitUntilFine(forgetAfterMs * millisecond + electionTime, [this] { return clockTrouble(); });
         if (SimulatedNode *node = m_cluster.anyLive())
             m_refreshers.refreshAll(*node);
         m_cluster.runFor(second);
         waitUntilFine(second, [this] { return m_cluster.hookTrouble(); });
+    }
+
+    [[nodiscard]] std::optional<QByteArray> clockTrouble() const
+    {
+        const auto timeOf = [](const SimulatedNode *node) { return node->clusterMicroseconds(); };
+        const std::vector<SimulatedNode *> nodes = m_cluster.live();
+        const auto [first, last] = std::ranges::minmax(nodes, {}, timeOf);
+        if (timeOf(last) - timeOf(first) < 500 * millisecond)
+            return {};
+        return first->name() + " and " + last->name() + " disagree on the cluster's time";
     }
 
     [[nodiscard]] quint64 comparisons() const

@@ -6,6 +6,7 @@
 #include <QTest>
 
 #include <deque>
+#include <functional>
 #include <limits>
 #include <memory>
 #include <optional>
@@ -56,6 +57,7 @@ struct Node {
                        .addToBatch
                        = [this](Batch::Job job,
                                 WriteEnvironment::Done done) { jobs.emplace_back(std::move(job), std::move(done)); },
+                       .post = [this](std::function<void()> task) { tasks.push_back(std::move(task)); },
                        .storageProblem =
                            [] {
                                return Problem{503, "storage", "Full."};
@@ -72,11 +74,15 @@ struct Node {
                          .clock = hybridClock,
                          .now = someTime + now * 1000,
                          .author = roster.self.id,
-                         .maxStorage = std::numeric_limits<qint64>::max()});
+                         .maxStorage = std::numeric_limits<qint64>::max(),
+                         .owed = owed});
             const auto taken = std::exchange(jobs, {});
             for (const auto &[job, done] : taken)
                 job(batch);
+            for (const auto &task : std::exchange(tasks, {}))
+                task();
             const bool isOnDisk = !isDiskFull || batch.isEmpty();
+            owed = isOnDisk ? std::vector<RecordPointer>() : batch.promised();
             for (Record *record : batch.records()) {
                 if (isOnDisk)
                     store.apply(RecordPointer(record));
@@ -106,6 +112,8 @@ struct Node {
     WriteRoster roster;
     WriteCoordinator coordinator;
     std::vector<std::pair<Batch::Job, WriteEnvironment::Done>> jobs;
+    std::vector<std::function<void()>> tasks;
+    std::vector<RecordPointer> owed;
     std::vector<RecordPointer> history;
     bool isDiskFull = false;
     bool isDeaf = false;
@@ -370,7 +378,34 @@ private Q_SLOTS:
         QCOMPARE(resultOf(outcome), "500");
     }
 
-    void theLeaderCountsAsACopy()
+    void aVerdictHoldsAlthoughTheLeadersDiskHasRefusedIt()
+    {
+        Trio trio;
+        trio.nodes[0].isDiskFull = true;
+        const auto won = trio.nodes[1].write(put("a", trio.first));
+        trio.run();
+        QCOMPARE(resultOf(won), "200 leader");
+        QVERIFY(trio.nodes[0].has("first"));
+        trio.nodes[0].isDiskFull = false;
+        const auto lost = trio.nodes[0].write(put("b", trio.first));
+        trio.run();
+        QCOMPARE(resultOf(lost), "412 leader");
+    }
+
+    void aFullDiskIsA503OnlyIfNoMemberWasAsked()
+    {
+        Trio trio;
+        trio.nodes[0].isDiskFull = true;
+        const auto first = trio.nodes[0].write(put("a", {}, 2));
+        trio.run();
+        const auto second = trio.nodes[0].write(put("b", {}, 2));
+        trio.run();
+        QCOMPARE(resultOf(first), "500");
+        QCOMPARE(resultOf(second), "503");
+        QVERIFY(trio.nodes[1].has("a"));
+    }
+
+    void aConditionalWriteWaitsForCopies()
     {
         Trio trio;
         trio.nodes[2].isDeaf = true;
