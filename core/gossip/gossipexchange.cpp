@@ -42,6 +42,11 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     const bool wasLevelKnown = sender->details.revision != 0;
     updateDetails(message);
     updateEntries(message);
+    // After a restore of its data file, the sender may have reached the heartbeat and the revision of its former
+    // process. These details make it continue with a higher generation.
+    if (const MemberDetails &known = sender->details; head.kind == MessageKind::Syn && known.revision != 0
+        && known.generation == head.generation && known.startedAtMs != head.startedAtMs)
+        send(from, encode({.header = header(MessageKind::Push), .details = {known}}, cluster));
     for (const RosterEntry &dead : message.dead) {
         if (dead.id != self.id)
             members.addDead(dead, now);

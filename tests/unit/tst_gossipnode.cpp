@@ -293,6 +293,7 @@ private Q_SLOTS:
     void theYoungerOfTwoProcessesWithOneIdFindsOut();
     void aRestartIsNoCopy();
     void aRestoredBackupFetchesWhatItForgot();
+    void aRestoredBackupIsNotTakenForItsFormerProcess();
     void otherClustersAndVersionsAreCounted();
     void itIsKnownWhenEachMemberComparedLast();
     void aLateEntryOfAMemberThatHasLeftIsIgnored();
@@ -709,6 +710,21 @@ void TestGossipNode::aRestoredBackupFetchesWhatItForgot()
     QVERIFY(cluster.runUntil(5000, [&] { return cluster.isWhole() && cluster.isConverged(); }));
     QCOMPARE(cluster[1].store->size().applications, 20);
     QVERIFY(cluster.runUntil(1000, [&] { return cluster.gossip(0).members(cluster.now)[1].generation > 6; }));
+}
+
+void TestGossipNode::aRestoredBackupIsNotTakenForItsFormerProcess()
+{
+    Cluster cluster(2);
+    cluster.startAll();
+    cluster.run(5000);
+    cluster.isCut = [](size_t, size_t) { return true; };
+    cluster.run(10'000);
+    cluster[1].generation = 0;
+    cluster.start(1);
+    cluster.run(30'000); // Its heartbeat passes that of the former process.
+    cluster.isCut = [](size_t, size_t) { return false; };
+    const auto startOf = [&](size_t seenBy) { return cluster.gossip(seenBy).members(cluster.now)[1].startedAtMs; };
+    QVERIFY(cluster.runUntil(10'000, [&] { return startOf(0) == startOf(1); }));
 }
 
 void TestGossipNode::otherClustersAndVersionsAreCounted()
