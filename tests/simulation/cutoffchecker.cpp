@@ -122,7 +122,8 @@ void CutOffChecker::died(const SimulatedNode &node, const Record &host, std::opt
         violated(node, host, "while it is cut off");
     const auto missed = state.missed.hosts.find(host.path().text());
     if (missed != state.missed.hosts.end() && missed->second > host.version()
-        && state.missed.lives == livesOf(m_running()))
+        && state.missed.lives == livesOf(m_running())
+        && hostsOfAllOthers(node, m_running())[missed->first] > host.version()) // Else it was deleted since.
         violated(node, host, "after a cut, before it has the later version of all others");
 }
 

@@ -101,8 +101,10 @@ void FaultInjector::inject(Fault fault)
         return replace(node);
     case Fault::Blackout:
         return blackOut();
-    case Fault::Copy:
-        return join(node.dataFile());
+    case Fault::Copy: { // Rows that the disk is about to refuse are not in the file.
+        const SimulatedNode::DataFile &file = node.dataFile();
+        return join({file.begin(), node.isHealthy() ? file.end() : file.begin() + qsizetype(node.synced())});
+    }
     case Fault::Remove:
         return removeMember(node);
     case Fault::WrongClock:
@@ -240,7 +242,10 @@ void FaultInjector::accountForLoss(const SimulatedNode::DataFile &file)
     m_cluster.receivers().accountForLoss([this](const Checkpoint &checkpoint) {
         return anyNode([&](const SimulatedNode &node) {
             const Checkpoint *known = node.keptCheckpoints().find(checkpoint.hook); // A crash may follow.
-            return known && known->includes(checkpoint);
+            // includes() alone also accepts a leader that it may have forgotten.
+            const auto isItsLeader = [&](const auto &other) { return other.first == checkpoint.leader; };
+            return known && known->includes(checkpoint)
+                && (known->leader == checkpoint.leader || std::ranges::any_of(known->others, isItsLeader));
         });
     });
 }

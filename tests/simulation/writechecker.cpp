@@ -3,14 +3,20 @@
 
 #include "writechecker.h"
 
+#include <algorithm>
+
 namespace nesoi::simulation
 {
 
 bool WriteChecker::issued(const RecordPointer &record)
 {
-    if (!m_known.insert(keyOf(*record)).second)
+    std::vector<RecordPointer> &writes = m_issued[record->path().text()];
+    const auto isSame = [&record](const RecordPointer &other) { // A refused write may have had the same version.
+        return other->version() == record->version() && other->body() == record->body();
+    };
+    if (!m_known.insert(keyOf(*record)).second && std::ranges::any_of(writes, isSame))
         return false;
-    m_issued[record->path().text()].push_back(record);
+    writes.push_back(record);
     mayHaveOutlived(*record);
     return true;
 }
