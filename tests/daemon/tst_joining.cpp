@@ -192,6 +192,7 @@ private Q_SLOTS:
         QVERIFY(node.start(neverAlone + QStringList{u"--max-input-buffered"_s, u"1M"_s, u"--max-body"_s, u"64K"_s}));
         const QByteArray body = applicationBody("shop", '"' + QByteArray(30'000, 'x') + '"');
         std::vector<RawClient> clients;
+        clients.reserve(100);
         for (int i = 0; i < 100; ++i)
             clients.push_back(begin(node, "PUT", "/app/shop", body));
         QCOMPARE(RestClient(node.port()).get("/livez").status, 200);
