@@ -264,13 +264,13 @@ void Notifier::recordAttempt(const Record &hook, quint64 state, MonotonicMs pend
 {
     const ResourcePath path = hook.path();
     const Checkpoint *last = m_checkpoints.find(path);
-    const auto sent = m_sent.find(path);
-    const bool isNew = sent == m_sent.end() || sent->second.revision != m_checkpoints.revisionOf(path);
-    const bool isRecorded = isNew && last && last->leader == m_author && last->registration == hook.version()
-        && last->state == state && !last->isAccepted && !last->isGivenUp
-        && pendingMs < last->pendingMs + maxPendingError;
-    if (!isRecorded)
-        note({.hook = path, .registration = hook.version(), .state = state, .pendingMs = pendingMs}, clusterUs);
+    Sent &sent = m_sent[path];
+    const bool isUnused = sent.recorded == m_checkpoints.revisionOf(path) && sent.recorded != sent.revision;
+    if (isUnused && last && last->registration == hook.version() && last->state == state
+        && pendingMs < last->pendingMs + maxPendingError)
+        return;
+    note({.hook = path, .registration = hook.version(), .state = state, .pendingMs = pendingMs}, clusterUs);
+    sent.recorded = m_checkpoints.revisionOf(path);
 }
 
 void Notifier::recordDue(qint64 clusterUs)

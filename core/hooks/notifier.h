@@ -97,6 +97,7 @@ private:
     struct Sent {
         quint64 state = 0; ///< What the last new notification reported.
         quint64 revision = 0; ///< Checkpoints::revisionOf() for the last attempt.
+        quint64 recorded = 0; ///< The same for the last checkpoint of recordAttempt().
     };
     std::map<ResourcePath, Sent> m_sent; ///< By web-hook.
     std::vector<HookDelivery> m_waiting; ///< For the disk.

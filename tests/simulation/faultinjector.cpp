@@ -242,10 +242,7 @@ void FaultInjector::accountForLoss(const SimulatedNode::DataFile &file)
     m_cluster.receivers().accountForLoss([this](const Checkpoint &checkpoint) {
         return anyNode([&](const SimulatedNode &node) {
             const Checkpoint *known = node.keptCheckpoints().find(checkpoint.hook); // A crash may follow.
-            // includes() alone also accepts a leader that it may have forgotten.
-            const auto isItsLeader = [&](const auto &other) { return other.first == checkpoint.leader; };
-            return known && known->includes(checkpoint)
-                && (known->leader == checkpoint.leader || std::ranges::any_of(known->others, isItsLeader));
+            return known && known->includes(checkpoint);
         });
     });
 }

@@ -669,6 +669,25 @@ private Q_SLOTS:
         QCOMPARE(leader.deliver(), 0);
     }
 
+    /// Another leader may have taken the checkpoint of its first attempt into account.
+    void aLeaderThatLeadsAgainWritesAnotherCheckpoint()
+    {
+        TestNode isolated(ann);
+        TestNode next(ben);
+        isolated.notifier.becomeLeader(isolated.now);
+        next.apply({isolated.registerHook(appHook), isolated.write(app)});
+        QCOMPARE(isolated.deliver(false), 1);
+        isolated.notifier.stepDown();
+        next.learnFrom(isolated);
+        next.write(app);
+        next.notifier.becomeLeader(next.now);
+        QCOMPARE(next.deliver(), 1);
+        isolated.notifier.becomeLeader(isolated.now);
+        QCOMPARE(isolated.due().size(), size_t(1)); // The receiver reads the old state.
+        next.learnFrom(isolated);
+        QCOMPARE(next.deliver(), 1);
+    }
+
     void aLeaderThatRestartsRepeatsNothing()
     {
         TestNode leader(ann);
