@@ -15,7 +15,7 @@ from pathlib import Path
 
 RUNNER = Path(__file__).resolve().parent.parent / "tests/cluster/run"
 # Seconds, by scenario and by the event in its lines "EVENT after SECONDS s"
-LIMITS = {
+LIMITS: dict[str, dict[str, float]] = {
     "a_killed_leader_is_replaced": {"dead for all": 3, "another leader": 3},
     "a_node_that_leaves_has_left_for_all": {"left for all": 2, "another leader": 2},
     "a_rolling_restart_behind_a_proxy_fails_no_request": {"writes arrived": 2},
