@@ -277,6 +277,8 @@ void TestWebHooks::aHostsDeathReturnAndDeletionAreDelivered()
     startOne(node);
     RestClient client(node.port());
     client.post("/srv/shop/web-hooks", hookBody("hosts", m_receiver.url()));
+    // If the thread of web-hooks found the host already with the new hook, it could only report "replaced".
+    QCOMPARE(client.get("/srv/shop/web-hooks/hosts").status, 200);
     const auto lastEvent = [this] {
         const auto received = m_receiver.received();
         return received.empty() ? QString() : bodyOf(received.back())["event"_L1].toString();
