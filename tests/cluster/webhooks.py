@@ -83,10 +83,10 @@ class WebHooks(Scenario):
             self.report_time("delivered",
                              eventually("the leader of all tells", lambda: _is_told(receiver, "app/both", last)))
             # While two still lead, each may notify the hook again when it learns about the other one's notification. With
-            # one leader this ends.
+            # one leader this ends, after the two checkpoints of the other one's last attempt: its begin and its end.
             notifications = len(receiver.of("app/both"))
             cluster.await_rounds(SETTLING_ROUNDS)
-            self.assertLessEqual(len(receiver.of("app/both")), notifications + 1)
+            self.assertLessEqual(len(receiver.of("app/both")), notifications + 2)
             self.report_time("healed", took)
             self.report(f"{len(receiver.of('app/both'))} notifications for three changes")
 

@@ -402,7 +402,10 @@ private Q_SLOTS:
         trio.run();
         QCOMPARE(resultOf(first), "500");
         QCOMPARE(resultOf(second), "503");
-        QVERIFY(trio.nodes[1].has("a"));
+        trio.nodes[0].isDiskFull = false;
+        trio.nodes[0].write(put("c", trio.first));
+        trio.run();
+        QVERIFY(trio.nodes[0].has("a"));
     }
 
     void aConditionalWriteWaitsForCopies()
