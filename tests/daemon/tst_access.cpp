@@ -10,6 +10,7 @@
 
 #include <QCryptographicHash>
 #include <QDateTime>
+#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QFile>
 #include <QJsonArray>
@@ -340,8 +341,12 @@ void TestAccess::everyRequestNeedsItsRight()
                                                                : applicationBody(name);
             const bool isStream = path == "/events" && method == "GET";
             const QByteArray sent = method == "PUT" || method == "POST" || method == "PATCH" ? body : QByteArray();
-            const int status = isStream ? EventClient(m_node->port(), path, bearer(tokens[i])).head().status
-                                        : m_node->client().request(method, path, sent, bearer(tokens[i])).status;
+            int status = isStream ? EventClient(m_node->port(), path, bearer(tokens[i])).head().status
+                                  : m_node->client().request(method, path, sent, bearer(tokens[i])).status;
+            // The node retries the hook of prepare(), and refuses a test while an attempt is in flight.
+            for (const QDeadlineTimer end(testPatienceMs);
+                 status == 409 && path.endsWith("/test") && !end.hasExpired();)
+                status = m_node->client().request(method, path, sent, bearer(tokens[i])).status;
             const QByteArray what = method + ' ' + path + " with " + clients[i] + ": " + QByteArray::number(status)
                 + " instead of " + QByteArray::number(expected[i]);
             QVERIFY2(status == expected[i], what);
