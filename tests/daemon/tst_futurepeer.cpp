@@ -168,6 +168,7 @@ private Q_SLOTS:
         const QByteArray all = "/app/a/schema[s] /app/a[f] /locks/a[]";
         QTRY_COMPARE(recordsOf(second), all);
         QCOMPARE(recordsOf(second, WireFormat::V2), "/app/a[]");
+        QTRY_COMPARE(RestClient(second.port()).get("/readyz").status, 200); // Pushes alone are only a part of the data.
 
         first.kill();
         second.kill();
