@@ -734,7 +734,7 @@ void TestAccess::aBackupIsRefusedUnlessItIsComplete()
         const QByteArray path = (target.contains('?') ? '&' : '?') + "path="_ba;
         QCOMPARE(client.get(target, bearer(token)).status, 403);
         QCOMPARE(client.get(target + path + "/app", bearer(token)).status, 403);
-        QCOMPARE(client.get(target + path + "/srv", bearer(token)).status, 200);
+        QTRY_COMPARE(client.get(target + path + "/srv", bearer(token)).status, 200); // A 503 says to try again.
         QCOMPARE(client.get(target + path + "/app/seen", bearer(token)).status, 200);
     }
 }
