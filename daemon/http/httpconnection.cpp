@@ -533,7 +533,7 @@ void HttpConnection::send(Response &&response)
         response.fields.push_back(std::move(field));
     if (response.source && !m_headOnly)
         beginSource(response);
-    if (isBeyondBudget(response)) {
+    if (!reserveOutput(response)) {
         m_worker.m_metrics.count(Refusal::OutputBudget);
         m_source.reset();
         if (response.isStream) { // Closed, so that no other request uses this token when the handler is informed.
@@ -619,14 +619,24 @@ void HttpConnection::setTcpUserTimeout() const
     setsockopt(descriptor(), IPPROTO_TCP, TCP_USER_TIMEOUT, &limitMs, sizeof limitMs); // RFC 5482
 }
 
-bool HttpConnection::isBeyondBudget(const Response &response) const
+/// Takes the share of a response from the budget, if there is room. This happens before its first byte is sent, so the
+/// threads cannot all take the last room. chargeOutput() corrects the amount later.
+bool HttpConnection::reserveOutput(const Response &response)
 {
-    const HttpBudget &budget = m_worker.m_budget;
-    const qint64 buffered = budget.outputBuffered.load(std::memory_order_relaxed);
-    if (m_source) // They last long, so they leave a quarter to other responses.
-        return buffered + sourceCharge(budget.limits) > budget.limits.maxOutputBuffered / 4 * 3;
-    return response.body.size() > outputFree && !m_headOnly
-        && buffered + response.body.size() > budget.limits.maxOutputBuffered;
+    if (!m_source && (response.body.size() <= outputFree || m_headOnly))
+        return true;
+    HttpBudget &budget = m_worker.m_budget;
+    const qint64 size = m_source ? sourceCharge(budget.limits) : response.body.size();
+    // Sources last long, so they leave a quarter to other responses.
+    const qint64 limit = m_source ? budget.limits.maxOutputBuffered / 4 * 3 : budget.limits.maxOutputBuffered;
+    qint64 buffered = budget.outputBuffered.load(std::memory_order_relaxed);
+    while (buffered + size <= limit) {
+        if (budget.outputBuffered.compare_exchange_weak(buffered, buffered + size, std::memory_order_relaxed)) {
+            m_outputCharged += size;
+            return true;
+        }
+    }
+    return false;
 }
 
 void HttpConnection::startSending(QByteArray head, QByteArray body)

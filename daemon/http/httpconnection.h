@@ -112,7 +112,7 @@ private:
     void beginSource(Response &response);
     void continueSource();
     void setTcpUserTimeout() const;
-    [[nodiscard]] bool isBeyondBudget(const Response &response) const;
+    [[nodiscard]] bool reserveOutput(const Response &response);
     void startSending(QByteArray head, QByteArray body);
     void sendPart(QByteArray head, QByteArray bytes);
     void transmit();

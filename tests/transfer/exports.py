@@ -66,13 +66,14 @@ class LargeResponses(TransferTest):
     def test_too_many_are_refused_before_they_begin(self) -> None:
         node = self.start_node("--max-output-buffered", "20M")
         self.fill(node, LARGE)
-        connections = [self.begin(node, "GET", "/export") for _ in range(3)]
-        responses = [connection.getresponse() for connection in connections]
+        connections = [self.begin(node, "GET", "/export") for _ in range(16)]  # They race on several threads.
+        responses = sorted((connection.getresponse() for connection in connections), key=lambda one: one.status)
+        self.assertEqual([response.status for response in responses], [200] * 3 + [503] * 13)
         self.assertEqual(self.send(503, node, "GET", "/export").fields["Retry-After"], "1")
         self.send(200, node, "GET", "/export?path=/app/a000000")
         self.assertTrue(json.load(responses[0])["resources"] == LARGE)
-        responses[1].close()
-        connections[1].close()
+        for one in *responses, *connections:
+            one.close()
         eventually("there is room again", lambda: node.request("GET", "/export")[0] == 200)
 
     def test_export_is_ordered_by_path(self) -> None:
