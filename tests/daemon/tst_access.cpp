@@ -492,14 +492,16 @@ void TestAccess::administratorsCanChangeWhileTheNodeRuns()
 
 void TestAccess::allNodesKnowATokenAndItsEnd()
 {
+    KeyedNode first; // Not m_node, which would be left with a member that does not respond.
     KeyedNode other;
-    QVERIFY2(other.startWithKey(clusterOptions({m_node.get()})), other.log());
-    const QByteArray token = m_node->createToken("ci", R"({"/app": "read"})");
+    QVERIFY2(first.startWithKey(), first.log());
+    QVERIFY2(other.startWithKey(clusterOptions({&first})), other.log());
+    const QByteArray token = first.createToken("ci", R"({"/app": "read"})");
     const auto status = [&] { return other.client().get("/app", bearer(token)).status; };
     QTRY_COMPARE(status(), 200);
     QCOMPARE(other.client().remove("/tokens/ci", bearer(admin)).status, 204);
     QCOMPARE(status(), 401);
-    QTRY_COMPARE(m_node->client().get("/app", bearer(token)).status, 401);
+    QTRY_COMPARE(first.client().get("/app", bearer(token)).status, 401);
 }
 
 void TestAccess::secretsAppearNowhere()
@@ -734,7 +736,7 @@ void TestAccess::aBackupIsRefusedUnlessItIsComplete()
         const QByteArray path = (target.contains('?') ? '&' : '?') + "path="_ba;
         QCOMPARE(client.get(target, bearer(token)).status, 403);
         QCOMPARE(client.get(target + path + "/app", bearer(token)).status, 403);
-        QTRY_COMPARE(client.get(target + path + "/srv", bearer(token)).status, 200); // A 503 says to try again.
+        QCOMPARE(client.get(target + path + "/srv", bearer(token)).status, 200);
         QCOMPARE(client.get(target + path + "/app/seen", bearer(token)).status, 200);
     }
 }
