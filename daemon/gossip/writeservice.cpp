@@ -10,8 +10,6 @@
 
 #include <utility>
 
-using namespace Qt::StringLiterals;
-
 namespace nesoi
 {
 
@@ -45,10 +43,6 @@ WriteEnvironment WriteService::environment()
             post([done = std::move(done), isOnDisk] { done(isOnDisk); });
         });
     };
-    const auto storageProblem = [this] {
-        const QString reason = m_setup.writer.storageError().value_or(u"The node has not stored the write."_s);
-        return Problem{503, "storage", reason.toUtf8()};
-    };
     const auto push = [this](const RecordPointer &record) {
         if (record->author != m_setup.writer.author()) // GossipLoop has got the others from the Writer.
             m_toPush.push_back(record);
@@ -60,7 +54,7 @@ WriteEnvironment WriteService::environment()
             .roster = [this]() -> const WriteRoster & { return *m_roster; },
             .addToBatch = addToBatch,
             .post = [this](std::function<void()> task) { post(std::move(task)); },
-            .storageProblem = storageProblem,
+            .storageProblem = [this] { return m_setup.writer.notStored(); },
             .push = push,
             .keepInHistory = [this](const RecordPointer &record) { m_setup.writer.addHistory({record}, {}); }};
 }

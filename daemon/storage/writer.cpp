@@ -404,6 +404,12 @@ std::optional<QString> Writer::storageError() const
     return error ? std::optional(error->sentence) : std::nullopt;
 }
 
+Problem Writer::notStored() const
+{
+    return storageProblem(
+        d->disk.error().value_or(StorageError{.sentence = QStringLiteral("The node has not stored the change.")}));
+}
+
 bool Writer::isStopping() const
 {
     const std::lock_guard lock(d->mutex);

@@ -136,6 +136,8 @@ public:
     /// Returns why the disk does not accept writes: the last one failed, or one has not finished for 5 s. Returns
     /// nothing if it does.
     [[nodiscard]] std::optional<QString> storageError() const;
+    /// Returns the problem for a client whose work was not stored: a callback has got false for isOnDisk.
+    [[nodiscard]] Problem notStored() const;
     /// Returns whether clients' writes are refused because the node is stopping.
     [[nodiscard]] bool isStopping() const;
     /// Logs when the disk hangs. Call it every second on another thread, because the Writer's own thread waits for the

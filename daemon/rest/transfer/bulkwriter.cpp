@@ -88,12 +88,7 @@ std::function<void(bool isOnDisk)> BulkWriter::begin()
 {
     const std::lock_guard lock(m_mutex);
     ++m_outstanding;
-    return [this](bool isOnDisk) {
-        if (isOnDisk)
-            return end(1, std::nullopt);
-        const QString reason = m_writer.storageError().value_or(QStringLiteral("The node has not stored them."));
-        end(1, Problem{503, "storage", reason.toUtf8()});
-    };
+    return [this](bool isOnDisk) { end(1, isOnDisk ? std::nullopt : std::optional(m_writer.notStored())); };
 }
 
 void BulkWriter::end(size_t count, std::optional<Problem> problem)
