@@ -33,17 +33,6 @@ local parse_swap = {
     end,
 }
 
-local function read_texts(path)
-    local texts, file = {}, assert(io.open(path, "rb"))
-    local length = file:read("*n", "*l")
-    while length do
-        texts[#texts + 1] = file:read(length)
-        length = file:read("*n", "*l")
-    end
-    file:close()
-    return texts
-end
-
 -- wrk does not say which connection has called. So each request takes a key that no request in flight has.
 local function init_swap(path, thread_count, parse)
     local texts, keys, unused, key = read_texts(path), {}, {}, nil

@@ -12,17 +12,23 @@ function setup(thread)
     threads = threads + 1
 end
 
-local requests = {}
-local next = 1
-
-function init(args)
-    local file = assert(io.open(args[1], "rb"))
+-- Global, for agreement.lua.
+function read_texts(path)
+    local texts, file = {}, assert(io.open(path, "rb"))
     local length = file:read("*n", "*l")
     while length do
-        requests[#requests + 1] = file:read(length)
+        texts[#texts + 1] = file:read(length)
         length = file:read("*n", "*l")
     end
     file:close()
+    return texts
+end
+
+local requests
+local next = 1
+
+function init(args)
+    requests = read_texts(args[1])
     -- Threads start apart, so that they do not write the same key at the same moment.
     next = 1 + math.floor(#requests * number / tonumber(args[2]))
 end

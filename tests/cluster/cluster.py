@@ -42,11 +42,9 @@ class Cluster:
     def __enter__(self) -> "Cluster":
         try:
             self.network.__enter__()
-            for _ in range(self._size):  # Together, because no node is ready before it has found another.
-                self.add().launch(self._environment)
-            for node in self.nodes:
-                node.await_readiness()
-            self.await_meeting()
+            for _ in range(self._size):
+                self.add()
+            self.start_all(self._environment)
         except BaseException as error:
             self.__exit__(type(error), error, None)
             raise
@@ -66,6 +64,14 @@ class Cluster:
         seeds = [node.host.address for node in self.nodes] or ([_address(2)] if self._size > 1 else [])
         self.nodes.append(Node(self._program, self.network.add(_address(number)), self.folder, seeds))
         return self.nodes[-1]
+
+    def start_all(self, environment: Mapping[str, str] | None) -> None:
+        """Starts the nodes together, because none is ready before it has found another. Waits until they have met."""
+        for node in self.nodes:
+            node.launch(environment)
+        for node in self.nodes:
+            node.await_readiness()
+        self.await_meeting()
 
     def running(self) -> list[Node]:
         return [node for node in self.nodes if node.is_running]

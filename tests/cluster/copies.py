@@ -201,13 +201,8 @@ def _restart_all(cluster: Cluster, wiped: list[Node]) -> None:
     for node in cluster.nodes:
         node.kill()
     for node in wiped:
-        for file in cluster.folder.glob(f"{node.data_file.name}*"):
-            file.unlink()
-    for node in cluster.nodes:
-        node.launch(SLOW_GOSSIP)
-    for node in cluster.nodes:
-        node.await_readiness()
-    cluster.await_meeting()
+        node.delete_data_file()
+    cluster.start_all(SLOW_GOSSIP)
     cluster.await_equality()
 
 

@@ -110,8 +110,7 @@ class CutOff(Scenario):
             eventually("it counts again", lambda: _majorities(cluster.nodes) == {3})
 
             third.kill()
-            for file in cluster.folder.glob(f"{third.data_file.name}*"):
-                file.unlink()
+            third.delete_data_file()
             third.start(FAST_GOSSIP)
             eventually("the new node has replaced it", lambda: all(node.state_of(id) == "left" for node in nodes))
 

@@ -127,6 +127,12 @@ class Node:
             self.data_file.with_name(self.data_file.name + suffix).unlink(missing_ok=True)
         shutil.copyfile(copy, self.data_file)
 
+    def delete_data_file(self) -> None:
+        """Only while it is not running."""
+        assert not self.is_running
+        for file in self.data_file.parent.glob(f"{self.data_file.name}*"):
+            file.unlink()
+
     def client(self) -> Client:
         return Client(self.host, LOOPBACK, self.token)
 

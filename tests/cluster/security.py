@@ -160,13 +160,8 @@ class Security(Scenario):
             # Without their data, the nodes do not know that it was deleted.
             for node in cluster.nodes:
                 self.assertEqual(node.stop(), 0)
-                for file in cluster.folder.glob(f"{node.data_file.name}*"):
-                    file.unlink()
-            for node in cluster.nodes:
-                node.launch(environment)
-            for node in cluster.nodes:
-                node.await_readiness()
-            cluster.await_meeting()
+                node.delete_data_file()
+            cluster.start_all(environment)
             self._replay(cluster, recorded)
 
     def test_a_key_is_rotated_under_load(self):
