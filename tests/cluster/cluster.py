@@ -92,14 +92,20 @@ class Cluster:
         self.network.split(*([node.host for node in side] for side in sides))
 
     def await_meeting(self, nodes: list[Node] | None = None) -> float:
-        """Waits until these nodes (default: all running ones) see each other alive, no others, and have one
-        leader. Returns the seconds."""
+        """Waits until these nodes (default: all running ones) see each other alive, all others dead or gone,
+        and have one leader. Returns the seconds."""
         nodes = nodes or self.running()
         ids = {node.id for node in nodes}
 
+        def has_met_all(view: dict) -> bool:
+            # A suspect still counts for the majority. A member without a version is not asked for copies yet.
+            live = [one for one in view["members"] if one["state"] in ("alive", "suspect")]
+            return {one["id"] for one in live} == ids \
+                and all(one["state"] == "alive" and one["version"] for one in live)
+
         def have_met() -> bool:
             views = [node.view() for node in nodes]
-            return all({one["id"] for one in view["members"] if one["state"] == "alive"} == ids for view in views) \
+            return all(map(has_met_all, views)) \
                 and len({view["leader"] for view in views}) == 1 and views[0]["leader"] in ids
 
         return eventually(f"{len(nodes)} nodes see each other alive, and one leader", have_met)
