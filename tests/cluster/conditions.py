@@ -7,7 +7,6 @@ If the machine stalls for a second, a node decides alone and says so. Such a cou
 """
 
 import json
-import signal
 import socket
 import subprocess
 import tempfile
@@ -221,7 +220,7 @@ class Conditions(Scenario):
             leader = cluster.await_leader()
             node = next(node for node in cluster.nodes if node is not leader)
             before = node.metric(metric)
-            leader.process.send_signal(signal.SIGSTOP)
+            leader.freeze()
             begin = time.monotonic()
             answer = APPLICATION.put(node, APPLICATION.new_path(), 0, {"If-None-Match": "*"}).answer
             took = time.monotonic() - begin
@@ -239,15 +238,15 @@ class Conditions(Scenario):
                 node = next(node for node in cluster.nodes if node is not leader)
                 with Counter(cluster, APPLICATION, [node] * 3) as counter:
                     counter.await_increments(10)
-                    leader.process.send_signal(signal.SIGSTOP)
+                    leader.freeze()
                     frozen = len(counter.writes)
                     eventually("the node accepts two increments alone", lambda: sum(
                         write.is_accepted and write.decider == "node" for write in counter.writes[frozen:]) >= 2)
-                    leader.process.send_signal(signal.SIGCONT)
+                    leader.thaw()
                     eventually("the leader decides again", lambda: counter.writes[-1].decider == "leader")
                     counter.await_increments(10)
-                self._check_exactness(cluster, counter)
                 cluster.await_meeting()
+                self._check_exactness(cluster, counter)
 
     def test_a_cut_off_node_says_that_it_decides_alone(self):
         with self.cluster(3) as cluster:
@@ -313,7 +312,7 @@ class Conditions(Scenario):
         for node in cluster.nodes:
             versions = json.loads(node.get(f"{path}/history?limit=1000"))
             tags = [version["etag"].strip('"') for version in versions if version["event"] != "deleted"]
-            stored = {_config(node.get(f"{path}/history/{tag}"))["number"] for tag in tags}
+            stored = {_config(_read_version(node, f"{path}/history/{tag}"))["number"] for tag in tags}
             self.assertTrue(stored, f"{node} has no history of {path}.")
             self.assertEqual(stored & refused, set(), f"{node} has stored writes to {path} that got 412.")
 
@@ -336,6 +335,20 @@ class Conditions(Scenario):
 def _config(body: bytes) -> dict:
     document = json.loads(body)
     return document.get("config", document)
+
+
+def _read_version(node: Node, target: str) -> bytes:
+    """A node that lacks a version asks the other members. It responds with 503 if they take more than a second."""
+    answer = None
+
+    def is_answered() -> bool:
+        nonlocal answer
+        answer = node.ask("GET", target)
+        return answer.status != 503
+
+    eventually(f"the members respond to {node} about {target}", is_answered)
+    assert answer.status == 200, f"{node} answers GET {target} with {answer.status}: {answer.body[:500]!r}"
+    return answer.body
 
 
 def _await_one_version(cluster: Cluster, path: str) -> None:

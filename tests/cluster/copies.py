@@ -5,7 +5,6 @@
 
 import json
 import resource
-import signal
 import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
@@ -62,8 +61,8 @@ class Copies(Scenario):
                         victim.process.kill()
                     self._check_success(write, answer, disks)
                     _restart_all(cluster, wiped=[node, *others][:disks - 1])
-                    for other in cluster.nodes:
-                        self.assertTrue(write.is_stored_on(other), f"{write} with copies={copies} is not on {other}.")
+                    eventually(f"{write} with copies={copies} is on all nodes",  # Equality ignores web-hooks.
+                               lambda: all(map(write.is_stored_on, cluster.nodes)))
 
     def test_a_write_with_impossible_copies_is_not_stored(self):
         with self.cluster(3) as cluster:
@@ -79,19 +78,19 @@ class Copies(Scenario):
         with self.cluster(3, SLOW_GOSSIP) as cluster:
             node, first, second = cluster.nodes
             confirmed, unconfirmed = self._new_writes(cluster), self._new_writes(cluster)
-            first.process.send_signal(signal.SIGSTOP)
+            first.freeze()
             self._check_too_few_copies(node, unconfirmed, "3")
             for write in confirmed:
                 self.assertEqual(self._check_success(write, write.send(node, "majority"), 2), 2)
-            first.process.send_signal(signal.SIGCONT)
+            first.thaw()
             cluster.await_meeting()
 
             alone = self._new_writes(cluster)
             for other in first, second:
-                other.process.send_signal(signal.SIGSTOP)
+                other.freeze()
             self._check_too_few_copies(node, alone, "majority")
             for other in first, second:
-                other.process.send_signal(signal.SIGCONT)
+                other.thaw()
             _await_writes(cluster, confirmed + unconfirmed + alone)
 
     def test_members_with_a_full_disk_confirm_no_copies(self):

@@ -106,6 +106,14 @@ class Node:
             for left in Path("/dev/shm").glob(f"*faketime_*_{self.process.pid}"):  # libfaketime's, see membership.py
                 left.unlink()
 
+    def freeze(self) -> None:
+        """Pauses it, and waits for that: its other threads continue until one has taken the signal."""
+        self.process.send_signal(signal.SIGSTOP)
+        os.waitid(os.P_PID, self.process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+
+    def thaw(self) -> None:
+        self.process.send_signal(signal.SIGCONT)
+
     def stop(self) -> int:
         """Stops it cleanly. Returns its exit code."""
         self.process.send_signal(signal.SIGTERM)
