@@ -28,6 +28,7 @@ class Membership(Scenario):
             begin = time.monotonic()
             joiner.launch()
             took = eventually("the joiner holds everything", lambda: _holds(joiner, count), since=begin)
+            joiner.await_readiness()
             cluster.await_equality()
             cluster.await_meeting()
             self.report_time("joined", took)

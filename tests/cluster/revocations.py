@@ -37,6 +37,11 @@ def await_revoked(nodes: Iterable[Node], name: str) -> None:
                lambda: all(json.loads(node.get("/tokens")).get(name, {}).get("revoked") for node in nodes))
 
 
+def await_equal_tokens(nodes: Iterable[Node]) -> None:
+    eventually("all nodes have the same tokens",
+               lambda: len({node.ask("GET", "/tokens").fields["ETag"] for node in nodes}) == 1)
+
+
 def revocation_path(secret: str) -> str:
     return "/tokens/_revoked." + hashlib.sha256(secret.encode()).hexdigest()
 
@@ -92,7 +97,7 @@ class Revocations(Scenario):
             await_valid(nodes, second)
             self.assertIn(b" 200 ", _read_until(stream))
             self.assertIn(b"token-changed", _read_until(poll))
-            self.assertEqual(len({node.ask("GET", "/tokens").fields["ETag"] for node in nodes}), 1)
+            await_equal_tokens(nodes)
             self.assertIn("The token rotated has no valid secret", a.log())
 
             new = put_token(b, "rotated")

@@ -24,7 +24,7 @@ class WebHooks(Scenario):
     def test_a_killed_leader_is_followed_by_one_that_tells_what_it_had_not(self):
         with self.cluster(3, QUICK_GOSSIP) as cluster, _receiver(cluster) as receiver:
             _register(cluster.nodes[0], "app/shop", receiver)
-            cluster.await_equality()
+            _await_hook(cluster, "app/shop")
             kills = self.times(50, 300)
             took = [self._kill(cluster, receiver, number) for number in range(kills)]
             ids = [one.id for one in receiver.notifications]
@@ -55,6 +55,7 @@ class WebHooks(Scenario):
             for subject in ("app/both", "app/left", "app/right"):
                 left[0].put(f"/{subject}", application(subject.split("/")[1], 0))
             _register(left[0], "app/both", receiver)
+            _await_hook(cluster, "app/both")
             cluster.await_equality()
             cluster.split(left, right)
             for side in (left, right):
@@ -93,7 +94,7 @@ class WebHooks(Scenario):
     def test_a_hook_that_is_owed_something_is_told_after_all_nodes_were_down(self):
         with self.cluster(3) as cluster, _receiver(cluster) as receiver:
             _register(cluster.nodes[0], "app/shop", receiver)
-            cluster.await_equality()
+            _await_hook(cluster, "app/shop")
             receiver.status = 503
             written = _change(cluster.nodes[1], "shop", 1)
             cluster.await_equality()
@@ -127,6 +128,12 @@ def _receiver(cluster: Cluster) -> Receiver:
 def _register(node: Node, subject: str, receiver: Receiver) -> None:
     """The hook's path at the receiver is its subject's here."""
     node.put(f"/{subject}/web-hooks/mine", {"name": "mine", "endpoint": receiver.url(subject)})
+
+
+def _await_hook(cluster: Cluster, subject: str) -> None:
+    """Cluster.await_equality() ignores web-hooks."""
+    eventually(f"all nodes have the web-hook of {subject}",
+               lambda: all(node.get(f"/{subject}/web-hooks/mine") for node in cluster.nodes))
 
 
 def _change(node: Node, name: str, number: int) -> str:
