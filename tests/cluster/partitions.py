@@ -65,14 +65,14 @@ class Partitions(Scenario):
         for side, nodes in (("left", left), ("right", right)):
             for node in nodes:
                 if node in right:
-                    _await_later_time(node, left)
+                    await_later_time(node, left)
                 _write_own(node, f"{side}-{nodes.index(node)}", number)
                 node.put("/app/contested", application("contested", number))
                 node.put("/srv/contested/host", host("host", number))
         left[0].delete("/app/replaced")
         right[0].put("/app/deleted", application("deleted", number + 1))
-        _await_later_time(right[0], left)
-        _await_later_time(left[0], right)
+        await_later_time(right[0], left)
+        await_later_time(left[0], right)
         right[0].put("/app/replaced", application("replaced", number + 1))
         left[0].delete("/app/deleted")
         for side in (left, right):
@@ -95,7 +95,7 @@ class Partitions(Scenario):
                 self.assertEqual(names[f"{side}-{index}-39"]["config"]["count"], number)
 
 
-def _await_later_time(node: Node, others: list[Node]) -> None:
+def await_later_time(node: Node, others: list[Node]) -> None:
     """Waits until the node's writes win against those that the others have made. Nodes only estimate the time."""
     def time_of(one: Node) -> str:
         return json.loads(one.put("/app/clock", application("clock", 0)))["updated_at"]

@@ -168,10 +168,14 @@ class Contents:
 
     def check_history(self, node: Node) -> None:
         """Checks that each replaced text can be read, and that each deletion is listed."""
+        def read(target: str, is_parsed: bool) -> bytes | dict:  # It is an error for a moment if a member is too slow.
+            body = node.ask("GET", target).body
+            return json.loads(body, parse_float=str) if is_parsed else body
+
         for path, version in self.replaced:
             target = f"{path}/history/" + version.etag.strip('"')
-            read = get_json if isinstance(version.text, dict) else Node.get
-            self._test.await_equal(f"{node} has {target}", lambda: read(node, target), version.text)
+            self._test.await_equal(f"{node} has {target}", lambda: read(target, isinstance(version.text, dict)),
+                                   version.text)
         for path in self.current.keys() - self.paths():
             self._test.assertEqual(get_json(node, f"{path}/history")[0]["event"], "deleted", path)
 

@@ -6,9 +6,10 @@
 import sqlite3
 from contextlib import closing
 
+from partitions import await_later_time
 from patience import PATIENCE, eventually
 from releases import Build, ReleaseTest, for_each_release
-from revocations import accepts, await_revoked, await_valid, put_token, revocation_path
+from revocations import accepts, await_equal_tokens, await_revoked, await_valid, put_token, revocation_path
 
 
 class Tokens(ReleaseTest):
@@ -25,6 +26,7 @@ class Tokens(ReleaseTest):
             new.delete("/tokens/by-new")
             old.delete("/tokens/by-old")
             eventually("both nodes have both deletions", lambda: new.get("/tokens") == old.get("/tokens") == b"{}\n")
+            await_later_time(cut_off, [new, old])
             for name in secrets:
                 self.assertIsNone(put_token(cut_off, name))
             cluster.split(nodes)
@@ -33,9 +35,9 @@ class Tokens(ReleaseTest):
             eventually("no node accepts a secret",
                        lambda: not any(accepts(node, secret) for node in nodes for secret in secrets.values()))
 
+            await_equal_tokens(nodes)  # A node that still has the deletion refuses the secret, too.
             self.assertIsNone(put_token(old, "by-old"))
-            eventually("the edit arrives",
-                       lambda: len({node.ask("GET", "/tokens").fields["ETag"] for node in nodes}) == 1)
+            await_equal_tokens(nodes)
             await_revoked([new], "by-old")
             await_valid(nodes, put_token(new, "by-old"))
             self.await_end_of_comparisons(cluster)
