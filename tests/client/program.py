@@ -4,12 +4,13 @@
 """The program that `nesoi run` starts in tests. It appends what happens to a file, as JSON: its start, SIGHUP and SIGTERM."""
 
 import argparse
+import contextlib
 import http.server
 import json
 import os
+import queue
 import signal
 import threading
-import time
 import urllib.request
 from pathlib import Path
 
@@ -45,20 +46,23 @@ class Health(http.server.BaseHTTPRequestHandler):
         pass
 
 
-def terminate(*_):
+def terminate():
     hosts = json.load(urllib.request.urlopen(arguments.list)) if arguments.list else None
     write("terminated", hosts=hosts)
     os._exit(arguments.exit_code)
 
 
-signal.signal(signal.SIGHUP, lambda *_: write("reloaded"))
+# Handlers only note their work. Otherwise an event could overtake an earlier one, which has read older files.
+pending = queue.SimpleQueue()
+signal.signal(signal.SIGHUP, lambda *_: pending.put(lambda: write("reloaded")))
 if arguments.role:
-    signal.signal(signal.SIGUSR1, lambda *_: write("role"))
-signal.signal(signal.SIGTERM, terminate)
+    signal.signal(signal.SIGUSR1, lambda *_: pending.put(lambda: write("role")))
+signal.signal(signal.SIGTERM, lambda *_: pending.put(terminate))
 if arguments.port:
     server = http.server.ThreadingHTTPServer(("127.0.0.1", arguments.port), Health)
     threading.Thread(target=server.serve_forever, daemon=True).start()
 variables = {name: value for name, value in os.environ.items() if name.startswith("SHOP_")}
 write("started", variables=variables)
 while True:
-    time.sleep(0.1)  # signal.pause() misses a signal that comes just before it.
+    with contextlib.suppress(queue.Empty):
+        pending.get(timeout=0.1)()  # Without a timeout, it would miss a signal that comes just before it.
