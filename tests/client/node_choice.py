@@ -48,7 +48,8 @@ class ChoiceTest(ClientTest):
     def start_pair(self, interval: int = 100) -> tuple[Node, Node]:
         first = self.start_node("--gossip-interval", interval)
         second = self.start_node("--gossip-interval", interval, "--seed", f"127.0.0.1:{first.port}")
-        eventually("the nodes have met", lambda: len(first.get("/cluster")["members"]) == 2, LIMIT)
+        eventually("the first node knows that the second one confirms copies",
+                   lambda: sum(member["level"] > 0 for member in first.get("/cluster")["members"]) == 2, LIMIT)
         return first, second
 
     def cut_off(self, node: Node, partner: Node) -> Node:

@@ -11,7 +11,7 @@ import subprocess
 from pathlib import Path
 
 from patience import eventually
-from processes import LIMIT, Node
+from processes import LIMIT, MEMORY, Node
 from screen import Screen
 from transfers import TransferTest
 
@@ -178,6 +178,8 @@ class Restoring(RestoreTest):
 
 class Following(RestoreTest):
     """nesoi run and nesoi watch, with a token of their own, get what a restore has written."""
+
+    parent_folder = MEMORY
 
     def setUp(self):
         super().setUp()
