@@ -212,6 +212,8 @@ private Q_SLOTS:
         RestClient client(node.port());
         QCOMPARE(client.put("/app/a/web-hooks/h", hookBody("h", receiver.url("/ok?a"))).status, 201);
         QCOMPARE(client.put("/app/z/web-hooks/h", hookBody("h", receiver.url("/ok?z"))).status, 201);
+        // The thread of web-hooks responds. If it saw a hook after its application, it could notify twice.
+        QCOMPARE(client.get("/web-hooks").status, 200);
         EventClient events(node.port());
         FuturePeer peer;
         const HybridTime time = now();

@@ -148,6 +148,8 @@ RawResponse TestHookApi::tell(const QByteArray &application, const QByteArray &e
 {
     const QByteArray hook = "/app/" + application + "/web-hooks/h";
     m_client->put(hook, hookBody("h", endpoint));
+    m_client->get(
+        hook); // The thread of web-hooks responds. If it saw the hook after the change, it could notify twice.
     change(application);
     RawResponse shown;
     const auto isNotified = [&] {
@@ -213,6 +215,7 @@ void TestHookApi::theStateIsPartOfTheTagOfAHook()
 {
     const Receiver receiver;
     const QByteArray stored = m_client->put("/app/a/web-hooks/h", hookBody("h", receiver.endpoint())).field("ETag");
+    QCOMPARE(m_client->get("/app/a/web-hooks/h").field("ETag"), stored); // Also prevents a second delivery: see tell().
     change("a");
     QByteArray shown;
     const auto hasState

@@ -47,6 +47,14 @@ bool leads(const NodeProcess &node)
     return cluster["leader"_L1] == cluster["self"_L1]["id"_L1];
 }
 
+/// Registers a hook, and waits until the thread of web-hooks has seen it: that thread responds to the GET. If it found
+/// a later change together with the new hook, it would report this as "replaced", and perhaps twice.
+bool registerHook(RestClient &client, const QByteArray &subject, const QByteArray &body)
+{
+    const QByteArray hooks = subject + "/web-hooks";
+    return client.post(hooks, body).status == 201 && client.get(hooks).status == 200;
+}
+
 /// Waits for the second retry of a new hook. First retries of earlier notifications are due before that.
 bool awaitLaterRetry(const NodeProcess &node)
 {
@@ -136,13 +144,13 @@ void TestWebHooks::startOne(NodeProcess &node, QByteArrayView path, const QStrin
     QVERIFY2(node.start(options), node.log());
     // Until it has sent a notification. From then on changes are delivered.
     RestClient client(node.port());
-    client.post("/app/warm/web-hooks", hookBody("warm", m_receiver.url()));
+    QVERIFY(registerHook(client, "/app/warm", hookBody("warm", m_receiver.url())));
     client.put("/app/warm", applicationBody("warm"));
     QVERIFY(m_receiver.waitFor(1));
     client.remove("/app/warm/web-hooks/warm");
     m_receiver.kill();
     QVERIFY(m_receiver.start());
-    QCOMPARE(RestClient(node.port()).post("/app/shop/web-hooks", hookBody("mine", m_receiver.url(path))).status, 201);
+    QVERIFY(registerHook(client, "/app/shop", hookBody("mine", m_receiver.url(path))));
 }
 
 void TestWebHooks::startTwo(std::array<NodeProcess, 2> &nodes, QByteArrayView path)
@@ -240,7 +248,7 @@ void TestWebHooks::notificationsOfAServiceNameTheChangedHosts()
     NodeProcess node;
     startOne(node);
     RestClient client(node.port());
-    client.post("/srv/shop/web-hooks", hookBody("hosts", m_receiver.url()));
+    QVERIFY(registerHook(client, "/srv/shop", hookBody("hosts", m_receiver.url())));
     client.put("/srv/shop/web1", hostBody("web1"));
     QVERIFY(m_receiver.waitFor(1));
     const QJsonObject body = bodyOf(m_receiver.received().front());
@@ -254,9 +262,9 @@ void TestWebHooks::aHostThatIsOnlyRefreshedIsNoNewsUnlessOneAsks()
     NodeProcess node;
     startOne(node);
     RestClient client(node.port());
-    client.post("/srv/shop/web-hooks", hookBody("plain", m_receiver.url("/ok/plain")));
-    client.post("/srv/shop/web-hooks",
-                R"({"name": "keen", "refreshes": true, "endpoint": ")" + m_receiver.url("/ok/keen") + "\"}");
+    QVERIFY(registerHook(client, "/srv/shop", hookBody("plain", m_receiver.url("/ok/plain"))));
+    const QByteArray keen = R"({"name": "keen", "refreshes": true, "endpoint": ")" + m_receiver.url("/ok/keen") + "\"}";
+    QVERIFY(registerHook(client, "/srv/shop", keen));
     client.put("/srv/shop/web1", hostBody("web1"));
     QVERIFY(m_receiver.waitFor(2)); // From now on both are served.
     client.put("/srv/shop/web1", hostBody("web1"));
@@ -276,9 +284,7 @@ void TestWebHooks::aHostsDeathReturnAndDeletionAreDelivered()
     NodeProcess node;
     startOne(node);
     RestClient client(node.port());
-    client.post("/srv/shop/web-hooks", hookBody("hosts", m_receiver.url()));
-    // If the thread of web-hooks found the host already with the new hook, it could only report "replaced".
-    QCOMPARE(client.get("/srv/shop/web-hooks/hosts").status, 200);
+    QVERIFY(registerHook(client, "/srv/shop", hookBody("hosts", m_receiver.url())));
     const auto lastEvent = [this] {
         const auto received = m_receiver.received();
         return received.empty() ? QString() : bodyOf(received.back())["event"_L1].toString();
@@ -476,7 +482,7 @@ void TestWebHooks::nothingIsSentToADeletedHook()
     client.put("/app/shop", applicationBody("shop"));
     QVERIFY(m_receiver.waitFor(1));
     QCOMPARE(client.remove("/app/shop/web-hooks/mine").status, 204);
-    QCOMPARE(client.post("/app/shop/web-hooks", hookBody("other", m_receiver.url("/ok"))).status, 201);
+    QVERIFY(registerHook(client, "/app/shop", hookBody("other", m_receiver.url("/ok"))));
     client.put("/app/shop", applicationBody("shop", "2"));
     QTRY_COMPARE(m_receiver.received().back().target, "/ok"_ba);
     const size_t count = m_receiver.received().size();
@@ -558,9 +564,10 @@ void TestWebHooks::aRestartDeliversOnlyUndeliveredChanges()
 {
     NodeProcess node;
     startOne(node, "/status?code=503");
-    RestClient(node.port()).post("/app/other/web-hooks", hookBody("other", m_receiver.url("/ok/other")));
-    RestClient(node.port()).put("/app/other", applicationBody("other"));
-    RestClient(node.port()).put("/app/shop", applicationBody("shop"));
+    RestClient client(node.port());
+    QVERIFY(registerHook(client, "/app/other", hookBody("other", m_receiver.url("/ok/other"))));
+    client.put("/app/other", applicationBody("other"));
+    client.put("/app/shop", applicationBody("shop"));
     QVERIFY(m_receiver.waitFor(2));
     QTRY_VERIFY(hasStoredDelivery(node, "/app/other/web-hooks/other"));
     node.kill();
@@ -581,7 +588,7 @@ void TestWebHooks::aHostThatIsNotRefreshedAfterTheStartExpires()
     startOne(node);
     RestClient client(node.port());
     client.put("/srv/shop/web2", hostBody("web2"));
-    client.post("/srv/shop/web-hooks", hookBody("hosts", m_receiver.url()));
+    QVERIFY(registerHook(client, "/srv/shop", hookBody("hosts", m_receiver.url())));
     client.put("/srv/shop/web1", hostBody("web1", R"(, "ttl": 8)"));
     QTRY_VERIFY(hasStoredDelivery(node, "/srv/shop/web-hooks/hosts"));
     node.kill();
