@@ -134,9 +134,14 @@ std::optional<double> historyRows(const NodeProcess &node)
     return metric(node, "nesoi_log_rows", {{"kind", "history"}});
 }
 
+QJsonArray membersOf(const NodeProcess &node)
+{
+    return jsonOf(RestClient(node.port()).get("/cluster"))["members"_L1].toArray();
+}
+
 bool seesSuspectMember(const NodeProcess &node)
 {
-    const QJsonArray members = jsonOf(RestClient(node.port()).get("/cluster"))["members"_L1].toArray();
+    const QJsonArray members = membersOf(node);
     return std::any_of(members.begin(), members.end(),
                        [](const QJsonValue &member) { return member["state"_L1] == "suspect"_L1; });
 }
@@ -181,6 +186,8 @@ public:
     {
         m_file.writer->mergeHistoryBounds(bounds, [](bool) {});
     }
+    /// Makes the node think that it has run until now, so it has missed none of these versions.
+    void noteTime() { m_file.writer->noteTime(); }
 
 private:
     Fixture m_file;
@@ -486,12 +493,19 @@ void TestHistoryGaps::aNewNodeCopiesWhatOnlyOneMemberHas()
     Script(a).add("2 6:4 8:6");
     Script(b).add("4:2 8:6");
     // Otherwise they would copy from each other.
-    for (const NodeProcess *node : {&a, &b})
-        Script(*node).add(HistoryBounds{.isCopied = true});
-    QVERIFY(a.start(patientClusterOptions()) && b.start(patientClusterOptions()));
+    for (const NodeProcess *node : {&a, &b}) {
+        Script script(*node);
+        script.add(HistoryBounds{.isCopied = true});
+        script.noteTime();
+    }
+    QVERIFY(a.start(patientClusterOptions()) && b.start(patientClusterOptions({&a})));
+    // A new node does not wait for a member that it does not know. So the first one that responds must name the other.
+    QTRY_VERIFY(membersOf(a).size() == 2 && membersOf(b).size() == 2);
     NodeProcess added;
     QVERIFY(added.start(patientClusterOptions({&a, &b})));
     QTRY_VERIFY(hasCopied(added));
+    QCOMPARE(historyRows(a), 2);
+    QCOMPARE(historyRows(b), 1);
     a.kill();
     b.kill();
     QCOMPARE(QJsonDocument::fromJson(RestClient(added.port()).get("/srv/s/h/history").body).array().size(), 4);
@@ -523,6 +537,8 @@ void TestHistoryGaps::anInterruptedCopyIsResumed()
     added.kill();
     QVERIFY(added.start(patientClusterOptions({&old})));
     QTRY_VERIFY(hasCopied(added));
+    // If the copy had ended before the kill, the node may not have compared since its restart.
+    QTRY_COMPARE(RestClient(added.port()).get("/readyz").status, 200);
     old.kill();
     QCOMPARE(historyRows(added), 30);
     QVERIFY(resourcesIn(getStreamed(added, stateTarget(past.time))) == past.resources);

@@ -191,6 +191,7 @@ void TestImportExport::anImportWithAnErrorChangesNothing()
 void TestImportExport::anEarlierStateCanBeImported()
 {
     RestClient client(m_node->port());
+    QTRY_COMPARE(client.get("/readyz").status, 200); // Until then it refuses earlier states.
     const QByteArray before = client.get("/export").body;
     const QJsonObject last = jsonOf(client.get("/srv/shop/web1"));
     const QByteArray at = last["updated_at"_L1].toString().toLatin1().replace(' ', 'T');

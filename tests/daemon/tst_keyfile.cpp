@@ -280,6 +280,7 @@ void TestKeyFile::aMemberWithARemovedKeyIsShutOut()
     QVERIFY2(a.start(clusterOptions({}, withKey(m_file))), a.log());
     QVERIFY2(b.start(clusterOptions({&a}, withKey(oldFile))), b.log());
     QTRY_COMPARE_WITH_TIMEOUT(countOfMembers(a, oldToken), 2, patienceMs);
+    QTRY_COMPARE(RestClient(b.port()).get("/readyz").status, 200); // Later it cannot copy the data.
 
     write(m_file, ClusterKeys::newLine());
     a.signal(SIGHUP);

@@ -95,6 +95,9 @@ void TestProxies::initTestCase()
     QVERIFY(m_nodes[0].start());
     QVERIFY(m_nodes[1].start(clusterOptions({&m_nodes[0]})));
     QVERIFY(m_nodes[2].start(clusterOptions({&m_nodes[0]})));
+    // Otherwise HAProxy would leave a node out at first, and later move clients to it in the middle of a test.
+    for (const NodeProcess &node : m_nodes)
+        QTRY_COMPARE(RestClient(node.port()).get("/readyz").status, 200);
     // On loopback and without TLS.
     start(m_nginx, u"nginx"_s, {u"-e"_s, u"stderr"_s, u"-p"_s, m_nginx.folder.path(), u"-c"_s},
           withFrameOfNginx(documentedConfiguration("nginx")),

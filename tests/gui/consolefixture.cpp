@@ -38,7 +38,10 @@ bool ConsoleFixture::startNodes(int count)
         if (!m_nodes.back()->start(options))
             return false;
     }
-    return true;
+    // A member is alive before it has the data. It would never get it if a test killed the first node then.
+    return std::ranges::all_of(m_nodes, [](const auto &node) {
+        return waitFor([&node] { return RestClient(node->port()).get("/readyz").status == 200; });
+    });
 }
 
 NodeAddress ConsoleFixture::nodeAddress(int index)

@@ -204,6 +204,7 @@ void ClusterClientTest::failsOverIfTheEntryNodeIsKilled()
     client.connectTo({addressOf(a)});
     QVERIFY(waitForMembers(client, 2));
     QVERIFY(waitFor([&] { return client.followsEvents(); }));
+    QTRY_COMPARE(RestClient(b.port()).get("/readyz").status, 200); // Without the data, it would send no events.
 
     const QSignalSpy states(&client, &ClusterClient::stateChanged);
     const QSignalSpy reloadNeeded(&client, &ClusterClient::reloadNeeded);
@@ -237,7 +238,7 @@ void ClusterClientTest::doesNotFailOverToAnotherCluster()
     NodeProcess otherCluster;
     QVERIFY(a.start() && otherCluster.start({u"--cluster"_s, u"other"_s}));
     const RejectingProxy proxy(otherCluster.port(), {});
-    otherCluster.signal(SIGSTOP); // Otherwise it could respond first.
+    otherCluster.suspend(); // Otherwise it could respond first.
     ClusterClient client;
     client.connectTo({addressOf(a), {u"127.0.0.1"_s, proxy.port()}});
     QVERIFY(waitForPhase(client, Phase::Online));
