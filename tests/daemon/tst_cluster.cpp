@@ -152,7 +152,8 @@ void TestCluster::aDeleteReachesEveryNode()
     NodeProcess c;
     QVERIFY(a.start(clusterOptions()) && b.start(clusterOptions({&a})) && c.start(clusterOptions({&a})));
     QVERIFY(!putApplication(a, "shop").isNull());
-    QTRY_VERIFY(!application(c, "shop").isNull());
+    for (const NodeProcess *reader : {&b, &c})
+        QTRY_VERIFY(!application(*reader, "shop").isNull());
     QCOMPARE(RestClient(c.port()).remove("/app/shop").status, 204);
     for (const NodeProcess *reader : {&a, &b, &c})
         QTRY_VERIFY(application(*reader, "shop").isNull());
@@ -412,6 +413,7 @@ void TestCluster::aRestoredBackupLosesAndOverwritesNothing()
     const QByteArray changed = putApplication(a, "old", "2");
     const QByteArray forgotten = putApplication(a, "forgotten");
     QTRY_COMPARE(application(b, "forgotten"), forgotten);
+    QTRY_COMPARE(application(b, "old"), changed); // It is not pushed if it was written before the nodes met again.
     a.kill();
     QVERIFY(replaceDataFile(backup, a.dataFile()));
 

@@ -196,6 +196,8 @@ private Q_SLOTS:
         for (int i = 0; i < 100; ++i)
             clients.push_back(begin(node, "PUT", "/app/shop", body));
         QCOMPARE(RestClient(node.port()).get("/livez").status, 200);
+        // That response does not show that the workers have read the other requests.
+        QTRY_VERIFY(std::ranges::any_of(clients, [](RawClient &client) { return client.hasInput(); }));
         node.signal(SIGTERM); // Ends the wait of the others.
         QVERIFY(std::ranges::any_of(clients,
                                     [](RawClient &client) { return problemType(responseOf(client)) == "overloaded"; }));

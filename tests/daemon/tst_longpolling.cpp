@@ -322,12 +322,13 @@ void TestLongPolling::aDeliveryChangesTheHook()
 
 void TestLongPolling::aChangeOnAnotherNodeIsNews()
 {
+    NodeProcess node; // Not m_node: if it missed that the other one has left, it would expire no hosts in later tests.
     NodeProcess other;
-    QVERIFY(other.start(clusterOptions({m_node.get()})));
+    QVERIFY(node.start(clusterOptions()) && other.start(clusterOptions({&node})));
     RestClient writer(other.port());
     writer.put("/app/a", applicationBody("a"));
-    QTRY_VERIFY(!tagAt(*m_node, "/app/a").isEmpty());
-    const auto waiting = begin(*m_node, "/app/a", tagAt(other, "/app/a"));
+    QTRY_VERIFY(!tagAt(node, "/app/a").isEmpty());
+    const auto waiting = begin(node, "/app/a", tagAt(other, "/app/a"));
     const RawResponse written = writer.put("/app/a", applicationBody("a", "1"));
     const auto answer = waiting->readResponse();
     QVERIFY(answer);
