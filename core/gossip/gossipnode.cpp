@@ -135,7 +135,11 @@ void GossipNode::leave(MonotonicMs now)
     d->changeDetails();
     DatagramPacker packer({.header = d->header(MessageKind::Push)}, d->cluster, d->settings.mtu, 1);
     packer.add(d->own);
-    d->send(d->randomPeers(maxGoodByes), packer);
+    std::vector<NodeId> told = d->randomPeers(maxGoodByes);
+    // A member may only seem dead. If it is not told, it counts this node for its majority.
+    told.insert(told.end(), d->members.lost().begin(), d->members.lost().end());
+    told.resize(std::min(told.size(), maxGoodByes));
+    d->send(told, packer);
     d->hasLeft = true;
 }
 

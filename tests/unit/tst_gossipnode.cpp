@@ -280,6 +280,7 @@ private Q_SLOTS:
     void anOwnPauseIsNoDeathOfOthers();
     void aRestartedNodeIsAliveAtOnce();
     void aNodeThatLeavesHasLeftForAll();
+    void aNodeThatLeavesTellsThoseThatSeemDead();
     void theForgottenStayForgotten();
     void oneLeaderIsElectedAndStaysWhenOthersJoin();
     void theHighestPriorityLeads();
@@ -495,6 +496,20 @@ void TestGossipNode::aNodeThatLeavesHasLeftForAll()
     QVERIFY(cluster.allSee(1, MemberState::Left));
     cluster.start(1);
     QVERIFY(cluster.runUntil(2000, [&] { return cluster.isWhole(); }));
+}
+
+void TestGossipNode::aNodeThatLeavesTellsThoseThatSeemDead()
+{
+    Cluster cluster(2);
+    cluster.startAll();
+    cluster.run(10'000);
+    cluster.isCut = [](size_t from, size_t) { return from == 0; };
+    QVERIFY(cluster.runUntil(60'000, [&] { return !cluster.gossip(1).hasPeers(); }));
+    cluster.gossip(1).leave(cluster.now);
+    cluster.run(2 * tickMs);
+    cluster.kill(1);
+    QVERIFY(cluster.allSee(1, MemberState::Left));
+    QVERIFY(!cluster.gossip(0).isCutOff());
 }
 
 void TestGossipNode::theForgottenStayForgotten()
