@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <tuple>
 #include <vector>
 
 namespace nesoi
@@ -116,7 +117,7 @@ public:
         if (place == end()) {
             append(record);
         } else if (KeyOf(**place) == KeyOf(*record)) {
-            m_chunks[place.m_chunk][place.m_at] = record;
+            own(m_chunks[place.m_chunk])[place.m_at] = record;
         } else {
             insertBefore(place, record);
         }
@@ -127,7 +128,7 @@ public:
         const Iterator place = lowerBound(key);
         if (place == end() || KeyOf(**place) != key)
             return;
-        Chunk &chunk = m_chunks[place.m_chunk];
+        Chunk &chunk = own(m_chunks[place.m_chunk]);
         chunk.removeAt(place.m_at);
         if (chunk.empty())
             m_chunks.erase(std::next(m_chunks.begin(), static_cast<ptrdiff_t>(place.m_chunk)));
@@ -135,17 +136,26 @@ public:
     }
 
 private:
+    /// Prepares a chunk for a change. QList reads its reference count without ordering, so a change could overtake the
+    /// reads of a thread that has just released its queue. Releasing a copy orders them.
+    static Chunk &own(Chunk &chunk)
+    {
+        chunk.detach();
+        std::ignore = Chunk(chunk);
+        return chunk;
+    }
+
     void append(const RecordPointer &record)
     {
         if (m_chunks.empty() || m_chunks.back().size() == chunkSize)
             m_chunks.emplace_back();
-        m_chunks.back().push_back(record);
+        own(m_chunks.back()).push_back(record);
         ++m_size;
     }
 
     void insertBefore(Iterator place, const RecordPointer &record)
     {
-        Chunk *chunk = &m_chunks[place.m_chunk];
+        Chunk *chunk = &own(m_chunks[place.m_chunk]);
         if (chunk->size() == chunkSize) {
             const auto middle = std::next(chunk->begin(), chunkSize / 2);
             Chunk upper(std::make_move_iterator(middle), std::make_move_iterator(chunk->end()));
