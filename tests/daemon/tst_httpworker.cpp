@@ -474,10 +474,10 @@ void TestHttpWorker::aClosedSocketIsForgottenWhileAChildProcessHasACopy()
 {
     Stage stage;
     std::optional<RawClient> client = stage.connect();
-    QCOMPARE(bodyOf(client->request("GET", "/first")), "/first");
-    QVERIFY(isWatched(stage.newestSocket));
     const int copy = dup(stage.newestSocket);
     const auto closeCopy = qScopeGuard([copy] { close(copy); });
+    QCOMPARE(bodyOf(client->request("GET", "/first")), "/first");
+    QVERIFY(isWatched(stage.newestSocket));
     client.reset();
     QTRY_COMPARE(stage.budget.connections.load(), 0);
     QVERIFY(!isWatched(stage.newestSocket));
