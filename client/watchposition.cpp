@@ -23,6 +23,7 @@ namespace
 
 constexpr std::size_t versionSize = 33; ///< "TIME-AUTHOR", each with 16 hexadecimal digits
 constexpr std::size_t maxRemovedMembers = 1000;
+constexpr std::time_t secondsPerDay = 86'400;
 constexpr const char *singleName = "-";
 
 bool isVersion(std::string_view text)
@@ -39,6 +40,17 @@ std::string versionOfTag(const std::string &etag)
     return isVersion(version) ? version : std::string();
 }
 
+/// Returns the least version of this time.
+std::string versionAt(std::time_t seconds, std::uint64_t microseconds)
+{
+    const std::uint64_t milliseconds
+        = static_cast<std::uint64_t>(std::max<std::time_t>(seconds, 0)) * 1000 + microseconds / 1000;
+    const std::uint64_t ticks = (milliseconds << 16U) + (microseconds % 1000 << 16U) / 1000; // As in HybridTime
+    std::array<char, versionSize + 1> text{};
+    std::snprintf(text.data(), text.size(), "%016" PRIx64 "-0000000000000000", ticks);
+    return text.data();
+}
+
 /// Returns the least version that has this `updated_at`, or an empty string if the text is no time.
 std::string versionOfTime(const std::string &updatedAt)
 {
@@ -48,12 +60,12 @@ std::string versionOfTime(const std::string &updatedAt)
     const std::time_t seconds = timegm(&time);
     if (fraction.size() != 6 || fraction.find_first_not_of("0123456789") != std::string::npos || seconds < 0)
         return {};
-    const std::uint64_t microseconds = std::stoul(fraction);
-    const std::uint64_t milliseconds = static_cast<std::uint64_t>(seconds) * 1000 + microseconds / 1000;
-    const std::uint64_t ticks = (milliseconds << 16U) + (microseconds % 1000 << 16U) / 1000; // As in HybridTime
-    std::array<char, versionSize + 1> text{};
-    std::snprintf(text.data(), text.size(), "%016" PRIx64 "-0000000000000000", ticks);
-    return text.data();
+    return versionAt(seconds, std::stoul(fraction));
+}
+
+std::string versionOfYesterday()
+{
+    return versionAt(std::time(nullptr) - secondsPerDay, 0);
 }
 
 MemberVersions::const_iterator newestMember(const MemberVersions &members)
@@ -122,7 +134,9 @@ bool WatchPosition::isOlder(const MemberVersions &members, bool hasSeenNewest) c
         return true;
     if (const auto newest = members.find(m_name); newest != members.end())
         return newest->second < m_version;
-    return !hasSeenNewest && !(m_isSingle && m_removed.contains(m_name));
+    // A node that lacks the newest member of a collection may never have had it, and lack other changes, too. But its
+    // proof, the tombstone, may be gone after a day.
+    return !hasSeenNewest && !(m_removed.contains(m_name) && (m_isSingle || m_version < versionOfYesterday()));
 }
 
 std::string WatchPosition::seenPath() const

@@ -13,6 +13,7 @@ import subprocess
 import threading
 from pathlib import Path
 
+from clocks import clock_ahead
 from patience import eventually
 from processes import LIMIT, Client, ClientTest, Node, free_port
 
@@ -207,6 +208,23 @@ class Versions(ChoiceTest):
         for watch in watches:
             watch.await_output("It is not used while")
             self.assertEqual(watch.output().count("v2"), 1)
+
+    def test_a_deletion_needs_no_proof_after_its_tombstone_may_be_gone(self):
+        self.fresh.put("/app/other", {"config": "newest"})
+        watches = [self.start_client(None, *naming(self.fresh, self.stale), "watch", "/app", environment=environment)
+                   for environment in (None, clock_ahead(2 * 86_400))]
+        for watch in watches:
+            watch.await_output("newest")
+        self.fresh.request("DELETE", "/app/other")
+        for watch in watches:
+            eventually("the deletion has arrived", lambda: watch.output().count("v2") == 2, LIMIT)
+        self.stale.request("DELETE", SHOP)  # It has no tombstone of the newest member.
+        self.fresh.kill()
+        today, later = watches
+        today.await_output("It is not used while")
+        later.await_output("{}")
+        self.assertNotIn("{}", today.output())
+        later.stop()  # libfaketime removes its files.
 
     def test_a_later_version_is_found_if_a_node_does_not_say_that_it_is_behind(self):
         self.watch(SHOP, self.stale, self.fresh).await_output("v2")

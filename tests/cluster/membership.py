@@ -5,9 +5,8 @@
 
 import json
 import time
-import unittest
-from pathlib import Path
 
+from clocks import clock_ahead
 from cluster import Cluster
 from node import Node
 from patience import eventually
@@ -117,7 +116,7 @@ class Membership(Scenario):
             self.assertEqual(node.get("/app/old"), changed)
 
     def test_a_clock_an_hour_ahead_overrules_nobody(self):
-        environment = _clock_ahead(HOUR)
+        environment = clock_ahead(HOUR)
         with self.cluster(2) as cluster:
             right, other = cluster.nodes
             fast = cluster.add()
@@ -153,11 +152,3 @@ def _holds(node: Node, count: int) -> bool:
         return node.metric('nesoi_store_resources{kind="application"}') == count
     except OSError:
         return False  # Not up yet.
-
-
-def _clock_ahead(seconds: int) -> dict[str, str]:
-    """The environment of a process whose wall clock is ahead. Its monotonic clock is not changed."""
-    libraries = list(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))
-    if not libraries:
-        raise unittest.SkipTest("There is no libfaketime; install the package faketime.")
-    return {"LD_PRELOAD": str(libraries[0]), "FAKETIME": f"+{seconds}s", "FAKETIME_DONT_FAKE_MONOTONIC": "1"}

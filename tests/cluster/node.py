@@ -103,7 +103,7 @@ class Node:
         if self.process is not None:
             self.process.kill()
             self.process.wait()
-            for left in Path("/dev/shm").glob(f"*faketime_*_{self.process.pid}"):  # libfaketime's, see membership.py
+            for left in Path("/dev/shm").glob(f"*faketime_*_{self.process.pid}"):  # libfaketime's, see clocks.py
                 left.unlink()
 
     def freeze(self) -> None:
