@@ -456,7 +456,7 @@ void Node::stop()
         d->backups->stop();
     const auto view = d->gossip->view();
     const bool isAlone = std::ranges::none_of(view->members, [&view](const Member &member) {
-        return member.id != view->self && member.state == MemberState::Alive;
+        return member.id != view->self && (member.state == MemberState::Alive || member.state == MemberState::Suspect);
     });
     if (isAlone)
         return close();

@@ -111,6 +111,7 @@ private Q_SLOTS:
 
     void aNodeThatLeavesHasLeft();
     void whatWasAcknowledgedBeforeANodeStoppedIsOnTheOthers();
+    void aNodeThatStopsWaitsForASuspectMember();
     void aNodeThatWasKilledIsDead();
     void anotherClusterIsIgnored();
     void aSeedMayBeAHostName();
@@ -311,6 +312,23 @@ void TestCluster::aNodeThatLeavesHasLeft()
     QTRY_COMPARE(stateOf(a, id), u"alive"_s);
     QCOMPARE(b.terminate(), 0);
     QTRY_COMPARE(stateOf(a, id), u"left"_s);
+}
+
+void TestCluster::aNodeThatStopsWaitsForASuspectMember()
+{
+    const QStringList slow{u"--gossip-interval"_s, u"2500"_s}; // A suspicion lasts two intervals.
+    NodeProcess a;
+    NodeProcess b;
+    QVERIFY(a.start(clusterOptions({}, slow)) && b.start(clusterOptions({&a}, slow)));
+    const QString id = idOf(a);
+    QTRY_COMPARE(RestClient(b.port()).get("/readyz").status, 200);
+    a.suspend();
+    QTRY_COMPARE(stateOf(b, id), u"suspect"_s);
+    b.signal(SIGTERM);
+    QTRY_VERIFY(b.log().contains("Stopping: "));
+    a.signal(SIGCONT);
+    QCOMPARE(b.waitForExit(), 0);
+    QVERIFY2(b.log().contains("waiting until another member has the last writes"), b.log());
 }
 
 void TestCluster::aNodeThatWasKilledIsDead()
