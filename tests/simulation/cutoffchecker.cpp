@@ -97,6 +97,11 @@ void CutOffChecker::ticked(const SimulatedNode &node)
         m_writeChecker.violated(node.name() + " is not cut off, and waits for a majority for too long");
     if (majority < state.majority || (state.cutAt && !mustHold(node, state)))
         state.missed = state.latest = {}; // Perhaps no member has come back, or the time is over.
+    // A node that comes and goes again may be the one with which this node has a majority and compares.
+    for (State::Others *others : {&state.latest, &state.missed}) {
+        if (!others->hosts.empty() && others->lives != livesOf(m_running()))
+            others->hosts.clear();
+    }
     if (!state.isCutOff && !horizon.isHeld)
         state.cutAt.reset();
 }
