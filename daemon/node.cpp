@@ -455,9 +455,8 @@ void Node::stop()
     if (d->backups)
         d->backups->stop();
     const auto view = d->gossip->view();
-    const bool isAlone = std::ranges::none_of(view->members, [&view](const Member &member) {
-        return member.id != view->self && (member.state == MemberState::Alive || member.state == MemberState::Suspect);
-    });
+    const bool isAlone = std::ranges::none_of(
+        view->members, [&view](const Member &member) { return member.id != view->self && member.isLive(); });
     if (isAlone)
         return close();
     qCInfo(lcNode, "Stopping: waiting until another member has the last writes.");

@@ -40,6 +40,8 @@ struct Member {
     MonotonicMs holdsUntil = -1; ///< It has everything that this node had at this time; -1: not known.
     qsizetype partsToCompare = 0; ///< Differing parts that this node has yet to fetch from it; at least 1 meanwhile.
     quint64 startedAtMs = 0; ///< Its wall clock at the start of its process; 0: not known.
+
+    [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }
 };
 
 } // namespace nesoi

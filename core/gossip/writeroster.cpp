@@ -26,15 +26,14 @@ WriteRoster WriteRoster::of(const Cluster &cluster)
     bool hasCandidate = false;
     for (const Member &member : cluster.members) {
         const WritePeer peer{member.id, member.startedAtMs, member.address};
-        const bool isLive = member.state == MemberState::Alive || member.state == MemberState::Suspect;
-        hasCandidate = hasCandidate || (isLive && member.priority > minPriority);
+        hasCandidate = hasCandidate || (member.isLive() && member.priority > minPriority);
         if (member.id == cluster.self) {
             roster.self = peer;
-        } else if (isLive && member.level > 0 && member.address.port != 0) {
+        } else if (member.isLive() && member.level > 0 && member.address.port != 0) {
             (member.state == MemberState::Alive ? roster.peers : suspects).push_back(peer);
             if (member.id == cluster.leader)
                 roster.leader = peer;
-        } else if (isLive && member.startedAtMs != 0) {
+        } else if (member.isLive() && member.startedAtMs != 0) {
             ++roster.oldMembers;
             if (member.id == cluster.leader)
                 roster.decidesHere = DecidedBy::Node;

@@ -172,9 +172,7 @@ void ClusterLogger::noteMajority(const ClusterView &view)
 {
     const bool isCutOff = view.isCutOff && (view.isReady || m_isCutOff); // Each node is cut off when it starts.
     if (isCutOff && !m_isCutOff) {
-        const auto live = std::ranges::count_if(view.members, [](const Member &member) {
-            return member.state == MemberState::Alive || member.state == MemberState::Suspect;
-        });
+        const auto live = std::ranges::count_if(view.members, &Member::isLive);
         qCWarning(lcGossip,
                   "This node is cut off: it sees %d of the %d members that make a majority.%s Check the network and "
                   "the other nodes. Remove members that will not return with DELETE /cluster/members/ID.",
