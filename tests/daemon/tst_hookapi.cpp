@@ -148,8 +148,8 @@ RawResponse TestHookApi::tell(const QByteArray &application, const QByteArray &e
 {
     const QByteArray hook = "/app/" + application + "/web-hooks/h";
     m_client->put(hook, hookBody("h", endpoint));
-    m_client->get(
-        hook); // The thread of web-hooks responds. If it saw the hook after the change, it could notify twice.
+    // The thread of web-hooks responds. If it saw the hook after the change, it could notify twice.
+    m_client->get(hook);
     change(application);
     RawResponse shown;
     const auto isNotified = [&] {
