@@ -24,6 +24,7 @@ struct Document {
     QByteArray text;
     qsizetype updatedAtOffset = -1; ///< Position of the placeholder in text; −1 for a hook, which has no updated_at.
     QByteArray newSecret{}; ///< Of a Token: its secret if this creates it. The text contains only the hash.
+    quint64 ticks = 0; ///< If not 0, the time of its record, unless the replaced one is as late. See Rollout.
 
     /// Sets updated_at to a time of exactly 26 bytes ("YYYY-MM-DD HH:MM:SS.ffffff").
     void stamp(QByteArrayView updatedAt);

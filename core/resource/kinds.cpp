@@ -6,6 +6,7 @@
 #include "resource/application.h"
 #include "resource/document.h"
 #include "resource/hookregistration.h"
+#include "resource/schemadocument.h"
 #include "resource/token.h"
 
 namespace nesoi
@@ -20,6 +21,12 @@ constexpr std::array<QByteArrayView, 1> addedToAll{"updated_at"};
 constexpr std::array<QByteArrayView, 3> addedToTokens{"revoked", "token", "updated_at"};
 constexpr std::array<QByteArrayView, 6> addedToHooks{"failing",     "failures", "last_delivery",
                                                      "last_status", "next_try", "updated_at"};
+
+Result<Document, Problem> refuseRolloutDocument(const ResourcePath &path, QByteArrayView, const DocumentLimits &,
+                                                const DocumentContext &)
+{
+    return Problem{400, "not-a-document", "Only nodes write " + path.text() + ": start a rollout with POST."};
+}
 
 } // namespace
 
@@ -50,6 +57,14 @@ constexpr std::array<KindTraits, kindCount> resourceKinds{{
      .hasIssuedSecret = true,
      .needsClusterKey = true,
      .keepsTombstone = true},
+    {.kind = Kind::Schema, .part = "schema", .level = 1, .parse = parseSchemaDocument, .keyOrder = KeyOrder::Kept},
+    {.kind = Kind::Rollout,
+     .part = "rollout",
+     .level = 1,
+     .parse = refuseRolloutDocument,
+     .keyOrder = KeyOrder::Kept,
+     .isListed = false,
+     .isBulkEditable = false},
     {.kind = Kind::Revocation, .isKnown = false, .needsClusterKey = true, .keepsTombstone = true},
     {.kind = Kind::Unknown, .isKnown = false, .level = 1},
     {.kind = Kind::UnknownBelowTokens, .isKnown = false, .level = 1, .needsClusterKey = true, .keepsTombstone = true},

@@ -34,11 +34,13 @@ enum class ResourceKind : quint8 {
     AllHooks,
     Tokens,
     Token,
+    Schema,
+    Rollout,
     Revocation, ///< Of the secret of a token (store/revocation.h). Clients never see it.
     Unknown, ///< A record of a later version. Nodes store it and pass it on, but clients never see it.
     UnknownBelowTokens ///< The same; like a token, it needs a cluster key, and its tombstone stays for ever.
 };
-inline constexpr size_t kindCount = 13;
+inline constexpr size_t kindCount = 15;
 
 /// All that depends on the kind of a resource or a collection: one row of the table in kinds.cpp.
 struct KindTraits {
@@ -48,6 +50,7 @@ struct KindTraits {
     ResourceKind kind;
     QByteArrayView root{}; ///< Its path if it is at the top, such as "/app".
     std::optional<ResourceKind> member{}; ///< What a name below it stands for.
+    QByteArrayView part{}; ///< Its last segment if each application can have one, such as "schema".
     bool hasHooks = false; ///< "web-hooks" below it stands for its Hooks.
 
     // Only for records:
@@ -57,6 +60,7 @@ struct KindTraits {
     QByteArray (*show)(QByteArrayView stored, const QByteArray &newSecret) = nullptr; ///< Null: shown as stored.
     KeyOrder keyOrder = KeyOrder::Sorted;
     std::span<const QByteArrayView> addedMembers{}; ///< Members that nodes add to responses, and ignore in requests.
+    bool isListed = true; ///< False: only a request that names its path sees it or its changes.
     bool isExported = false; ///< Export files contain it, and imports accept it.
     bool isBulkEditable = true; ///< The console may replace text in many at once.
     bool hasIssuedSecret = false; ///< A node makes a secret when it creates one, shows it once, and keeps it.

@@ -13,6 +13,8 @@ std::vector<QByteArray> filterPathsOf(const ResourcePath &record)
     if (!record.isKnown())
         return {};
     const QByteArray &text = record.text();
+    if (!record.traits().isListed)
+        return {text};
     std::vector<QByteArray> paths;
     for (const ResourcePath &place : record.shownAt())
         paths.push_back(place.text());

@@ -13,6 +13,8 @@ QByteArray Problem::toJson() const
     QByteArray json;
     json.reserve(128 + detail.size() + pointer.size() + type.size());
     json.append("{\n  \"detail\": ").append(jsonString(detail));
+    if (!errors.isEmpty())
+        json.append(",\n  \"errors\": ").append(errors);
     if (!pointer.isNull())
         json.append(",\n  \"pointer\": ").append(jsonString(pointer));
     json.append(",\n  \"status\": ").append(QByteArray::number(status));
@@ -65,6 +67,8 @@ QByteArrayView reasonPhrase(int status)
         return "Expectation Failed";
     case 421:
         return "Misdirected Request";
+    case 422:
+        return "Unprocessable Content";
     case 431:
         return "Request Header Fields Too Large";
     case 500:

@@ -15,6 +15,7 @@ struct Problem {
     QByteArray detail; ///< One sentence, UTF-8, that says what to do.
     QByteArray pointer{}; ///< Place of the error in the request's body (RFC 6901); null: none.
                           ///< An empty but not null pointer ("") names the whole body.
+    QByteArray errors{}; ///< The member `errors`: a JSON array, indented as a member. Empty: none.
 
     /// Returns the body of the response: application/problem+json with two spaces and sorted keys.
     [[nodiscard]] QByteArray toJson() const;

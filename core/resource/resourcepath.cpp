@@ -64,6 +64,16 @@ QByteArrayView takeSegment(QByteArrayView &path)
     return segment;
 }
 
+std::optional<ResourceKind> kindBelow(const KindTraits &above, QByteArrayView name)
+{
+    if (above.hasHooks && name == hooksSegment)
+        return ResourceKind::Hooks;
+    if (above.kind != ResourceKind::Application)
+        return above.member;
+    const auto part = std::ranges::find(resourceKinds, name, &KindTraits::part);
+    return part == resourceKinds.end() ? std::nullopt : std::optional(part->kind);
+}
+
 /// Follows a path through the table of kinds.
 Result<ResourceKind, Problem> kindAt(QByteArrayView path)
 {
@@ -77,8 +87,7 @@ Result<ResourceKind, Problem> kindAt(QByteArrayView path)
     bool hasGoodNames = true;
     while (!path.isEmpty()) {
         const QByteArrayView name = takeSegment(path).sliced(1);
-        const KindTraits &above = traitsOf(kind);
-        const auto below = above.hasHooks && name == hooksSegment ? ResourceKind::Hooks : above.member;
+        const auto below = kindBelow(traitsOf(kind), name);
         if (!below || name.isEmpty())
             return notFound("Nothing is here; the paths are /app/NAME, /srv/NAME, /srv/NAME/HOST, and below an "
                             "application or a service web-hooks and web-hooks/HOOK; /web-hooks has them all; "
@@ -206,6 +215,8 @@ std::vector<ResourcePath> ResourcePath::shownAt() const
 {
     if (!isKnown())
         return {};
+    if (isPart())
+        return {*this};
     std::vector<ResourcePath> places{*this, collection()};
     if (m_kind == Kind::Host)
         places.push_back(services());
@@ -216,12 +227,18 @@ std::vector<ResourcePath> ResourcePath::shownAt() const
 
 ResourcePath ResourcePath::subject() const
 {
-    return m_kind == Kind::Host || m_kind == Kind::Hooks || m_kind == Kind::Hook ? collection().subject() : *this;
+    const bool isBelow = m_kind == Kind::Host || m_kind == Kind::Hooks || m_kind == Kind::Hook || isPart();
+    return isBelow ? collection().subject() : *this;
 }
 
 ResourcePath ResourcePath::hooks() const
 {
     return {Kind::Hooks, joined(subject().text(), hooksSegment)};
+}
+
+ResourcePath ResourcePath::part(Kind kind) const
+{
+    return {kind, joined(subject().text(), traitsOf(kind).part)};
 }
 
 std::strong_ordering ResourcePath::operator<=>(const ResourcePath &other) const

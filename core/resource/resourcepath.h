@@ -24,6 +24,8 @@ namespace nesoi
 ///
 ///     /app                      Applications (collection)
 ///     /app/NAME                 Application
+///     /app/NAME/schema          Schema
+///     /app/NAME/rollout         Rollout
 ///     /app/NAME/web-hooks       Hooks (collection)
 ///     /app/NAME/web-hooks/HOOK  Hook
 ///     /srv                      Services (collection of collections)
@@ -89,18 +91,21 @@ public:
     [[nodiscard]] QByteArrayView name() const { return QByteArrayView(m_text).sliced(m_nameAt); }
 
     /// Returns the collection that contains this path: /app, /srv, /srv/NAME, …/web-hooks or /tokens. Returns the path
-    /// itself for /app, /srv, /web-hooks, /tokens and unknown paths, and the subject for Hooks.
+    /// itself for /app, /srv, /web-hooks, /tokens and unknown paths, and the subject for Hooks and a part().
     [[nodiscard]] ResourcePath collection() const;
 
     /// Returns the paths at which this record is visible: its own, and those of the collections whose text contains it.
     [[nodiscard]] std::vector<ResourcePath> shownAt() const;
 
     /// Returns the subject that web-hooks watch: the Application or Service itself, the Service of a Host, or the
-    /// Application or Service above Hooks and Hook. Returns the path itself for all others, which have no web-hooks.
+    /// Application or Service above Hooks, Hook and a part(). Returns the path itself for all others.
     [[nodiscard]] ResourcePath subject() const;
 
     /// Returns …/web-hooks of subject().
     [[nodiscard]] ResourcePath hooks() const;
+    /// Returns the Schema or the Rollout of subject(), which must be an Application.
+    [[nodiscard]] ResourcePath part(Kind kind) const;
+    [[nodiscard]] bool isPart() const { return !traits().part.isEmpty(); } ///< Schema or Rollout.
 
     bool operator==(const ResourcePath &other) const { return m_text == other.m_text; }
     /// Compares the texts by bytes, with "/" before every other character. So members of a collection stay together,

@@ -231,6 +231,8 @@ WriteOutcome Batch::check(WriteRequest &request) const
             return {.token = request.token, .problem = document.error()};
         request.document = *std::move(document);
     }
+    if (auto problem = request.guard ? request.guard(request.document, *this) : std::nullopt)
+        return {.token = request.token, .problem = std::move(problem)};
     const qint64 growth = growthBy(request, before);
     if (growth > 0 && m_context.store.size().stored + m_growth + growth > m_context.maxStorage)
         return {.token = request.token, .problem = storageFull()};
@@ -272,18 +274,20 @@ Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current)
         return Record::create(document.path, afterCurrent, m_context.author, Record::Kind::ShortLivedTombstone, {}, {},
                               "nesoi", replaces);
 
-    const HybridTime time = std::max(m_context.clock.tick(m_context.now), afterCurrent);
+    const HybridTime time = std::max(
+        document.ticks != 0 ? HybridTime{document.ticks} : m_context.clock.tick(m_context.now), afterCurrent);
     m_context.clock.observe(time, m_context.now);
     if (request.isDeletion())
         return Record::create(document.path, time, m_context.author, tombstoneOf(*current), {}, {}, request.client,
-                              replaces);
+                              replaces, request.fields);
 
     if (document.path.traits().hasIssuedSecret && current && !current->isTombstone())
         keepSecret(document.text, current->body());
     const bool isRefresh = repeatsHost(request, current) && isWithinTtl(*current, time);
     document.stamp(time.toUpdatedAt());
     return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text,
-                          isRefresh ? current->changedAt : time, request.client, isRefresh ? HybridTime() : replaces);
+                          isRefresh ? current->changedAt : time, request.client, isRefresh ? HybridTime() : replaces,
+                          request.fields);
 }
 
 RecordPointer Batch::current(const ResourcePath &path) const

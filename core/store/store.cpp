@@ -279,7 +279,7 @@ std::vector<RecordPointer> Store::tombstones() const
     return {m_tombstones.begin(), m_tombstones.end()};
 }
 
-std::vector<RecordPointer> Store::unknownRecords(ResourceKind kind) const
+std::vector<RecordPointer> Store::liveRecords(ResourceKind kind) const
 {
     std::vector<RecordPointer> records;
     const std::shared_lock lock(m_mutex);
@@ -409,6 +409,8 @@ void Store::count(const Record &live, qsizetype by)
         : live.pathKind() == Kind::Token                   ? m_size.tokens
         : live.pathKind() == Kind::Host                    ? m_size.hosts
         : live.pathKind() == Kind::Hook                    ? m_size.hooks
+        : live.pathKind() == Kind::Schema                  ? m_size.schemas
+        : live.pathKind() == Kind::Rollout                 ? m_size.rollouts
                                                            : m_size.unknown;
     kind += by;
     m_size.bytes += by * live.body().size();

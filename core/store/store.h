@@ -141,8 +141,8 @@ public:
     Change apply(const RecordPointer &record);
     /// Returns all tombstones, ordered by the text of their path.
     [[nodiscard]] std::vector<RecordPointer> tombstones() const;
-    /// Returns the live records of a kind that is not KindTraits::isKnown. No collection shows them.
-    [[nodiscard]] std::vector<RecordPointer> unknownRecords(ResourceKind kind) const;
+    /// Returns the live records of a kind. This is for those that no collection shows.
+    [[nodiscard]] std::vector<RecordPointer> liveRecords(ResourceKind kind) const;
     /// Removes records without a trace.
     void drop(std::span<const RecordPointer> records);
 
@@ -172,6 +172,7 @@ public:
     [[nodiscard]] quint64 changesOf(const ResourcePath &subject) const;
     struct Size {
         qsizetype applications = 0, services = 0, hosts = 0, hooks = 0, tokens = 0, tombstones = 0;
+        qsizetype schemas = 0, rollouts = 0;
         qsizetype revocations = 0; ///< They do not count as tombstones.
         qsizetype unknown = 0; ///< Live records of later versions.
         qint64 bytes = 0; ///< Total size of the live bodies.

@@ -16,6 +16,7 @@
 namespace nesoi
 {
 
+class Batch;
 class WriteListener;
 
 /// Who has checked the condition of a write.
@@ -30,7 +31,10 @@ struct WriteRequest {
         Reap, ///< The same, for a dead host. A refresh that another node has accepted meanwhile wins.
     };
     [[nodiscard]] bool isDeletion() const { return operation == Operation::Delete || operation == Operation::Reap; }
-    [[nodiscard]] bool isConditional() const { return precondition.ifMatch || precondition.ifNoneMatch; }
+    [[nodiscard]] bool isConditional() const
+    {
+        return precondition.ifMatch || precondition.ifNoneMatch || buildsOnLatest;
+    }
 
     Operation operation = Operation::Put;
     Document document; ///< For deletions only its path is used.
@@ -38,6 +42,7 @@ struct WriteRequest {
     WriteListener *listener = nullptr; ///< Receives the outcome; must outlive the Writer.
     quint64 token = 0; ///< Chosen by the listener and returned to it.
     QByteArray client{}; ///< Record::client.
+    QByteArray fields{}; ///< Record::fields.
 
     /// How the document was made from the resource that it replaces.
     struct Derivation {
@@ -47,6 +52,9 @@ struct WriteRequest {
     };
     std::shared_ptr<const Derivation> derivation{}; ///< Null if the client has sent the whole document.
 
+    /// Has the last word on the document, on the thread that writes. Null: there is nothing to check.
+    std::function<std::optional<Problem>(const Document &document, const Batch &batch)> guard{};
+    bool buildsOnLatest = false; ///< The leader confirms the base of the derivation, as it does for a condition.
     int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
     bool isHeartbeat = false;
     DecidedBy decidedBy = DecidedBy::None; ///< For the outcome of Batch::decide().

@@ -76,7 +76,7 @@ std::vector<RecordPointer> tokensIn(const Store &store)
 {
     std::vector<RecordPointer> tokens = store.members(ResourcePath::tokens(), {}).records;
     for (const ResourceKind kind : {ResourceKind::Revocation, ResourceKind::UnknownBelowTokens})
-        std::ranges::copy(store.unknownRecords(kind), std::back_inserter(tokens));
+        std::ranges::copy(store.liveRecords(kind), std::back_inserter(tokens));
     std::ranges::copy_if(store.tombstones(), std::back_inserter(tokens),
                          [](const RecordPointer &tombstone) { return tombstone->traits().needsClusterKey; });
     return tokens;

@@ -154,7 +154,7 @@ private Q_SLOTS:
         QCOMPARE(record(text)->path(), *path);
     }
 
-    void unknownRecordsAreInNoCollection()
+    void liveRecordsAreInNoCollection()
     {
         Store store;
         for (const char *path : {"/app/a/schema", "/srv/a/h/x", "/tokens/a/b"})
@@ -164,8 +164,8 @@ private Q_SLOTS:
         QVERIFY(store.services({}).services.empty());
         QCOMPARE(store.size().hooks, 0);
         QCOMPARE(store.size().unknown, 3);
-        QCOMPARE(textOf(store.unknownRecords(ResourceKind::UnknownBelowTokens)), "/tokens/a/b[]");
-        store.drop(store.unknownRecords(ResourceKind::Unknown));
+        QCOMPARE(textOf(store.liveRecords(ResourceKind::UnknownBelowTokens)), "/tokens/a/b[]");
+        store.drop(store.liveRecords(ResourceKind::Unknown));
         QCOMPARE(store.size().unknown, 1);
     }
 
