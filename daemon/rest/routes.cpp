@@ -33,6 +33,7 @@ constexpr auto routeTable = [] {
         {Get, "/srv/{name}/{host}", Access::Resource, getResource},
         {Delete, "/srv/{name}/{host}", Access::Resource, deleteRecord},
         {Delete, "/app/{name}", Access::Resource, deleteRecord},
+        {Get, "/app/{name}/rollout", Access::Resource, getResource},
         {Get, "/app", Access::Resource, getResource},
         {Get, "/srv", Access::Resource, getResource},
         {Get, "/web-hooks", Access::Resource, getResource},
