@@ -18,6 +18,7 @@ add_executable(nesoi
     orderedwatch.cpp
     output.cpp
     proxy.cpp
+    refusal.cpp
     watch.cpp
     watchposition.cpp
 

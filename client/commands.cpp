@@ -8,6 +8,7 @@
 #include "hosts.h"
 #include "membersplitter.h"
 #include "output.h"
+#include "refusal.h"
 #include "upload.h"
 #include "uploadfile.h"
 
@@ -135,7 +136,7 @@ std::optional<std::string> Commands::send(HttpRequest request)
     }
     if (m_printsJson && response.status != 0)
         printBody(response.body);
-    log(problemOf(response) + (response.isFinal ? " Do not use the output; repeat the command." : ""));
+    logRefusal(response, response.isFinal ? "Do not use the output; repeat the command." : "");
     return std::nullopt;
 }
 

@@ -9,6 +9,7 @@
 #include "hosts.h"
 #include "output.h"
 #include "program.h"
+#include "refusal.h"
 
 #include <sys/signalfd.h>
 #include <sys/wait.h>
@@ -155,7 +156,7 @@ int EditCommand::fail(const HttpResponse &response) const
 {
     if (m_options.printsJson)
         printBody(response.body);
-    log(problemOf(response));
+    logRefusal(response);
     if (m_signal != 0)
         return 128 + m_signal;
     return response.status == 0 ? NoNode : Failure;

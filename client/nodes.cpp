@@ -117,6 +117,8 @@ void NodeRequest::prepare(HttpRequest request)
     m_request = std::move(request);
     if (isConfigPath(m_request.url))
         m_request.contentType = "application/octet-stream"; // It names no format.
+    if (m_request.method != "GET" && !m_nodes.reason.empty())
+        m_request.fields.push_back("Nesoi-Reason: " + m_nodes.reason);
     m_nodes.certificates.refresh();
     if (m_nodes.certificates.isOpen())
         m_request.certificates = m_nodes.certificates.text();

@@ -22,6 +22,7 @@ struct Nodes {
     CredentialFile tokenFile; ///< Read for each request, so that a new token needs no restart
     CredentialFile certificates; ///< The trusted authorities. If it is not open, those of the system are trusted.
     std::string copies; ///< The value of --copies: a number or "majority"; empty if the node decides
+    std::string reason; ///< The value of --reason, which each write carries; may be empty
     std::size_t current = 0; ///< Index of the node that gets the next request
     std::string localAddress; ///< The address of this machine when a node responded last
     Clock::time_point nextSearch; ///< Until then, a node that is cut off is used without a search for another one.

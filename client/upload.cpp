@@ -9,6 +9,7 @@
 #include "output.h"
 #include "progress.h"
 #include "proxy.h"
+#include "refusal.h"
 
 #include <unistd.h>
 
@@ -275,7 +276,7 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
             log("Warning: " + response.warning);
         if (upload.printsJson && response.status != 0)
             printBody(response.body);
-        log(problemOf(response) + (needsRepeatHint ? ' ' + std::string(repeatHint) : ""));
+        logRefusal(response, needsRepeatHint ? repeatHint : "");
         if (response.hasUnreadableFile)
             return WrongUsage;
         return response.status == 0 || isUnavailable(response) ? NoNode : Failure;

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "refusal.h"
+#include "commands.h"
+#include "document.h"
+#include "nodes.h"
+#include "output.h"
+
+#include <string>
+
+namespace nesoi
+{
+
+int logRefusal(const HttpResponse &response, std::string_view advice)
+{
+    log(problemOf(response) + (advice.empty() ? "" : " ") + std::string(advice));
+    const ConfigValue problem = parseResponse(response.body);
+    for (const ConfigValue &error : memberOf(problem, "errors").children) {
+        const std::string &pointer = memberOf(error, "pointer").text;
+        const std::string &patch = memberOf(error, "for").text;
+        log("  " + (pointer.empty() ? "the whole text" : pointer.substr(0, 1000))
+            + (patch.empty() ? "" : " (for " + patch.substr(0, 200) + ')') + ": "
+            + memberOf(error, "detail").text.substr(0, 1000));
+    }
+    return response.status == 0 ? NoNode : Failure;
+}
+
+} // namespace nesoi

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "eventloop.h"
+
+#include <string_view>
+
+namespace nesoi
+{
+
+/// Logs why a request has failed, and then each place that violates a schema on a line of its own. Returns the exit
+/// code. advice: a sentence that follows the cause; may be empty.
+int logRefusal(const HttpResponse &response, std::string_view advice = {});
+
+} // namespace nesoi
