@@ -12,6 +12,7 @@
 #include "resource/application.h"
 #include "resource/hookregistration.h"
 #include "rest/copies.h"
+#include "store/recordfields.h"
 
 #include <QRandomGenerator>
 #include <QStringBuilder>
@@ -195,6 +196,16 @@ std::optional<Response> postHook(const ApiCall &call)
     return writeDocument(call, WriteRequest::Operation::Create, checkEndpoint(call.node.hookPolicy, std::move(hook)));
 }
 
+Result<QByteArray, Problem> parseRecordFields(const Request &request)
+{
+    const QByteArray reason = request.field("Nesoi-Reason").value_or(QByteArray());
+    if (isValidReason(reason))
+        return fieldsWithReason(reason);
+    return Problem{400, "bad-reason",
+                   "Nesoi-Reason must be one line of UTF-8 without control characters, and at most "
+                       + QByteArray::number(maxReasonSize) + " bytes long."};
+}
+
 Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
                                            Result<Document, Problem> &&document)
 {
@@ -209,12 +220,16 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
         return conditions.error();
     if (document->path.kind() == Kind::Hook)
         conditions->keepFirstParts();
+    auto fields = parseRecordFields(call.request);
+    if (!fields)
+        return fields.error();
     WriteRequest write{.operation = operation,
                        .document = *std::move(document),
                        .precondition = *std::move(conditions),
                        .listener = &call.worker.writes,
                        .token = call.request.token,
-                       .client = call.client()};
+                       .client = call.client(),
+                       .fields = *std::move(fields)};
     write.isHeartbeat = isHeartbeat(write, call.node.store);
     const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat);
     if (!copies)

@@ -22,7 +22,9 @@ namespace nesoi
 [[nodiscard]] Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath &path,
                                                   QByteArrayView body, const DocumentLimits &limits);
 
-/// Returns the write of a document with the conditions and the copies of the request.
+/// Returns Record::fields() for the writes of a request: its Nesoi-Reason.
+[[nodiscard]] Result<QByteArray, Problem> parseRecordFields(const Request &request);
+/// Returns the write of a document with the conditions, the reason and the copies of the request.
 [[nodiscard]] Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
                                                          Result<Document, Problem> &&document);
 /// Submits a write. Returns nothing if WorkerContext::writes responds. isAlone: Request::isAlone.

@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "store/recordfields.h"
+
+#include "config/encoding.h"
+
+#include <algorithm>
+#include <string_view>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr char reasonTag = 1; ///< The lowest tag, so this field is the first one.
+constexpr qsizetype varintBase = 128;
+static_assert(maxReasonSize < varintBase * varintBase, "The size of a reason takes at most two bytes.");
+
+bool isControlOrLineBreak(char32_t character)
+{
+    return (character < 0x20 && character != '\t') || (character >= 0x7F && character <= 0x9F) || character == 0x2028
+        || character == 0x2029;
+}
+
+} // namespace
+
+bool isValidReason(QByteArrayView text)
+{
+    const std::string_view bytes(text.data(), static_cast<size_t>(text.size()));
+    return text.size() <= maxReasonSize && isUtf8(bytes) && std::ranges::none_of(toUtf32(bytes), isControlOrLineBreak);
+}
+
+QByteArray fieldsWithReason(QByteArrayView reason)
+{
+    if (reason.isEmpty() || !isValidReason(reason))
+        return {};
+    QByteArray fields(1, reasonTag);
+    if (reason.size() >= varintBase)
+        fields.append(static_cast<char>(reason.size() % varintBase + varintBase));
+    fields.append(static_cast<char>(reason.size() >= varintBase ? reason.size() / varintBase : reason.size()));
+    return fields.append(reason);
+}
+
+QByteArray reasonIn(QByteArrayView fields)
+{
+    if (fields.size() < 3 || fields[0] != reasonTag)
+        return {};
+    const qsizetype low = static_cast<quint8>(fields[1]);
+    const bool isLong = low >= varintBase;
+    const qsizetype size = isLong ? low - varintBase + static_cast<quint8>(fields[2]) * varintBase : low;
+    const QByteArrayView rest = fields.sliced(isLong ? 3 : 2);
+    return size <= rest.size() && isValidReason(rest.first(size)) ? rest.first(size).toByteArray() : QByteArray();
+}
+
+} // namespace nesoi

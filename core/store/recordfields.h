@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "store/record.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+namespace nesoi
+{
+
+// The fields of a record that this version knows (docs/wire-format.md).
+
+constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
+
+/// Returns whether a text is one line of UTF-8 within maxReasonSize, without control characters except tabs.
+[[nodiscard]] bool isValidReason(QByteArrayView text);
+
+/// Returns Record::fields() for the reason of a change; empty if the reason is empty or not valid.
+[[nodiscard]] QByteArray fieldsWithReason(QByteArrayView reason);
+
+/// Returns the reason in Record::fields(); empty if there is no valid one. fields: may be any bytes.
+[[nodiscard]] QByteArray reasonIn(QByteArrayView fields);
+
+[[nodiscard]] inline QByteArray reasonOf(const Record &record)
+{
+    return reasonIn(record.fields());
+}
+
+} // namespace nesoi
