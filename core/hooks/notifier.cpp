@@ -148,7 +148,7 @@ void Notifier::committed(const Commit &commit, MonotonicMs now)
             continue;
         if (change.after->pathKind() == Kind::Hook)
             hookChanged(change, now);
-        else if (mayNotify)
+        else if (mayNotify && change.after->traits().part.isEmpty()) // A schema or a rollout changes no application.
             changed(change, std::ranges::find(commit.revived, change.after) != commit.revived.end(), now);
     }
     if (!m_isLeading)

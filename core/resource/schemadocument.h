@@ -8,7 +8,8 @@
 namespace nesoi
 {
 
-/// Reads the text of a schema. Its keywords are not checked here.
+/// Parses the text of a schema: an object, `true` or `false`. Only its white space changes: unlike in other documents,
+/// the top level keeps its order, too. Its keywords are not checked here, because that may take long.
 KindTraits::Parse parseSchemaDocument;
 
 } // namespace nesoi

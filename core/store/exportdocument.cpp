@@ -32,11 +32,17 @@ QByteArray withoutUpdatedAt(const QByteArray &text)
     return text.first(begin - 1) + text.sliced(end); // The last member: no comma before it.
 }
 
+QByteArray exportedText(const Record &record)
+{
+    // All members of a schema are its author's.
+    return record.pathKind() == ResourceKind::Schema ? record.shownBody() : withoutUpdatedAt(record.shownBody());
+}
+
 } // namespace
 
 void ExportDocument::add(const Record &record)
 {
-    resources.insert_or_assign(record.pathText().toByteArray(), withoutUpdatedAt(record.shownBody()));
+    resources.insert_or_assign(record.pathText().toByteArray(), exportedText(record));
 }
 
 QByteArray ExportDocument::print() const
@@ -57,7 +63,7 @@ ExportPrinter::ExportPrinter(const QByteArray &cluster, const QByteArray &export
 
 void ExportPrinter::add(QByteArray &out, const Record &record)
 {
-    add(out, record.pathText(), withoutUpdatedAt(record.shownBody()));
+    add(out, record.pathText(), exportedText(record));
 }
 
 void ExportPrinter::add(QByteArray &out, QByteArrayView path, QByteArrayView text)

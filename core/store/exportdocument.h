@@ -71,8 +71,8 @@ private:
 /// sorted.
 [[nodiscard]] bool anySelects(std::span<const QByteArray> paths, const Record &record);
 
-/// The applications, hosts and web-hooks that a Store has at one moment, in the order of their paths. It needs almost
-/// no memory, and can be read on any thread.
+/// The applications, schemas, hosts and web-hooks that a Store has at one moment, in the order of their paths. It needs
+/// almost no memory, and can be read on any thread.
 class ExportRecords
 {
 public:
@@ -86,7 +86,7 @@ public:
     [[nodiscard]] RecordPointer takeFirst();
 
 private:
-    std::array<RecordQueue, 4> m_queues;
+    std::array<RecordQueue, 5> m_queues;
     std::vector<QByteArray> m_paths;
 };
 

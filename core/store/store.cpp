@@ -185,24 +185,27 @@ std::pair<RecordQueue, QByteArray> Store::allMembers(const ResourcePath &path) c
     return collection ? all(*collection) : all(NamedCollection());
 }
 
-std::array<RecordQueue, 3> Store::snapshot(RecordQueue *tombstones) const
+std::array<RecordQueue, 4> Store::snapshot(RecordQueue *tombstones) const
 {
-    std::array<RecordQueue, 3> queues;
-    auto &[applications, hosts, hooks] = queues;
+    std::array<RecordQueue, 4> queues;
+    auto &[applications, hosts, hooks, schemas] = queues;
     const std::shared_lock lock(m_mutex);
     if (const NamedCollection *collection = collectionOf(ResourcePath::applications()))
         collection->members.appendTo(applications);
     m_allHooks.members.appendTo(hooks);
     if (tombstones)
         m_tombstones.appendTo(*tombstones);
-    std::vector<const NamedCollection *> services;
-    for (const auto &[text, service] : collectionsOf(Kind::Host))
-        services.push_back(&service);
-    // "/srv/a" comes before "/srv/a-b", but its hosts do not.
-    std::ranges::sort(services, {},
-                      [](const NamedCollection *service) { return (*service->members.begin())->pathText(); });
-    for (const NamedCollection *service : services)
-        service->members.appendTo(hosts);
+    const auto appendAll = [this](Kind kind, RecordQueue &queue) {
+        std::vector<const NamedCollection *> all;
+        for (const auto &[text, collection] : collectionsOf(kind))
+            all.push_back(&collection);
+        // "/srv/a" comes before "/srv/a-b", but its hosts do not.
+        std::ranges::sort(all, {}, [](const NamedCollection *one) { return (*one->members.begin())->pathText(); });
+        for (const NamedCollection *collection : all)
+            collection->members.appendTo(queue);
+    };
+    appendAll(Kind::Host, hosts);
+    appendAll(Kind::Schema, schemas);
     return queues;
 }
 

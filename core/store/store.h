@@ -129,9 +129,9 @@ public:
     /// Returns all members of a collection and membersTag(), without a look at each member. For Services,
     /// these are all hosts, ordered by the names of their services, and servicesTag().
     [[nodiscard]] std::pair<RecordQueue, QByteArray> allMembers(const ResourcePath &path) const;
-    /// Returns all applications, all hosts and all web-hooks at one moment. Each queue is ordered by the bytes of the
+    /// Returns all applications, hosts, web-hooks and schemas at one moment. Each queue is ordered by the bytes of the
     /// paths. tombstones: receives those of the same moment, also of unknown kinds.
-    [[nodiscard]] std::array<RecordQueue, 3> snapshot(RecordQueue *tombstones = nullptr) const;
+    [[nodiscard]] std::array<RecordQueue, 4> snapshot(RecordQueue *tombstones = nullptr) const;
 
     /// Returns the services that have hosts.
     [[nodiscard]] Services services(const Selection &selection) const;

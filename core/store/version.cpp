@@ -42,8 +42,8 @@ void markOverwritten(std::span<Version> versions, HybridTime current)
 
 quint64 textHashOf(const ResourcePath &path, QByteArrayView text)
 {
-    const QByteArrayView added
-        = topLevelMember(text, path.kind() == ResourcePath::Kind::Hook ? QByteArrayView("_seen") : "updated_at");
+    const QByteArrayView key = path.kind() == ResourcePath::Kind::Hook ? QByteArrayView("_seen") : "updated_at";
+    const QByteArrayView added = path.kind() == ResourceKind::Schema ? QByteArrayView() : topLevelMember(text, key);
     const qsizetype begin = added.isNull() ? text.size() : added.data() - text.data();
     Hash128 hash;
     hash.absorb(text.first(begin));

@@ -38,6 +38,7 @@ class HistoryService;
 class HookService;
 class PeerSecurity;
 class RepresentationCache;
+class SchemaChecker;
 class UnreadableLogger;
 
 /// The state of a worker's long polls and event streams that other threads need: whether they wait for changes
@@ -78,6 +79,7 @@ struct NodeContext {
     std::function<void()> leave; ///< Makes the node stop as after SIGTERM. Returns at once.
     Copies copies{}; ///< Options::copies.
     const ChangeCounter *changes = nullptr;
+    SchemaChecker *schemaChecker = nullptr;
     const BackupService *backups = nullptr; ///< Null without --backup-dir.
     const DnsServer *dns = nullptr; ///< Null without --dns-port.
     std::vector<const HttpWorker *> workers{};

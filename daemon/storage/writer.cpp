@@ -209,7 +209,7 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
     const std::chrono::duration<double, std::milli> taken = SteadyClock::now() - begin;
     const Store::Size size = store.size();
     qCInfo(lcStorage, "Opened %ls: %lld resources in %.0f ms, start number %llu.", qUtf16Printable(logSettings.file),
-           qlonglong(size.applications + size.hosts + size.hooks + size.tokens), taken.count(),
+           qlonglong(size.applications + size.schemas + size.hosts + size.hooks + size.tokens), taken.count(),
            qulonglong(d.generation));
     return writer;
 }

@@ -172,6 +172,7 @@ void addStore(const NodeContext &node, MetricsText &text)
     const Store::Size size = node.store.size();
     text.family("nesoi_store_resources", "gauge", "Resources held, by kind.");
     text.sample(double(size.applications), "kind=\"application\"");
+    text.sample(double(size.schemas), "kind=\"schema\"");
     text.sample(double(size.services), "kind=\"service\"");
     text.sample(double(size.hosts), "kind=\"host\"");
     text.sample(double(size.hooks), "kind=\"web_hook\"");
