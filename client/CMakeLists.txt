@@ -8,6 +8,7 @@ add_executable(nesoi
     commands.cpp
     copies.cpp
     credentials.cpp
+    differences.cpp
     document.cpp
     draft.cpp
     edit.cpp

@@ -4,19 +4,22 @@
 # The formats of configuration files. This library has no Qt, because the client uses it, too.
 add_library(nesoi-config STATIC
     configfile.cpp
+    difference.cpp
     encoding.cpp
     format.cpp
     jsonparser.cpp
     jsonscanner.cpp
     jsonsyntax.cpp
     keyvalueparsers.cpp
+    secrets.cpp
     tomlparser.cpp
     value.cpp
+    writeonly.cpp
     yamlparser.cpp
     yamlsource.cpp
 )
 set_target_properties(nesoi-config PROPERTIES AUTOMOC OFF)
 nesoi_options(nesoi-config)
 target_include_directories(nesoi-config PUBLIC ${PROJECT_SOURCE_DIR}/core)
-target_include_directories(nesoi-config SYSTEM PRIVATE ${NESOI_YAML_INCLUDE} ${NESOI_TOML_INCLUDE})
+target_include_directories(nesoi-config SYSTEM PRIVATE ${NESOI_YAML_INCLUDE} ${NESOI_TOML_INCLUDE} ${DTL_INCLUDE_DIR})
 target_link_libraries(nesoi-config PRIVATE yaml) # By its name, so that -static picks the archive.

@@ -1,0 +1,217 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "config/difference.h"
+
+#include "config/jsonsyntax.h"
+
+#include <dtl/dtl.hpp>
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <string_view>
+#include <unordered_map>
+
+namespace nesoi
+{
+
+namespace
+{
+
+using ItemTexts = std::vector<std::string>;
+using ItemIds = std::vector<std::size_t>;
+
+constexpr std::size_t noItem = std::string::npos;
+
+/// Bounds the time of dtl: after a number of comparisons, all items are equal, so that its search ends.
+struct LimitedComparison {
+    mutable std::ptrdiff_t remaining = 0;
+    [[nodiscard]] bool impl(std::size_t a, std::size_t b) const { return --remaining < 0 || a == b; }
+};
+
+/// The indexes of an item that was replaced. One of them is noItem if it was added or removed.
+struct ItemPair {
+    std::size_t before = noItem;
+    std::size_t after = noItem;
+};
+
+/// Returns the pairs of equal items, in ascending order. It may miss some if there are thousands of differences.
+std::vector<ItemPair> findCommonItems(const ItemIds &before, const ItemIds &after)
+{
+    std::vector<ItemPair> common;
+    if (before.empty() || after.empty())
+        return common;
+    dtl::Diff<std::size_t, ItemIds, LimitedComparison> diff(before, after,
+                                                            LimitedComparison{2'000'000 + std::ssize(before)});
+    diff.compose();
+    ItemPair next{0, 0};
+    for (const auto &[id, info] : diff.getSes().getSequence()) {
+        if (info.type == dtl::SES_COMMON && before[next.before] == after[next.after])
+            common.push_back(next);
+        next.before += info.type == dtl::SES_ADD ? 0 : 1;
+        next.after += info.type == dtl::SES_DELETE ? 0 : 1;
+    }
+    return common;
+}
+
+/// Returns the items that differ. Those between the same two common items are paired in their order.
+std::vector<ItemPair> findChangedItems(const ItemTexts &before, const ItemTexts &after)
+{
+    const auto [b, a] = std::ranges::mismatch(before, after);
+    const auto [bEnd, aEnd]
+        = std::mismatch(before.rbegin(), std::make_reverse_iterator(b), after.rbegin(), std::make_reverse_iterator(a));
+    std::unordered_map<std::string_view, std::size_t> numbers;
+    const auto number = [&numbers](auto begin, auto end) {
+        ItemIds ids;
+        for (; begin != end; ++begin)
+            ids.push_back(numbers.try_emplace(*begin, numbers.size()).first->second);
+        return ids;
+    };
+    const ItemIds beforeIds = number(b, bEnd.base());
+    const ItemIds afterIds = number(a, aEnd.base());
+    std::vector<ItemPair> common = findCommonItems(beforeIds, afterIds);
+    common.push_back({beforeIds.size(), afterIds.size()});
+
+    const auto offset = static_cast<std::size_t>(b - before.begin());
+    std::vector<ItemPair> changed;
+    ItemPair next{0, 0};
+    for (const ItemPair &end : common) {
+        while (next.before < end.before || next.after < end.after) {
+            const ItemPair pair{next.before < end.before ? offset + next.before++ : noItem,
+                                next.after < end.after ? offset + next.after++ : noItem};
+            if (pair.before == noItem || pair.after == noItem || before[pair.before] != after[pair.after])
+                changed.push_back(pair);
+        }
+        next = {end.before + 1, end.after + 1};
+    }
+    return changed;
+}
+
+class DifferenceSearch
+{
+public:
+    explicit DifferenceSearch(const Secrets *secrets)
+        : m_secrets(secrets)
+    {
+    }
+
+    std::vector<ConfigDifference> run(const ConfigValue *before, const ConfigValue *after) &&
+    {
+        // A new or deleted configuration is listed by its members or lines.
+        const ConfigValue *only = before && after ? nullptr : before ? before : after;
+        const bool isListed = only && (!only->children.empty() || isText(only));
+        const ConfigValue empty{only ? only->type : ConfigValue::Type::Null};
+        if (isListed && !isSecret(only))
+            compare({}, before ? before : &empty, after ? after : &empty);
+        else if (before || after)
+            compare({}, before, after);
+        return std::move(m_differences);
+    }
+
+private:
+    static bool isText(const ConfigValue *value) { return value->text.find('\n') != std::string::npos; }
+    bool isSecret(const ConfigValue *value) const { return m_secrets && value && m_secrets->contains(*value); }
+
+    void compare(const std::string &key, const ConfigValue *before, const ConfigValue *after)
+    {
+        const bool hasSecret = isSecret(before) || isSecret(after);
+        if (before && after && before->type == after->type && !hasSecret) {
+            if (before->type == ConfigValue::Type::Object)
+                return compareMembers(key, *before, *after);
+            if (before->type == ConfigValue::Type::Array)
+                return compareElements(key, before->children, after->children);
+            if ((isText(before) || isText(after)) && compareLines(key, before->text, after->text))
+                return;
+        }
+        const auto print = [&](const ConfigValue *value) -> std::optional<std::string> {
+            if (!value)
+                return std::nullopt;
+            return hasSecret ? std::string(secretMask) : printCompact(m_secrets ? m_secrets->masked(*value) : *value);
+        };
+        if (!before || !after || !haveSameValues(*before, *after))
+            m_differences.push_back({key, print(before), print(after)});
+    }
+
+    void compareMembers(const std::string &key, const ConfigValue &before, const ConfigValue &after)
+    {
+        std::map<std::string_view, const ConfigValue *> old;
+        for (const ConfigValue &member : before.children)
+            old.emplace(member.key, &member);
+        for (const ConfigValue &member : after.children) {
+            const auto entry = old.extract(member.key);
+            compare(keyOfMember(key, member.key), entry ? entry.mapped() : nullptr, &member);
+        }
+        for (const ConfigValue &member : before.children) {
+            if (old.contains(member.key))
+                compare(keyOfMember(key, member.key), &member, nullptr);
+        }
+    }
+
+    void compareElements(const std::string &key, const std::vector<ConfigValue> &before,
+                         const std::vector<ConfigValue> &after)
+    {
+        const auto print = [](const std::vector<ConfigValue> &elements) {
+            ItemTexts texts;
+            std::ranges::transform(elements, std::back_inserter(texts), printCompact);
+            return texts;
+        };
+        for (const auto [b, a] : findChangedItems(print(before), print(after))) {
+            compare(key + '[' + std::to_string(a == noItem ? b : a) + ']', b == noItem ? nullptr : &before[b],
+                    a == noItem ? nullptr : &after[a]);
+        }
+    }
+
+    /// Returns false if no line differs.
+    bool compareLines(const std::string &key, const std::string &before, const std::string &after)
+    {
+        const std::vector<ItemPair> changed = findChangedItems(linesOfText(before), linesOfText(after));
+        if (changed.empty())
+            return false;
+        const ItemTexts shownBefore = linesOfText(m_secrets ? maskSecretsInText(before) : before);
+        const ItemTexts shownAfter = linesOfText(m_secrets ? maskSecretsInText(after) : after);
+        for (const auto [b, a] : changed) {
+            m_differences.push_back({key, b == noItem ? std::nullopt : std::optional(shownBefore[b]),
+                                     a == noItem ? std::nullopt : std::optional(shownAfter[a]), b + 1, a + 1});
+        }
+        return true;
+    }
+
+    /// Quotes a name unless it is plain. Dots are plain at the top, as in a file of properties.
+    [[nodiscard]] std::string keyOfMember(std::string key, const std::string &name) const
+    {
+        const bool isPlain = !name.empty() && std::ranges::none_of(name, [&key](unsigned char c) {
+            return c <= ' ' || c == '"' || c == '[' || c == ':' || c == '\\' || (c == '.' && !key.empty());
+        });
+        const std::string shown = m_secrets ? maskSecretsInText(name) : name;
+        key += key.empty() ? "" : ".";
+        if (isPlain)
+            return key + shown;
+        appendJsonString(key, shown);
+        return key;
+    }
+
+    const Secrets *m_secrets;
+    std::vector<ConfigDifference> m_differences;
+};
+
+} // namespace
+
+std::vector<std::string> linesOfText(std::string_view text)
+{
+    std::vector<std::string> lines;
+    while (!text.empty()) {
+        const std::string_view line = text.substr(0, text.find('\n'));
+        lines.emplace_back(line.substr(0, line.size() - (line.ends_with('\r') ? 1 : 0)));
+        text.remove_prefix(std::min(line.size() + 1, text.size()));
+    }
+    return lines;
+}
+
+std::vector<ConfigDifference> findDifferences(const ConfigValue *before, const ConfigValue *after,
+                                              const Secrets *secrets)
+{
+    return DifferenceSearch(secrets).run(before, after);
+}
+
+} // namespace nesoi

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/secrets.h"
+#include "config/value.h"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace nesoi
+{
+
+/// A value, or a line of a text, that was added, removed or changed.
+struct ConfigDifference {
+    /// Such as `pool.max` or `servers[2]."a b"`; empty for the whole value. An index counts from 0, in the old array
+    /// for a removed element, and otherwise in the new one.
+    std::string key;
+    std::optional<std::string> before{}; ///< JSON, or a line without its end. Nothing if it was added.
+    std::optional<std::string> after{}; ///< Nothing if it was removed. Equals `before` if only a secret differs.
+    std::size_t lineBefore = 0; ///< Counts from 1. It is 0 if `before` is no line.
+    std::size_t lineAfter = 0;
+};
+
+/// Returns the lines of a text without their ends.
+[[nodiscard]] std::vector<std::string> linesOfText(std::string_view text);
+
+/// Returns the differences by key. The order of members and the spelling of numbers do not count. Strings with several
+/// lines are compared line by line. A secret is compared as a whole, because keys below it can be secrets, too.
+///
+/// before, after: null if there is no such value. secrets: those of both values, or null to mask nothing.
+[[nodiscard]] std::vector<ConfigDifference> findDifferences(const ConfigValue *before, const ConfigValue *after,
+                                                            const Secrets *secrets);
+
+} // namespace nesoi

@@ -1,0 +1,286 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "config/secrets.h"
+
+#include "config/writeonly.h"
+
+#include <algorithm>
+#include <initializer_list>
+
+namespace nesoi
+{
+
+namespace
+{
+
+using WordList = std::initializer_list<std::string_view>;
+
+constexpr std::string_view nameCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.";
+
+bool isListed(std::string_view word, WordList list)
+{
+    return std::ranges::find(list, word) != list.end();
+}
+
+bool hasPart(std::string_view text, std::string_view part)
+{
+    return text.find(part) != std::string_view::npos;
+}
+
+/// Returns the words of a name in lower case: "db", "api" and "key" for "db2.APIKey".
+std::vector<std::string> wordsOfName(std::string_view name)
+{
+    const auto isLower = [name](std::size_t i) { return i < name.size() && name[i] >= 'a' && name[i] <= 'z'; };
+    const auto isUpper = [name](std::size_t i) { return i < name.size() && name[i] >= 'A' && name[i] <= 'Z'; };
+    std::vector<std::string> words;
+    for (std::size_t i = 0; i < name.size(); ++i) {
+        if (!isLower(i) && !isUpper(i))
+            continue;
+        if (isLower(i - 1) ? isUpper(i) : !isUpper(i - 1) || (isUpper(i) && isLower(i + 1)))
+            words.emplace_back();
+        words.back() += isUpper(i) ? static_cast<char>(name[i] - 'A' + 'a') : name[i];
+    }
+    return words;
+}
+
+bool isSecretWord(std::string_view word)
+{
+    if (word.ends_with("keys") || word.ends_with("tokens"))
+        word.remove_suffix(1);
+    const WordList endings = {"key", "token", "pass", "pwd"};
+    return isListed(word, {"pw", "psk", "salt", "pepper", "creds", "bearer", "authorization", "masterauth"})
+        || (std::ranges::any_of(endings, [word](std::string_view end) { return word.ends_with(end); })
+            && !isListed(word, {"monkey", "hotkey", "turkey", "bypass", "compass"}));
+}
+
+/// "auth" names a secret if its value is a text. Otherwise it is a section with ordinary settings.
+bool isSecretNameOfText(std::string_view name)
+{
+    const std::vector<std::string> words = wordsOfName(name);
+    return isSecretName(name) || (!words.empty() && words.back() == "auth");
+}
+
+/// Masks the password of "scheme://user:password@host" and "user:password@host", and a token in place of both.
+std::string maskUserInfo(std::string_view line)
+{
+    std::string masked;
+    while (!line.empty()) {
+        const std::string_view word = line.substr(0, std::min(line.find_first_of(" \t"), line.size() - 1) + 1);
+        line.remove_prefix(word.size());
+        const std::size_t at = word.rfind('@'); // People do not escape the @ and / of a password.
+        const std::size_t slashes = word.substr(0, at).find("://");
+        const std::size_t user = slashes == std::string_view::npos ? 0 : slashes + 3;
+        const std::size_t colon = word.find(':', user);
+        if (at != std::string_view::npos && (colon < at || (user > 0 && word.find('/', user) > at)))
+            masked.append(word.substr(0, colon < at ? colon + 1 : user)).append(secretMask).append(word.substr(at));
+        else
+            masked += word;
+    }
+    return masked;
+}
+
+/// Returns the position after the first secret name of a line, or npos. A folder or a host is no such name.
+std::size_t endOfSecretName(std::string_view line)
+{
+    for (std::size_t end = 0;;) {
+        const std::size_t begin = line.find_first_of(nameCharacters, end);
+        if (begin == std::string_view::npos)
+            return begin;
+        end = std::min(line.find_first_not_of(nameCharacters, begin), line.size());
+        const std::string_view name = line.substr(begin, end - begin);
+        const bool isHost = line.substr(0, begin).ends_with("://") && !line.substr(end).starts_with('=');
+        if (!isHost && !line.substr(end).starts_with('/') && name != "proxy_pass" && isSecretNameOfText(name))
+            return end;
+    }
+}
+
+/// Masks the lines of a text in turn. It knows no syntax, only how most formats continue a value on further lines.
+class LineMasker
+{
+public:
+    std::string mask(std::string_view line)
+    {
+        const std::size_t indentation = line.find_first_not_of(" \t\r");
+        if (indentation == std::string_view::npos)
+            return std::string(line);
+        const std::string_view text = line.substr(indentation, line.find_last_not_of(" \t\r") + 1 - indentation);
+        const bool isInBlock = !m_closing.empty();
+        const bool isContinued = continuesSecret(text, indentation);
+        m_continues = isContinued && text.ends_with('\\');
+        m_mayHaveValue = false;
+        const std::size_t shown = isInBlock ? 0 : scan(text, indentation);
+        if (isContinued)
+            return std::string(line.substr(0, indentation)).append(secretMask);
+        if (shown >= text.size())
+            return maskUserInfo(line);
+        // The name may be a part of a password in a URL, whose @ follows.
+        const std::string safe = maskUserInfo(line);
+        const std::string_view start = line.substr(0, indentation + shown);
+        return std::string(start.begin(), std::ranges::mismatch(start, safe).in1).append(secretMask);
+    }
+
+private:
+    bool continuesSecret(std::string_view text, std::size_t indentation)
+    {
+        if (!m_closing.empty()) {
+            if (hasPart(text, m_closing))
+                m_closing.clear();
+            return true;
+        }
+        if (text.starts_with('[') && text.ends_with(']')) {
+            m_isInSection = isSecretName(text);
+            if (!m_continues && indentation <= m_indentation)
+                return false;
+        }
+        if (indentation < m_indentation || (indentation == m_indentation && !(m_mayBeList && text.starts_with("- "))))
+            m_indentation = std::string_view::npos;
+        const std::vector<std::string> words = wordsOfName(text.substr(0, 20));
+        return m_continues || m_isInSection || m_indentation != std::string_view::npos
+            || (m_mayHaveValue && !words.empty() && words[0] == "value");
+    }
+
+    /// Notes how a secret of this line may continue. Returns the number of bytes before the secret.
+    std::size_t scan(std::string_view text, std::size_t indentation)
+    {
+        const std::size_t pem = text.rfind("-----BEGIN");
+        if (pem != std::string_view::npos && hasPart(text.substr(pem), "PRIVATE KEY")
+            && !hasPart(text.substr(pem), "-----END"))
+            m_closing = "-----END";
+        const std::size_t end = endOfSecretName(text);
+        if (end == std::string_view::npos)
+            return end;
+        const std::size_t value = std::min(text.find_first_not_of(" \t\"']:=>", end), text.size());
+        const std::size_t opening = text.find_last_not_of("\"'", value - 1) + 1;
+        if (m_closing.empty())
+            m_closing = closingOf(text.substr(opening > end ? opening : value));
+        if (m_indentation == std::string_view::npos) {
+            m_indentation = indentation;
+            m_mayBeList = text.ends_with(':');
+        }
+        m_continues = text.ends_with('\\') || (value == text.size() && (text.ends_with('=') || text.ends_with('>')));
+        m_mayHaveValue = true;
+        return value;
+    }
+
+    /// Returns the text that ends a value on a later line. Returns nothing if the value ends on this one.
+    static std::string closingOf(std::string_view value)
+    {
+        for (const std::string_view quote : {R"(""")", "'''", "\"", "'"}) {
+            if (value.starts_with(quote))
+                return std::string(hasPart(value.substr(quote.size()), quote) ? "" : quote);
+        }
+        if (value.starts_with("<<")) { // A here document
+            value.remove_prefix(std::min(value.find_first_not_of("<-~'\" "), value.size()));
+            return std::string(value.substr(0, value.find_first_not_of(nameCharacters)));
+        }
+        return value == "[" ? "]" : value == "{" ? "}" : "";
+    }
+
+    std::string m_closing; ///< All lines up to the one with this text are secret.
+    std::size_t m_indentation = std::string_view::npos; ///< Lines that are indented further are secret.
+    bool m_mayBeList = false; ///< So are items of a YAML list with the same indentation.
+    bool m_continues = false; ///< The next line is secret.
+    bool m_mayHaveValue = false; ///< The next line is secret if it begins with "value".
+    bool m_isInSection = false; ///< The last heading was one such as [credentials].
+};
+
+/// Returns whether an object is a pair such as {"name": "DB_PASSWORD", "value": …}.
+bool namesSecret(const ConfigValue &object)
+{
+    return std::ranges::any_of(object.children, [](const ConfigValue &member) {
+        return isListed(member.key, {"name", "Name", "key", "Key", "ParameterKey"}) && isSecretNameOfText(member.text);
+    });
+}
+
+/// Returns whether the next element of an array is a secret, as after "--password".
+bool announcesSecret(const ConfigValue &element)
+{
+    return element.text.find_first_not_of(nameCharacters) == std::string::npos && isSecretNameOfText(element.text);
+}
+
+} // namespace
+
+bool isSecretName(std::string_view name)
+{
+    const std::vector<std::string> words = wordsOfName(name);
+    if (words.empty() || isListed(words.back(), {"count", "file", "length", "limit", "size", "timeout", "ttl"}))
+        return false;
+    std::string letters;
+    for (std::size_t i = 0; i < words.size(); ++i) {
+        const bool isAmount = words[i].ends_with('s') && i > 0 && isListed(words[0], {"max", "min", "num"});
+        if (!isAmount && isSecretWord(words[i]))
+            return true;
+        letters += words[i];
+    }
+    const WordList parts = {"password", "passwd", "passphrase", "passcode", "secret", "credential", "apikey"};
+    return std::ranges::any_of(parts, [&letters](std::string_view part) { return hasPart(letters, part); });
+}
+
+std::string maskSecretsInText(std::string_view text)
+{
+    LineMasker masker;
+    std::string masked;
+    for (std::size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+        masked.append(masker.mask(text.substr(0, end))).append("\n");
+        text.remove_prefix(end + 1);
+    }
+    return masked + masker.mask(text);
+}
+
+void Secrets::findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas)
+{
+    findByName(config);
+    for (const ConfigValue &schema : schemas) {
+        for (const ConfigValue *value : findWriteOnlyValues(config, schema))
+            add(*value);
+    }
+}
+
+void Secrets::findByName(const ConfigValue &value)
+{
+    const bool isPair = namesSecret(value);
+    bool isAnnounced = false;
+    for (const ConfigValue &child : value.children) {
+        const bool isText = child.type == ConfigValue::Type::String;
+        if (isAnnounced || (isText ? isSecretNameOfText(child.key) : isSecretName(child.key))
+            || (isPair && isListed(child.key, {"value", "Value", "values", "ParameterValue"})))
+            add(child);
+        else
+            findByName(child);
+        isAnnounced = value.type == ConfigValue::Type::Array && announcesSecret(child)
+            && (child.text.starts_with('-') || value.children.size() == 2);
+    }
+}
+
+void Secrets::findInSchema(const ConfigValue &schema)
+{
+    findValuesInSchema(schema, false);
+}
+
+void Secrets::findValuesInSchema(const ConfigValue &schema, bool describesSecret)
+{
+    const ConfigValue *writeOnly = schema.find("writeOnly");
+    describesSecret = describesSecret || (writeOnly && writeOnly->text == "true");
+    for (const ConfigValue &child : schema.children) {
+        if (schema.key == "properties" || !isListed(child.key, {"const", "default", "enum", "examples"}))
+            findValuesInSchema(child, describesSecret || isSecretName(child.key));
+        else if (describesSecret)
+            add(child);
+        else
+            findInConfig(child, {&schema, 1});
+    }
+}
+
+ConfigValue Secrets::masked(const ConfigValue &value) const
+{
+    if (contains(value))
+        return {
+            .type = ConfigValue::Type::String, .text = std::string(secretMask), .key = maskSecretsInText(value.key)};
+    ConfigValue copy{.type = value.type, .text = maskSecretsInText(value.text), .key = maskSecretsInText(value.key)};
+    for (const ConfigValue &child : value.children)
+        copy.children.push_back(masked(child));
+    return copy;
+}
+
+} // namespace nesoi

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/value.h"
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <unordered_set>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Stands for a secret. It does not tell its length.
+inline constexpr std::string_view secretMask = "***";
+
+/// Returns whether a name such as DB_PASSWORD or apiKey says that its value is a secret.
+[[nodiscard]] bool isSecretName(std::string_view name);
+
+/// Masks what follows a secret name, passwords in URLs, and private keys. The text keeps its number of lines.
+[[nodiscard]] std::string maskSecretsInText(std::string_view text);
+
+/// Knows which parts of some values are secrets. In doubt, a part is one. The values must outlive this object.
+class Secrets
+{
+public:
+    /// Finds the secrets of a configuration: by their names, and by `writeOnly` in its JSON Schemas.
+    void findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas = {});
+    /// Finds the values, such as `default`, that a JSON Schema has for secrets.
+    void findInSchema(const ConfigValue &schema);
+    void add(const ConfigValue &value) { m_values.insert(&value); }
+
+    /// Returns whether this value is a secret as a whole. The values below a secret are not listed.
+    [[nodiscard]] bool contains(const ConfigValue &value) const { return m_values.contains(&value); }
+    /// Returns a copy in which all secrets are masked, also those inside of strings and keys.
+    [[nodiscard]] ConfigValue masked(const ConfigValue &value) const;
+
+private:
+    void findByName(const ConfigValue &value);
+    void findValuesInSchema(const ConfigValue &schema, bool describesSecret);
+
+    std::unordered_set<const ConfigValue *> m_values;
+};
+
+} // namespace nesoi
