@@ -16,7 +16,7 @@ namespace nesoi
 
 struct History::Candidate {
     /// In the order of deletion.
-    enum Group : quint8 { BeyondLimits, Ordinary, LastText, ProtectedLastText };
+    enum Group : quint8 { Unlisted, BeyondLimits, Ordinary, LastText, ProtectedLastText };
 
     quint64 resource; ///< The hashes of its subject and its path.
     quint64 time;
@@ -48,7 +48,8 @@ void History::add(const Record &record, qint64 bytes, const Record &current)
                       .path = quint32(qHash(record.pathText(), ~seed)),
                       .bytes = quint32(std::min<qint64>(bytes, std::numeric_limits<quint32>::max())),
                       .isTombstone = record.isTombstone(),
-                      .wasDeleted = current.kind == Record::Kind::Tombstone});
+                      .wasDeleted = current.kind == Record::Kind::Tombstone,
+                      .isListed = record.traits().isListed});
     m_bytes += m_rows.back().bytes;
 }
 
@@ -107,8 +108,10 @@ History::Subject History::rank(std::span<Candidate> candidates, qint64 budget) c
         resourceBytes = (newer ? resourceBytes : 0) + row.bytes;
         candidate.age = newer ? newer->age + 1 : 0;
         candidate.order = newer ? std::min(newer->order, candidate.row) : candidate.row;
+        if (!row.isListed)
+            candidate.group = Candidate::Unlisted;
         // Two nodes may have deleted the resource at the same time. Then a tombstone follows the last text.
-        if (row.wasDeleted && (!newer || (newer->group == Candidate::LastText && m_rows[newer->row].isTombstone)))
+        else if (row.wasDeleted && (!newer || (newer->group == Candidate::LastText && m_rows[newer->row].isTombstone)))
             candidate.group = Candidate::LastText;
         else if (newer && (candidate.age >= maxVersions || resourceBytes > budget / 4))
             candidate.group = Candidate::BeyondLimits;

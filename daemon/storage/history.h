@@ -19,9 +19,10 @@ namespace nesoi
 /// The next row always comes from the subject that uses the most space (ResourcePath::subject()). So a subject can push
 /// out only the history of those that use more. Within a subject, the order is:
 ///
-///  1. what a resource has beyond maxVersions rows or a quarter of the space
-///  2. other rows, except for:
-///  3. the last texts of deleted resources
+///  1. records that are not KindTraits::isListed, such as the steps of rollouts
+///  2. what a resource has beyond maxVersions rows or a quarter of the space
+///  3. other rows, except for:
+///  4. the last texts of deleted resources
 ///
 /// Within each group, the row that was superseded first comes first. But a version never comes before an older one of
 /// its resource. Last texts stay until no subject has other rows, as far as those of a subject fit into a sixteenth of
@@ -60,6 +61,7 @@ private:
         quint32 bytes;
         bool isTombstone;
         bool wasDeleted; ///< Its resource was deleted when the row was added.
+        bool isListed; ///< KindTraits::isListed.
     };
     struct Candidate;
     struct Subject;

@@ -100,6 +100,19 @@ private Q_SLOTS:
         QVERIFY(!rows.isDeleted(application));
     }
 
+    void rolloutsMakeSpaceForTheirApplication()
+    {
+        Rows rows;
+        const qint64 first = rows.add("/app/a");
+        for (int i = 0; i < 80; ++i) {
+            rows.add("/app/a/rollout", 4);
+            rows.add("/app/" + QByteArray::number(i % 2) + "/rollout");
+            rows.add("/app/a", i % 4 == 0 ? 1 : 0);
+        }
+        QVERIFY(!rows.deleted.empty());
+        QVERIFY(!rows.isDeleted(first));
+    }
+
     void aResourceBeyondItsLimitsMakesSpaceForOthers_data()
     {
         QTest::addColumn<qint64>("bytes");
