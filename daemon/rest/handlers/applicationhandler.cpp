@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "rest/handlers/applicationhandler.h"
+
 #include "config/jsonsyntax.h"
 #include "http/requestbody.h"
-#include "resource/application.h"
-#include "rest/handlers/handlers.h"
 #include "rest/handlers/recordhandler.h"
 
 namespace nesoi
@@ -44,17 +44,22 @@ bool fileFits(QByteArrayView file, ConfigFormat format, const RecordPointer &cur
 
 } // namespace
 
+Result<FileMembers, Problem> parseFileBody(const ApiCall &call, const RecordPointer &current)
+{
+    const auto format = chooseFormat(call.request, current);
+    if (!format)
+        return format.error();
+    const qint64 maxBytes = call.node.budget.limits.maxBody;
+    if (!fileFits(call.request.body, *format, current, maxBytes))
+        return bodyTooLarge(maxBytes);
+    return parseFileMembers(*format, call.request.body, documentLimits(call.node));
+}
+
 std::optional<Response> putFile(const ApiCall &call)
 {
     const ResourcePath &path = *call.resource;
     const RecordPointer current = call.node.store.find(path);
-    const auto format = chooseFormat(call.request, current);
-    if (!format)
-        return Response::of(format.error());
-    const qint64 maxBytes = call.node.budget.limits.maxBody;
-    if (!fileFits(call.request.body, *format, current, maxBytes))
-        return Response::of(bodyTooLarge(maxBytes));
-    const auto members = parseFileMembers(*format, call.request.body, documentLimits(call.node));
+    const auto members = parseFileBody(call, current);
     if (!members)
         return Response::of(members.error());
     const auto derive = [path, file = *members](const RecordPointer &base) {

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "resource/application.h"
+#include "rest/handlers/handlers.h"
+
+namespace nesoi
+{
+
+/// Parses the body of a request as the file of an application. current: the application; null if it does not exist.
+[[nodiscard]] Result<FileMembers, Problem> parseFileBody(const ApiCall &call, const RecordPointer &current);
+
+} // namespace nesoi
