@@ -225,17 +225,17 @@ WriteOutcome Batch::check(WriteRequest &request) const
     const RecordPointer live = before && !before->isTombstone() ? before : RecordPointer();
     if (auto problem = refusal(request, live))
         return {.token = request.token, .problem = std::move(problem), .replaced = before};
-    if (request.derivation && request.derivation->base != live) {
+    if (request.derivation && (request.derivation->base != live || (request.buildsOnLatest && !live))) {
         auto document = request.derivation->derive(live);
         if (!document)
-            return {.token = request.token, .problem = document.error()};
+            return {.token = request.token, .problem = document.error(), .replaced = before};
         request.document = *std::move(document);
     }
     if (auto problem = request.guard ? request.guard(request.document, *this) : std::nullopt)
-        return {.token = request.token, .problem = std::move(problem)};
+        return {.token = request.token, .problem = std::move(problem), .replaced = before};
     const qint64 growth = growthBy(request, before);
     if (growth > 0 && m_context.store.size().stored + m_growth + growth > m_context.maxStorage)
-        return {.token = request.token, .problem = storageFull()};
+        return {.token = request.token, .problem = storageFull(), .replaced = before};
     const bool keepsSecret = live && !(live->traits().hasIssuedSecret && isRevokedToken(live->body()));
     QByteArray newSecret = keepsSecret ? QByteArray() : request.document.newSecret;
     return {.token = request.token, .created = !live, .newSecret = std::move(newSecret), .replaced = before};
@@ -247,6 +247,8 @@ std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordP
     const ResourcePath &path = request.document.path;
     if (request.isDeletion() && !live) // Conditions do not matter then (RFC 9110, 13.2.1).
         return nothingToDelete(path);
+    if (request.buildsOnLatest && !live) // The derivation decides what that means.
+        return std::nullopt;
     if (request.isConditional() && !request.precondition.allowsWrite(live ? entityTag(*live) : QByteArray()))
         return preconditionFailed(path);
     if (request.operation == Operation::Create && live)
@@ -261,8 +263,9 @@ qint64 Batch::growthBy(const WriteRequest &request, const RecordPointer &current
 {
     if (request.isDeletion())
         return 0;
-    const qint64 after = storedSize(request.document.path.text(), request.document.text);
-    return current ? after - storedSize(current->pathText(), current->body()) : after;
+    const qint64 fields = repeatsHost(request, current) ? 0 : request.fields.size(); // A heartbeat always fits.
+    const qint64 after = storedSize(request.document.path.text(), request.document.text) + fields;
+    return current ? after - storedSize(current->pathText(), current->body()) - current->fields().size() : after;
 }
 
 Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current)
@@ -287,7 +290,7 @@ Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current)
     document.stamp(time.toUpdatedAt());
     return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text,
                           isRefresh ? current->changedAt : time, request.client, isRefresh ? HybridTime() : replaces,
-                          request.fields);
+                          isRefresh ? QByteArray() : request.fields);
 }
 
 RecordPointer Batch::current(const ResourcePath &path) const

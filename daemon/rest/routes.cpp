@@ -5,6 +5,7 @@
 
 #include "gossip/writecodec.h"
 #include "rest/handlers/clusterhandler.h"
+#include "rest/handlers/patchhandler.h"
 
 #include <QRegularExpression>
 
@@ -31,6 +32,8 @@ constexpr auto routeTable = [] {
         {Get, "/app/{name}/config", Access::Resource, getResource},
         {Put, "/app/{name}/config", Access::Resource, putFile, large},
         {Get, "/srv/{name}/{host}", Access::Resource, getResource},
+        {Patch, "/app/{name}", Access::Resource, patchRecord},
+        {Patch, "/srv/{name}/{host}", Access::Resource, patchRecord},
         {Delete, "/srv/{name}/{host}", Access::Resource, deleteRecord},
         {Delete, "/app/{name}", Access::Resource, deleteRecord},
         {Get, "/app/{name}/rollout", Access::Resource, getResource},
@@ -103,7 +106,7 @@ QByteArray allowedMethods(const std::vector<size_t> &rows)
     using enum Route::Method;
     QByteArray allowed;
     for (const auto &[method, names] :
-         {std::pair(Get, "GET, HEAD, "), {Put, "PUT, "}, {Post, "POST, "}, {Delete, "DELETE, "}}) {
+         {std::pair(Get, "GET, HEAD, "), {Put, "PUT, "}, {Patch, "PATCH, "}, {Post, "POST, "}, {Delete, "DELETE, "}}) {
         if (std::ranges::count(rows, method, [](size_t row) { return routeTable[row].method; }) > 0)
             allowed += names;
     }

@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/handlers/patchhandler.h"
+
+#include "config/encoding.h"
+#include "resource/mergepatch.h"
+#include "rest/handlers/recordhandler.h"
+
+#include <memory>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr char mergePatchType[] = "application/merge-patch+json";
+
+QByteArray bareContentType(const Request &request)
+{
+    return request.field("Content-Type").value_or(QByteArray()).split(';').constFirst().trimmed().toLower();
+}
+
+/// Returns how the request's patch makes a document. Its base is still null.
+Result<WriteRequest::Derivation, Problem> parsePatchRequest(const ApiCall &call)
+{
+    const QByteArray patch = toByteArray(normalizeUnicode(asStd(call.request.body)));
+    const bool hasOtherType = hasPatchType(call.request) && bareContentType(call.request) != mergePatchType;
+    if (hasOtherType || QByteArrayView(patch).trimmed().startsWith('['))
+        return Problem{415, "unsupported-patch",
+                       R"(Send a JSON merge patch (RFC 7396), such as {"config": {"pool": {"max": 30}}}. Other )"
+                       "formats, such as JSON Patch (RFC 6902), are not supported."};
+    const DocumentLimits limits = documentLimits(call.node);
+    if (auto problem = checkMergePatch(patch, limits))
+        return *std::move(problem);
+    const auto derive = [path = *call.resource, patch, limits](const RecordPointer &base) -> Result<Document, Problem> {
+        if (!base)
+            return Problem{404, "not-found",
+                           path.text() + " is not there, so it cannot be patched: create it with PUT."};
+        return patchDocument(path, base->body(), patch, limits);
+    };
+    return WriteRequest::Derivation{{}, derive};
+}
+
+} // namespace
+
+bool hasPatchType(const Request &request)
+{
+    return bareContentType(request).contains("patch");
+}
+
+Result<Document, Problem> patchedDocument(const ApiCall &call)
+{
+    const auto derivation = parsePatchRequest(call);
+    return derivation ? derivation->derive(call.node.store.find(*call.resource)) : derivation.error();
+}
+
+std::optional<Response> patchRecord(const ApiCall &call)
+{
+    auto derivation = parsePatchRequest(call);
+    if (!derivation) {
+        Response response = Response::of(derivation.error());
+        response.addField("Accept-Patch", mergePatchType);
+        return response;
+    }
+    // If the patch does not fit this node's version, it may fit the leader's. Without a base, the Batch tries again.
+    const RecordPointer current = call.node.store.find(*call.resource);
+    auto document = derivation->derive(current);
+    if (document)
+        derivation->base = current;
+    else
+        document = Document{.path = *call.resource, .text = {}};
+    auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
+    if (write) {
+        write->derivation = std::make_shared<WriteRequest::Derivation>(*std::move(derivation));
+        write->buildsOnLatest = true;
+    }
+    return submitWrite(call.node, std::move(write), call.request.isAlone);
+}
+
+} // namespace nesoi
