@@ -4,6 +4,7 @@
 #include "hooks/notification.h"
 
 #include "resource/canonicaljson.h"
+#include "store/recordfields.h"
 
 #include <algorithm>
 
@@ -59,6 +60,8 @@ Notification notificationOf(const DueDelivery &due, const Store &store, const QB
     QByteArray body = begin(due.hook, publicUrl) + ", \"event\": " + jsonString(eventOf(subject, summary, store));
     if (summary.time != HybridTime())
         body += ", \"updated_at\": " + jsonString(summary.time.toUpdatedAt());
+    if (!summary.reason.isEmpty())
+        body += ", \"reason\": " + jsonString(summary.reason);
     if (subject.kind() == Kind::Service && !summary.more) {
         QByteArrayView separator = ", \"changes\": [";
         for (const auto &[path, wasThere] : summary.changes) {
@@ -83,6 +86,7 @@ ChangeSummary unknownChange(const Store &store, const ResourcePath &subject)
             summary.time = std::max(summary.time, host->changedAt);
     } else if (const RecordPointer record = store.findIncludingTombstone(subject)) {
         summary.time = record->changedAt;
+        summary.reason = reasonOf(*record);
     }
     return summary;
 }

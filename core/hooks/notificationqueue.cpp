@@ -107,6 +107,8 @@ void ChangeSummary::merge(const ChangeSummary &other)
     more = more || other.more || changes.size() > maxChanges;
     while (changes.size() > maxChanges)
         changes.erase(std::prev(changes.end()));
+    if (other.time > time || (other.time == time && other.reason > reason))
+        reason = other.reason;
     time = std::max(time, other.time);
 }
 

@@ -28,6 +28,7 @@ struct ChangeSummary {
     /// More resources have changed: there were more than maxChanges, or it is not known which.
     bool more = false;
     HybridTime time{}; ///< Time of the newest change; 0: unknown.
+    QByteArray reason{}; ///< Of the newest change; empty if it has none.
 
     static constexpr size_t maxChanges = 64;
 

@@ -6,6 +6,7 @@
 #include "hooks/notification.h"
 #include "resource/hookregistration.h"
 #include "store/expiryindex.h"
+#include "store/recordfields.h"
 
 #include <algorithm>
 #include <map>
@@ -163,8 +164,10 @@ void Notifier::changed(const Change &change, bool isRevived, MonotonicMs now)
     const std::vector<RecordPointer> hooks = m_store.members(record.path().hooks(), {}).records;
     if (hooks.empty())
         return;
-    const ChangeSummary summary = summaryOf(record, isLive(change.before),
-                                            isRevived ? ChangeSummary::Kind::Revived : ChangeSummary::Kind::Change);
+    ChangeSummary summary = summaryOf(record, isLive(change.before),
+                                      isRevived ? ChangeSummary::Kind::Revived : ChangeSummary::Kind::Change);
+    if (change.before != change.after) // Otherwise a host has come back without a write.
+        summary.reason = reasonOf(record);
     const bool isMereRefresh = isRefresh(change) && !isRevived;
     for (const RecordPointer &hook : hooks) {
         // If the hook was registered after the change, its client may have seen it: hookChanged() decides.

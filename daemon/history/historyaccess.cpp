@@ -85,7 +85,7 @@ void HistoryAccess::ask(const Member &member, const HistoryRequest &request, int
 {
     m_client.send({.member = member.address,
                    .path = "/cluster/history",
-                   .content = encode(request, cluster),
+                   .content = encode(request, cluster, historyFormatFor(member.level)),
                    .timeoutMs = timeoutMs,
                    .maxResponseBytes = maxHistoryBytes},
                   [received](Result<QByteArray, QString> &&response) {

@@ -13,7 +13,7 @@ namespace nesoi
 namespace
 {
 
-enum class RequestType : quint8 { Find = 1, Read = 2, Scan = 3, ReadRows = 4 };
+enum class RequestType : quint8 { Find = 1, Read = 2, Scan = 3, ReadRows = 4, FindInFormat3 = 5, ReadInFormat3 = 6 };
 
 constexpr size_t maxPaths = 64;
 constexpr quint64 maxVersionCount = 10'000;
@@ -78,11 +78,11 @@ void put(Encoder &out, const VersionName &name)
 
 VersionName getName(Decoder &in)
 {
-    ResourcePath path = decodePath(in);
+    ResourcePath path = decodePath(in, WireFormat::V3);
     return {std::move(path), getRecordVersion(in)};
 }
 
-void put(Encoder &out, const Version &version)
+void put(Encoder &out, const Version &version, WireFormat format)
 {
     const Record &record = *version.record;
     out.byte(quint8(record.kind));
@@ -92,20 +92,25 @@ void put(Encoder &out, const Version &version)
     out.sized(record.pathText());
     out.varint(version.size);
     out.fixed64(version.textHash);
+    if (format == WireFormat::V3)
+        out.sized(record.fields());
 }
 
-Version getVersion(Decoder &in)
+Version getVersion(Decoder &in, WireFormat format)
 {
     const quint8 kind = in.byte();
     const auto [time, author] = getRecordVersion(in);
     const HybridTime replaces{in.fixed64()};
     const QByteArrayView client = decodeClient(in);
-    const ResourcePath path = decodePath(in);
+    const ResourcePath path = decodePath(in, format);
     if (kind < quint8(Record::Kind::Value) || kind > quint8(Record::Kind::ShortLivedTombstone) || replaces >= time)
         in.fail();
-    const RecordPointer record(Record::create(path, time, author, Record::Kind(kind), {}, {}, client, replaces));
     const quint64 size = in.varint();
-    return {.record = record, .size = size, .textHash = in.fixed64()};
+    const quint64 textHash = in.fixed64();
+    const QByteArrayView fields = format == WireFormat::V3 ? in.sized(Record::maxFieldsSize) : QByteArrayView();
+    const RecordPointer record(
+        Record::create(path, time, author, Record::Kind(kind), {}, {}, client, replaces, fields));
+    return {.record = record, .size = size, .textHash = textHash};
 }
 
 bool getFlag(Decoder &in)
@@ -164,12 +169,20 @@ std::optional<Items> complete(const Decoder &in, Items items)
 
 } // namespace
 
-QByteArray encode(const HistoryRequest &request, quint64 cluster)
+WireFormat historyFormatOf(QByteArrayView request)
+{
+    Decoder in(request);
+    in.fixed64();
+    const auto type = RequestType(in.byte());
+    return type == RequestType::Find || type == RequestType::Read ? WireFormat::V2 : WireFormat::V3;
+}
+
+QByteArray encode(const HistoryRequest &request, quint64 cluster, WireFormat format)
 {
     Encoder out;
     out.fixed64(cluster);
     if (const auto *query = std::get_if<HistoryQuery>(&request)) {
-        out.byte(quint8(RequestType::Find));
+        out.byte(quint8(format == WireFormat::V2 ? RequestType::Find : RequestType::FindInFormat3));
         put(out, *query);
         return out.take();
     }
@@ -186,7 +199,7 @@ QByteArray encode(const HistoryRequest &request, quint64 cluster)
         return out.take();
     }
     const auto &names = std::get<std::vector<VersionName>>(request);
-    out.byte(quint8(RequestType::Read));
+    out.byte(quint8(format == WireFormat::V2 ? RequestType::Read : RequestType::ReadInFormat3));
     out.varint(names.size());
     for (const VersionName &name : names)
         put(out, name);
@@ -199,11 +212,13 @@ std::optional<HistoryRequest> decodeHistoryRequest(QByteArrayView bytes, quint64
     if (in.fixed64() != cluster)
         return std::nullopt;
     switch (RequestType(in.byte())) {
-    case RequestType::Find: {
+    case RequestType::Find:
+    case RequestType::FindInFormat3: {
         HistoryRequest query = getQuery(in);
         return complete(in, std::move(query));
     }
-    case RequestType::Read: {
+    case RequestType::Read:
+    case RequestType::ReadInFormat3: {
         HistoryRequest names = in.list(minNameSize, getName);
         return complete(in, std::move(names));
     }
@@ -219,35 +234,37 @@ std::optional<HistoryRequest> decodeHistoryRequest(QByteArrayView bytes, quint64
     return std::nullopt;
 }
 
-QByteArray encode(const std::vector<Version> &versions)
+QByteArray encode(const std::vector<Version> &versions, WireFormat format)
 {
+    const auto isCarried = [format](const Version &version) { return carries(format, *version.record); };
     Encoder out;
-    out.varint(versions.size());
-    for (const Version &version : versions)
-        put(out, version);
+    out.varint(quint64(std::ranges::count_if(versions, isCarried)));
+    for (const Version &version : versions) {
+        if (isCarried(version))
+            put(out, version, format);
+    }
     return out.take();
 }
 
-std::optional<std::vector<Version>> decodeVersions(QByteArrayView bytes)
+std::optional<std::vector<Version>> decodeVersions(QByteArrayView bytes, WireFormat format)
 {
     Decoder in(bytes);
-    auto versions = in.list(minVersionSize, getVersion);
+    auto versions = in.list(minVersionSize, [format](Decoder &from) { return getVersion(from, format); });
+    std::erase_if(versions, [](const Version &version) { return !version.record->traits().isKnown; });
     return complete(in, std::move(versions));
 }
 
-QByteArray encode(const std::vector<RecordPointer> &records)
+QByteArray encode(const std::vector<RecordPointer> &records, WireFormat format)
 {
     Encoder out;
-    out.varint(records.size());
-    for (const RecordPointer &record : records)
-        encode(out, *record);
+    encodeRecordList(out, records, format);
     return out.take();
 }
 
-std::optional<std::vector<RecordPointer>> decodeRecords(QByteArrayView bytes)
+std::optional<std::vector<RecordPointer>> decodeRecords(QByteArrayView bytes, WireFormat format)
 {
     Decoder in(bytes);
-    auto records = in.list(minRecordSize, [](Decoder &from) { return decodeRecord(from, maxBodySize); });
+    auto records = decodeRecordList(in, maxBodySize, format).records;
     return complete(in, std::move(records));
 }
 

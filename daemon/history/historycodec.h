@@ -6,6 +6,7 @@
 #include "storage/historybounds.h"
 #include "storage/historyreader.h"
 #include "store/version.h"
+#include "store/wireformat.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
@@ -38,15 +39,26 @@ struct ScanResponse {
 /// The argument of HistoryReader's find(), read(), scan() or readRows(). Release 0.1.0 knows only the first two.
 using HistoryRequest = std::variant<HistoryQuery, std::vector<VersionName>, ScanRequest, std::vector<quint64>>;
 
+/// Returns the format in which a member of this level is asked to find and read versions.
+[[nodiscard]] inline WireFormat historyFormatFor(int level)
+{
+    return level > 0 ? WireFormat::V3 : WireFormat::V2;
+}
+/// Returns the format of the response to an encoded request that finds or reads versions.
+[[nodiscard]] WireFormat historyFormatOf(QByteArrayView request);
+
 /// cluster: clusterHash().
-[[nodiscard]] QByteArray encode(const HistoryRequest &request, quint64 cluster);
+[[nodiscard]] QByteArray encode(const HistoryRequest &request, quint64 cluster, WireFormat format = WireFormat::V2);
 [[nodiscard]] std::optional<HistoryRequest> decodeHistoryRequest(QByteArrayView bytes, quint64 cluster);
 
-[[nodiscard]] QByteArray encode(const std::vector<Version> &versions);
-[[nodiscard]] std::optional<std::vector<Version>> decodeVersions(QByteArrayView bytes);
+// These leave out what the format does not carry.
+[[nodiscard]] QByteArray encode(const std::vector<Version> &versions, WireFormat format = WireFormat::V2);
+[[nodiscard]] std::optional<std::vector<Version>> decodeVersions(QByteArrayView bytes,
+                                                                 WireFormat format = WireFormat::V2);
 
-[[nodiscard]] QByteArray encode(const std::vector<RecordPointer> &records);
-[[nodiscard]] std::optional<std::vector<RecordPointer>> decodeRecords(QByteArrayView bytes);
+[[nodiscard]] QByteArray encode(const std::vector<RecordPointer> &records, WireFormat format = WireFormat::V2);
+[[nodiscard]] std::optional<std::vector<RecordPointer>> decodeRecords(QByteArrayView bytes,
+                                                                      WireFormat format = WireFormat::V2);
 
 [[nodiscard]] QByteArray encode(const ScanResponse &response);
 [[nodiscard]] std::optional<ScanResponse> decodeScanResponse(QByteArrayView bytes);

@@ -63,8 +63,8 @@ void HistoryLoop::find(const HistoryQuery &query, const std::function<void(Histo
     if (!found)
         return answer(unreadableHistory(found.error()));
     askMembers(wider, [this, query, answer, versions = *std::move(found)](Responses &&responses) mutable {
-        for (const QByteArray &response : responses.contents) {
-            if (auto others = decodeVersions(response))
+        for (const auto &[response, format] : responses.contents) {
+            if (auto others = decodeVersions(response, format))
                 std::ranges::move(*others, std::back_inserter(versions));
         }
         HistoryPage page = merge(query, std::move(versions));
@@ -83,8 +83,8 @@ void HistoryLoop::read(const VersionName &version, const std::function<void(Hist
         return answer(HistoryText{.record = found->front()});
     askMembers(std::vector{version}, [answer, version](Responses &&responses) {
         HistoryText text{.hasSilentMembers = responses.hasSilentMembers};
-        for (const QByteArray &response : responses.contents) {
-            for (const RecordPointer &record : decodeRecords(response).value_or(std::vector<RecordPointer>())) {
+        for (const auto &[response, format] : responses.contents) {
+            for (const RecordPointer &record : decodeRecords(response, format).value_or(std::vector<RecordPointer>())) {
                 if (VersionName{record->path(), record->version()} == version)
                     text.record = record;
             }
@@ -101,7 +101,7 @@ std::optional<QByteArray> HistoryLoop::respondToPeer(const QByteArray &request)
         return std::nullopt;
     if (const auto *query = std::get_if<HistoryQuery>(&*decoded)) {
         const auto versions = (*reader)->find(*query);
-        return versions ? std::optional(encode(*versions)) : std::nullopt;
+        return versions ? std::optional(encode(*versions, historyFormatOf(request))) : std::nullopt;
     }
     if (const auto *scan = std::get_if<ScanRequest>(&*decoded)) {
         auto page = (*reader)->scan(scan->filter, scan->after);
@@ -114,7 +114,7 @@ std::optional<QByteArray> HistoryLoop::respondToPeer(const QByteArray &request)
         return records ? std::optional(encodeRows(*records)) : std::nullopt;
     }
     const auto records = (*reader)->read(std::get<std::vector<VersionName>>(*decoded));
-    return records ? std::optional(encode(*records)) : std::nullopt;
+    return records ? std::optional(encode(*records, historyFormatOf(request))) : std::nullopt;
 }
 
 /// Sends a request to some other members. received: called once, with the responses that have arrived in time.
@@ -133,9 +133,10 @@ void HistoryLoop::askMembers(const HistoryRequest &request, std::function<void(R
             received(std::move(collected->responses));
     };
     for (const Member &member : members) {
-        m_access.ask(member, request, historyTimeoutMs, [collected, endOne](std::optional<QByteArray> &&response) {
+        const WireFormat format = historyFormatFor(member.level);
+        m_access.ask(member, request, historyTimeoutMs, [=](std::optional<QByteArray> &&response) {
             if (response)
-                collected->responses.contents.push_back(*std::move(response));
+                collected->responses.contents.emplace_back(*std::move(response), format);
             else
                 collected->responses.hasSilentMembers = true;
             endOne();
@@ -147,10 +148,11 @@ void HistoryLoop::askMembers(const HistoryRequest &request, std::function<void(R
 HistoryPage HistoryLoop::merge(const HistoryQuery &query, std::vector<Version> &&versions) const
 {
     // By path, the newest first. Of the same version from several members, one that knows most about what it replaced
-    // comes first.
+    // comes first, and then one that has its fields.
     const auto rank = [](const Version &version) {
         const Record &record = *version.record;
-        return std::tuple(record.pathText(), ~record.time.ticks, ~record.author.value, ~record.replaces.ticks);
+        return std::tuple(record.pathText(), ~record.time.ticks, ~record.author.value, ~record.replaces.ticks,
+                          record.fields().isEmpty());
     };
     std::ranges::sort(versions, {}, rank);
     const auto isSame = [](const Version &left, const Version &right) {

@@ -15,6 +15,7 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -39,7 +40,7 @@ public:
 
 private:
     struct Responses {
-        std::vector<QByteArray> contents{};
+        std::vector<std::pair<QByteArray, WireFormat>> contents{};
         bool hasSilentMembers = false;
     };
     void askMembers(const HistoryRequest &request, std::function<void(Responses &&)> received);

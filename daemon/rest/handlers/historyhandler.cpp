@@ -11,6 +11,7 @@
 #include "rest/streams/eventfilter.h"
 #include "store/entitytag.h"
 #include "store/exportdocument.h"
+#include "store/recordfields.h"
 
 #include <QDateTime>
 #include <QJsonObject>
@@ -81,6 +82,8 @@ QByteArray printVersion(const Version &version, const QByteArray &baseUrl)
         {u"size"_s, qint64(version.size)},
         {u"updated_at"_s, QString::fromLatin1(record.time.toUpdatedAt())},
         {u"uri"_s, QString::fromLatin1(baseUrl) + path}};
+    if (const QByteArray reason = reasonOf(record); !reason.isEmpty())
+        object[u"reason"_s] = QString::fromUtf8(reason);
     if (version.isOverwritten)
         object[u"overwritten"_s] = true;
     if (version.followsGap)

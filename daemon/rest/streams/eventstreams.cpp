@@ -7,6 +7,7 @@
 #include "resource/pathfilter.h"
 #include "rest/nodecontext.h"
 #include "store/entitytag.h"
+#include "store/recordfields.h"
 
 #include <algorithm>
 #include <utility>
@@ -335,6 +336,8 @@ QByteArray eventText(const QByteArray &id, const LiveEvent &event, const QByteAr
     text.append(jsonString(isExpiry ? QByteArrayView("nesoi") : record.client())).append(", \"etag\": ");
     text.append(record.isTombstone() ? QByteArray("null") : jsonString(entityTag(record)));
     text.append(", \"path\": ").append(jsonString(record.pathText()));
+    if (const QByteArray reason = reasonOf(record); !reason.isEmpty() && !isExpiry)
+        text.append(", \"reason\": ").append(jsonString(reason));
     text.append(", \"updated_at\": ").append(jsonString(record.time.toUpdatedAt()));
     text.append(", \"uri\": ").append(jsonString(baseUrl + record.path().text()));
     return text.append("}\n\n");

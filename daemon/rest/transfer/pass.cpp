@@ -28,17 +28,18 @@ bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayVi
     return textHashOf(path, left) == textHashOf(path, right);
 }
 
-Pass::Pass(const NodeContext &node, const Progress &progress)
+Pass::Pass(const NodeContext &node, const QByteArray &fields, const Progress &progress)
     : m_node(node)
+    , m_fields(fields)
     , m_progress(progress)
     , m_report{std::make_shared<Spool>(node.dataFile)}
 {
 }
 
-Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteArray &client, bool isDryRun, Spool &file,
-                                          const Read &read, const Progress &progress)
+Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteArray &client, const QByteArray &fields,
+                                          bool isDryRun, Spool &file, const Read &read, const Progress &progress)
 {
-    Pass checking(node, progress);
+    Pass checking(node, fields, progress);
     if (auto problem = read(file, checking))
         return *std::move(problem);
     if (checking.m_growth > 0 && node.store.size().stored + checking.m_growth > node.writer.maxStorage())
@@ -48,7 +49,7 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteAr
     checking.m_report = {};
 
     BulkWriter writer(node.writer, client);
-    Pass writing(node, progress);
+    Pass writing(node, fields, progress);
     writing.m_writer = &writer;
     writing.m_total = checking.m_done;
     auto problem = read(file, writing);
@@ -80,12 +81,15 @@ void Pass::warn(const QByteArray &sentence)
 
 std::optional<Problem> Pass::write(WriteRequest &&request)
 {
-    return m_writer ? m_writer->write(std::move(request)) : count(request.document.path, request.document.text);
+    request.fields = m_fields;
+    if (m_writer)
+        return m_writer->write(std::move(request));
+    return count(request.document.path, request.document.text, request.isDeletion() ? QByteArray() : m_fields);
 }
 
 std::optional<Problem> Pass::merge(const RecordPointer &record)
 {
-    return m_writer ? m_writer->merge(record) : count(record->path(), record->body());
+    return m_writer ? m_writer->merge(record) : count(record->path(), record->body(), record->fields());
 }
 
 std::optional<Problem> Pass::addHistory(const RecordPointer &record)
@@ -99,12 +103,12 @@ std::optional<Problem> Pass::mergeBounds(const HistoryBounds &bounds)
     return m_writer ? m_writer->mergeBounds(bounds) : std::nullopt;
 }
 
-std::optional<Problem> Pass::count(const ResourcePath &path, QByteArrayView body)
+std::optional<Problem> Pass::count(const ResourcePath &path, QByteArrayView body, QByteArrayView fields)
 {
     m_hasWrites = true;
     const RecordPointer current = m_node.store.findIncludingTombstone(path);
-    const qint64 size = storedSize(path.text(), body);
-    m_growth += size - (current ? storedSize(current->pathText(), current->body()) : 0);
+    const qint64 size = storedSize(path.text(), body) + fields.size();
+    m_growth += size - (current ? storedSize(current->pathText(), current->body()) + current->fields().size() : 0);
     m_size += size;
     // The rest of the file need not be read if this much alone is too much.
     const bool isTooMuch = m_growth > 0 && m_size > m_node.writer.maxStorage();

@@ -36,10 +36,10 @@ public:
     /// Reads a file, and tells the pass what to do. It stops at the first Problem, also at one of the pass.
     using Read = std::function<std::optional<Problem>(Spool &file, Pass &pass)>;
 
-    /// Runs both passes, or for a dry run the first. client: Record::client.
+    /// Runs both passes, or for a dry run the first. client, fields: for the records of its writes.
     [[nodiscard]] static Result<TransferReport, Problem> run(const NodeContext &node, const QByteArray &client,
-                                                             bool isDryRun, Spool &file, const Read &read,
-                                                             const Progress &progress);
+                                                             const QByteArray &fields, bool isDryRun, Spool &file,
+                                                             const Read &read, const Progress &progress);
 
     [[nodiscard]] bool isWriting() const { return m_writer != nullptr; }
     /// Reports the progress. total: 0 if it is not known; the second pass then takes that of the first.
@@ -55,10 +55,11 @@ public:
     [[nodiscard]] std::optional<Problem> mergeBounds(const HistoryBounds &bounds);
 
 private:
-    Pass(const NodeContext &node, const Progress &progress);
-    [[nodiscard]] std::optional<Problem> count(const ResourcePath &path, QByteArrayView body);
+    Pass(const NodeContext &node, const QByteArray &fields, const Progress &progress);
+    [[nodiscard]] std::optional<Problem> count(const ResourcePath &path, QByteArrayView body, QByteArrayView fields);
 
     const NodeContext &m_node;
+    const QByteArray &m_fields;
     const Progress &m_progress;
     TransferReport m_report;
     BulkWriter *m_writer = nullptr; ///< Null in the first pass.

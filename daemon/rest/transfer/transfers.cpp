@@ -6,6 +6,7 @@
 #include "http/requestbody.h"
 #include "resource/canonicaljson.h"
 #include "rest/copies.h"
+#include "rest/handlers/recordhandler.h"
 
 #include <QElapsedTimer>
 
@@ -127,6 +128,7 @@ Response reportResponse(const Result<TransferReport, Problem> &result)
 struct TransferRequest {
     Upload upload;
     QByteArray client;
+    QByteArray fields; ///< WriteRequest::fields.
     bool isDryRun = false;
     int copies = 0; ///< WriteRequest::copies.
     bool wantsProgress = false;
@@ -162,9 +164,9 @@ void runTransfer(const NodeContext &node, TransferRequest &request, Transfer &tr
         return !transfer.isCancelled;
     };
     const auto problem = request.upload.isGzip ? decompressUpload(node, request.upload, progress) : std::nullopt;
-    auto result = problem
-        ? *problem
-        : Pass::run(node, request.client, request.isDryRun, *request.upload.bytes, request.read, progress);
+    auto result = problem ? *problem
+                          : Pass::run(node, request.client, request.fields, request.isDryRun, *request.upload.bytes,
+                                      request.read, progress);
     if (result && request.copies > 0) {
         const auto goOn = [&transfer] { return !transfer.isCancelled; };
         if (const auto copies = awaitCopiesOfAll(node, request.copies, request.upload.bytes->size(), goOn))
@@ -209,6 +211,9 @@ std::optional<Response> Transfers::begin(const ApiCall &call, Pass::Read read)
     const auto isDryRun = call.target.flag("dry_run");
     if (!isDryRun)
         return Response::of(isDryRun.error());
+    const auto fields = parseRecordFields(call.request);
+    if (!fields)
+        return Response::of(fields.error());
     const auto copies = *isDryRun ? 0 : requiredCopies(m_node, call.target, false);
     if (!copies)
         return Response::refusal(copies.error());
@@ -222,8 +227,8 @@ std::optional<Response> Transfers::begin(const ApiCall &call, Pass::Read read)
             return Response::refusal(*problem);
     }
     const bool wantsProgress = call.request.field("Accept").value_or(QByteArray()).contains(jsonLines);
-    TransferRequest request{std::move(upload), call.client(),   *isDryRun,           *copies,
-                            wantsProgress,     std::move(read), call.request.reply()};
+    TransferRequest request{std::move(upload), call.client(), *fields,         *isDryRun,
+                            *copies,           wantsProgress, std::move(read), call.request.reply()};
     const auto transfer = std::make_shared<Transfer>();
     m_transfers.emplace(call.request.token, transfer);
     m_pool.start(
