@@ -3,6 +3,7 @@
 
 #include "client/jobs/exportparser.h"
 
+#include "client/jobs/resourcetexts.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 
@@ -34,6 +35,10 @@ Result<ExportDocument, QString> parseExportFile(QByteArrayView file)
         return exportErrorText(document.error());
     for (auto &[key, text] : document->resources) {
         const auto path = ResourcePath::fromKnownRecordText(key);
+        if (path && path->kind() == ResourceKind::Schema) {
+            text = storedText(path->kind(), text).value_or(text);
+            continue;
+        }
         const auto resource
             = parseCanonicalObject(text, maxStoredDepth, path ? path->traits().keyOrder : KeyOrder::Sorted);
         // The import reports values that are no objects, like other invalid resources.

@@ -3,6 +3,7 @@
 
 #include "client/jobs/resourcetexts.h"
 
+#include "config/format.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 
@@ -28,6 +29,10 @@ std::optional<CanonicalObject> storedObject(ResourcePath::Kind kind, QByteArrayV
 
 std::optional<QByteArray> storedText(ResourcePath::Kind kind, QByteArrayView text)
 {
+    if (kind == ResourceKind::Schema) { // It keeps its order, and need not be an object.
+        const auto schema = parseStrictJson(asStd(text));
+        return schema ? std::optional(toByteArray(printIndented(*schema))) : std::nullopt;
+    }
     const auto object = storedObject(kind, text);
     return object ? std::optional(object->print()) : std::nullopt;
 }

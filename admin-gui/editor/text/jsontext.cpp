@@ -4,6 +4,7 @@
 #include "editor/text/jsontext.h"
 
 #include "resource/canonicaljson.h"
+#include "resource/document.h"
 #include "resource/resourcepath.h"
 
 #include <QJsonArray>
@@ -353,6 +354,10 @@ QByteArray replaceInPlainText(const QByteArray &content, const QByteArray &text,
 QByteArray canonicalJson(const QByteArray &json, const QByteArray &path)
 {
     const auto resource = ResourcePath::fromKnownRecordText(path);
+    if (resource && resource->kind() == ResourceKind::Schema) {
+        const auto schema = parseDocument(*resource, json, storedLimits);
+        return schema ? schema->text : json;
+    }
     const KeyOrder order = resource ? resource->traits().keyOrder : KeyOrder::Sorted;
     const Result<CanonicalObject, Problem> object = parseCanonicalObject(json, maxDepth, order);
     return object ? object->print() : json;

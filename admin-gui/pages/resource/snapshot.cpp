@@ -31,6 +31,8 @@ std::optional<ResourceSnapshot> parseSnapshot(const ResourcePath &path, const Ap
     ResourceSnapshot snapshot;
     snapshot.text = *std::move(text);
     snapshot.etag = response.etag;
+    if (path.kind() == ResourcePath::Kind::Schema) // Nodes add no time to it.
+        return snapshot;
     const Result<CanonicalObject, Problem> object = parseCanonicalObject(response.body, DocumentLimits().maxDepth);
     const JsonMember *updatedAt = object->find("updated_at");
     if (updatedAt && path.kind() != ResourcePath::Kind::Hook)
