@@ -164,8 +164,8 @@ private Q_SLOTS:
         QVERIFY(second.start(clusterOptions({&first})));
         FuturePeer peer;
         QVERIFY(
-            peer.send(first, {application("/app/a/schema", "s"), application("/app/a", "f"), application("/locks/a")}));
-        const QByteArray all = "/app/a/schema[s] /app/a[f] /locks/a[]";
+            peer.send(first, {application("/app/a/future", "s"), application("/app/a", "f"), application("/locks/a")}));
+        const QByteArray all = "/app/a/future[s] /app/a[f] /locks/a[]";
         QTRY_COMPARE(recordsOf(second), all);
         QCOMPARE(recordsOf(second, WireFormat::V2), "/app/a[]");
         QTRY_COMPARE(RestClient(second.port()).get("/readyz").status, 200); // Pushes alone are only a part of the data.
@@ -222,7 +222,7 @@ private Q_SLOTS:
         QVERIFY(receiver.waitFor(1));
         const QByteArray tag = client.get("/app/a").field("ETag");
 
-        QVERIFY(peer.send(node, {application("/app/a", "f", time), application("/app/a/schema")}));
+        QVERIFY(peer.send(node, {application("/app/a", "f", time), application("/app/a/future")}));
         QTRY_VERIFY(recordsOf(node).contains("/app/a[f]"));
         QVERIFY(peer.send(node, {application("/app/z")}));
         QCOMPARE(nextEvent(events), "created /app/z");

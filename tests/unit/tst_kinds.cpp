@@ -49,14 +49,17 @@ std::vector<ResourcePath> allPaths()
             paths.push_back(*path.member("x"));
         if (path.traits().hasHooks)
             paths.push_back(path.hooks());
+        if (path.kind() == Kind::Application)
+            paths.insert(paths.end(), {path.part(Kind::Schema), path.part(Kind::Rollout)});
     }
     return paths;
 }
 
+/// Returns the paths of the records that have a `name`.
 std::vector<ResourcePath> recordPaths()
 {
     std::vector<ResourcePath> paths = allPaths();
-    std::erase_if(paths, [](const ResourcePath &path) { return !path.isRecord(); });
+    std::erase_if(paths, [](const ResourcePath &path) { return !path.isRecord() || path.isPart(); });
     return paths;
 }
 
@@ -106,8 +109,8 @@ void TestKinds::everyKindHasAPathThatLeadsBack()
     }
     QCOMPARE(std::ssize(kinds), std::ranges::count_if(resourceKinds, &KindTraits::isKnown));
     QCOMPARE(texts.join(' '),
-             "/app /srv /web-hooks /tokens /app/x /srv/x /tokens/x /app/x/web-hooks /srv/x/x /srv/x/web-hooks "
-             "/app/x/web-hooks/x /srv/x/web-hooks/x");
+             "/app /srv /web-hooks /tokens /app/x /srv/x /tokens/x /app/x/web-hooks /app/x/schema "
+             "/app/x/rollout /srv/x/x /srv/x/web-hooks /app/x/web-hooks/x /srv/x/web-hooks/x");
 }
 
 void TestKinds::whatClientsSeeHasNoSecretAndCanBeWrittenBack()

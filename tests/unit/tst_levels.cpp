@@ -129,7 +129,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<bool>("isAccepted");
-        for (const char *text : {"/app/a/schema", "/tokens/a/b", "/locks/a", "/srv/a/h/x", "/a/b/c/d/e/f/g/h"})
+        for (const char *text : {"/app/a/future", "/tokens/a/b", "/locks/a", "/srv/a/h/x", "/a/b/c/d/e/f/g/h"})
             QTest::newRow(text) << QByteArray(text) << true;
         for (const char *text : {"/", "/locks", "locks/a/b", "/locks/", "/locks/a/", "/locks//a", "/locks/..",
                                  "/locks/a b", "/srv/a", "/app/a/web-hooks", "/a/b/c/d/e/f/g/h/i"})
@@ -154,10 +154,10 @@ private Q_SLOTS:
         QCOMPARE(record(text)->path(), *path);
     }
 
-    void liveRecordsAreInNoCollection()
+    void unknownRecordsAreInNoCollection()
     {
         Store store;
-        for (const char *path : {"/app/a/schema", "/srv/a/h/x", "/tokens/a/b"})
+        for (const char *path : {"/app/a/future", "/srv/a/h/x", "/tokens/a/b"})
             QVERIFY(!store.apply(record(path)).isVisible());
         for (const char *path : {"/app", "/srv/a", "/tokens", "/web-hooks", "/app/a/web-hooks"})
             QVERIFY(!store.holds(*ResourcePath::parse(path)));
@@ -172,14 +172,14 @@ private Q_SLOTS:
     void unknownTombstonesAreForgottenLikeKnownOnes()
     {
         const TombstoneGrace grace;
-        QCOMPARE(grace.oldFrom(*record("/app/a/schema", {}, {})), grace.oldFrom(*record("/app/a", {}, {})));
+        QCOMPARE(grace.oldFrom(*record("/app/a/future", {}, {})), grace.oldFrom(*record("/app/a", {}, {})));
         QCOMPARE(grace.oldFrom(*record("/tokens/a/b", {}, {})), std::numeric_limits<qint64>::max());
         QVERIFY(record("/tokens/a/b")->traits().needsClusterKey);
     }
 
     void format2HasTheBytesOfTheFirstRelease()
     {
-        const Message message = push(WireFormat::V2, {record("/app/a/schema"), record("/app/a", "f")});
+        const Message message = push(WireFormat::V2, {record("/app/a/future"), record("/app/a", "f")});
         QCOMPARE(encode(message, cluster).toHex(),
                  QByteArray::fromHex("4e53 02 04 01020304 0000000000000009 01 00 00 00 00 00 00 00"
                                      "01 01 0000000000000005 0000000000000007 06 2f6170702f61 02 7b7d 00")
@@ -206,11 +206,11 @@ private Q_SLOTS:
     void format3CarriesUnknownKindsAndFields()
     {
         const Message sent
-            = push(WireFormat::V3, {record("/app/a/schema"), record("/app/a", "f"), record("/app/b", "g", {})});
+            = push(WireFormat::V3, {record("/app/a/future"), record("/app/a", "f"), record("/app/b", "g", {})});
         const QByteArray datagram = encode(sent, cluster);
         const auto received = decode(datagram, cluster);
         QVERIFY(received.ok() && received->header == sent.header);
-        QCOMPARE(textOf(received->records), "/app/a/schema[] /app/a[f] /app/b[g]");
+        QCOMPARE(textOf(received->records), "/app/a/future[] /app/a[f] /app/b[g]");
         for (qsizetype size = 0; size < datagram.size(); ++size)
             QVERIFY(!decode(datagram.first(size), cluster).ok());
         for (const RecordPointer &each : sent.records) {
@@ -249,7 +249,7 @@ private Q_SLOTS:
         for (const WireFormat format : {WireFormat::V2, WireFormat::V3}) {
             DatagramPacker packer(push(format, {}), cluster, 512, 1);
             QVERIFY(packer.add(record("/app/a", QByteArray(600, 'f'))));
-            QVERIFY(packer.add(record("/app/a/schema", {}, QByteArray(600, 'x'))));
+            QVERIFY(packer.add(record("/app/a/future", {}, QByteArray(600, 'x'))));
             const auto message = decode(packer.take().front(), cluster);
             QCOMPARE(message->records.size(), size_t(format == WireFormat::V2 ? 1 : 0));
             QCOMPARE(message->parts.size(), size_t(format == WireFormat::V2 ? 0 : 2));
@@ -272,7 +272,7 @@ private Q_SLOTS:
     void comparisonsInFormat2CoverOnlyWhatItCarries()
     {
         Store newer;
-        for (const RecordPointer &each : {record("/app/a", "f"), record("/app/a/schema"), record("/locks/a", {}, {})})
+        for (const RecordPointer &each : {record("/app/a", "f"), record("/app/a/future"), record("/locks/a", {}, {})})
             newer.apply(each);
         Store old;
         QCOMPARE(compare(old, newer, WireFormat::V2), size_t(1));
@@ -320,7 +320,7 @@ private Q_SLOTS:
             << true;
         QTest::newRow("a member") << R"("allow": {"/": "read"}, "from": "10.0.0.0/8")"_ba << false;
         QTest::newRow("a hidden member") << R"("allow": {"/": "read"}, "_uses": 1)"_ba << false;
-        QTest::newRow("a path") << R"("allow": {"/": "read", "/app/a/schema": "none"})"_ba << false;
+        QTest::newRow("a path") << R"("allow": {"/": "read", "/app/a/future": "none"})"_ba << false;
         QTest::newRow("a right") << R"("allow": {"/": "append"})"_ba << false;
         QTest::newRow("a condition") << R"("allow": {"/": {"right": "read", "from": "10.0.0.1"}})"_ba << false;
     }
