@@ -5,6 +5,7 @@
 add_executable(nesoi
     main.cpp
     apipath.cpp
+    arguments.cpp
     commands.cpp
     copies.cpp
     credentials.cpp
@@ -16,12 +17,26 @@ add_executable(nesoi
     hosts.cpp
     membersplitter.cpp
     nodes.cpp
+    options.cpp
     orderedwatch.cpp
     output.cpp
     proxy.cpp
     refusal.cpp
     watch.cpp
     watchposition.cpp
+
+    # nesoi set, history and undo
+    assignment.cpp
+    history.cpp
+    resourcechanges.cpp
+    set.cpp
+    undo.cpp
+
+    # nesoi rollout
+    rollout.cpp
+    rolloutfollower.cpp
+    rolloutreport.cpp
+    rolloutstate.cpp
 
     # nesoi import and restore
     progress.cpp

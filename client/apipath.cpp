@@ -3,9 +3,11 @@
 
 #include "apipath.h"
 
+#include <curl/curl.h>
 #include <fnmatch.h>
 
 #include <algorithm>
+#include <memory>
 
 namespace nesoi
 {
@@ -25,6 +27,17 @@ bool isConfigPath(std::string_view path)
     return matchesPath(path, {"/app/*/config", "/app/*/config/history/*"});
 }
 
+bool isSchemaPath(std::string_view path)
+{
+    return matchesPath(path, {"/app/*/schema"});
+}
+
+bool hasOwnHistory(std::string_view path)
+{
+    return matchesPath(path, {"/app/*", "/app/*/schema", "/srv/*/*", "/*/*/web-hooks/*", "/tokens/*"})
+        && !matchesPath(path, {"/srv/*/web-hooks"}) && path.find_first_of("?#") == std::string_view::npos;
+}
+
 std::string nameInPath(std::string_view path)
 {
     path.remove_prefix(path.find('/', 1) + 1);
@@ -40,6 +53,22 @@ bool hasParameter(std::string_view path, const std::string &name)
 {
     return path.find('?' + name + '=') != std::string_view::npos
         || path.find('&' + name + '=') != std::string_view::npos;
+}
+
+std::optional<std::string> versionName(std::string_view etag)
+{
+    if (etag.size() >= 2 && etag.starts_with('"') && etag.ends_with('"'))
+        etag = etag.substr(1, etag.size() - 2);
+    if (etag.empty() || etag.find_first_not_of("0123456789abcdef-") != std::string_view::npos)
+        return std::nullopt;
+    return std::string(etag);
+}
+
+std::string percentEncoded(std::string_view text)
+{
+    const std::string terminated(text);
+    const std::unique_ptr<char, void (*)(void *)> encoded(curl_easy_escape(nullptr, terminated.c_str(), 0), curl_free);
+    return encoded ? encoded.get() : "";
 }
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -17,6 +18,11 @@ bool matchesPath(std::string_view path, std::initializer_list<std::string_view> 
 /// Returns whether the path names a bare configuration file: the current one, or one of the history.
 bool isConfigPath(std::string_view path);
 
+bool isSchemaPath(std::string_view path);
+
+/// Returns whether the path names one resource that a user writes, and that has versions. It has no query.
+bool hasOwnHistory(std::string_view path);
+
 /// Returns NAME of a path that begins with /app/NAME or /srv/NAME.
 std::string nameInPath(std::string_view path);
 
@@ -25,5 +31,11 @@ std::string withParameter(const std::string &path, const std::string &parameter)
 
 /// Returns whether the query has a parameter with this name.
 bool hasParameter(std::string_view path, const std::string &name);
+
+/// Returns an entity tag as a segment of a path: without its quotes. Returns nothing if it cannot name a version.
+std::optional<std::string> versionName(std::string_view etag);
+
+/// Returns a text in which all characters with a meaning in a query are percent-encoded.
+std::string percentEncoded(std::string_view text);
 
 } // namespace nesoi

@@ -65,12 +65,6 @@ std::string shortTime(const std::string &time)
     return time.substr(0, time.find('.'));
 }
 
-/// Returns whether the path of a file says nothing about its content: the standard input, or <(command) of a shell.
-bool isNamelessFile(const std::string &file)
-{
-    return file == "-" || file == "/dev/stdin" || file.starts_with("/dev/fd/") || file.starts_with("/proc/self/fd/");
-}
-
 /// Returns whether a body is JSON with the members of an application.
 bool isApplicationDocument(std::string_view body, const std::string &name)
 {
@@ -98,6 +92,11 @@ HttpRequest commandRequest(std::string method, std::string path)
     request.progressRestartsTimeout = true;
     request.maxResponse = maxBodyBytes;
     return request;
+}
+
+bool isNamelessFile(const std::string &file)
+{
+    return file == "-" || file == "/dev/stdin" || file.starts_with("/dev/fd/") || file.starts_with("/proc/self/fd/");
 }
 
 Commands::Commands(Nodes nodes, bool printsJson)

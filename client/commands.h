@@ -31,6 +31,9 @@ inline constexpr std::chrono::seconds commandTimeout{60}; ///< For one request t
 /// Returns a request that may take any time, and fails after commandTimeout without progress.
 HttpRequest commandRequest(std::string method, std::string path);
 
+/// Returns whether the path of a file says nothing about its content: the standard input, or <(command) of a shell.
+bool isNamelessFile(const std::string &file);
+
 /// The commands that send a request and print the response. Each function returns the exit code.
 class Commands
 {

@@ -53,7 +53,8 @@ public:
     EditCommand(Nodes nodes, const EditOptions &options)
         : m_nodes(std::move(nodes))
         , m_options(options)
-        , m_path("/app/" + options.application)
+        , m_path("/app/" + options.application + (options.isSchema ? "/schema" : ""))
+        , m_draftName(options.application + (options.isSchema ? ".schema" : ""))
     {
     }
 
@@ -77,6 +78,7 @@ private:
     Nodes m_nodes;
     EditOptions m_options;
     std::string m_path;
+    std::string m_draftName; ///< Name of the edited file without its extension
     ConfigValue m_document;
     EffectiveFile m_current; ///< Of m_document
     std::string m_etag; ///< Of m_document; empty if the application does not exist
@@ -173,7 +175,9 @@ int EditCommand::fetch()
         return fail(response);
     m_document = exists ? parseResponse(response.body) : ConfigValue();
     m_etag = exists ? response.etag : std::string();
-    const std::optional<EffectiveFile> current = effectiveFile(m_document);
+    const std::optional<EffectiveFile> current = exists && m_options.isSchema
+        ? EffectiveFile{.file = {.text = response.body}, .source = EffectiveFile::Source::File}
+        : effectiveFile(m_document);
     if (exists && (!current || m_etag.empty())) {
         log("The response is no application with an ETag. Check --node, and proxies in front of the node.");
         return Failure;
@@ -187,13 +191,12 @@ int EditCommand::fetch()
 std::optional<Problem> EditCommand::prepareDraft()
 {
     const bool isResumed = !m_options.keptFile.empty();
-    const Result<Draft, Problem> draft = isResumed
-        ? Draft::open(m_options.keptFile)
-        : Draft{m_options.application, m_etag, m_current.file.format, m_etag.empty()};
+    const Result<Draft, Problem> draft = isResumed ? Draft::open(m_options.keptFile)
+                                                   : Draft{m_draftName, m_etag, m_current.file.format, m_etag.empty()};
     if (!draft)
         return draft.error();
-    if (draft->application != m_options.application)
-        return Problem{m_options.keptFile + " belongs to /app/" + draft->application + ": name that application."};
+    if (draft->application != m_draftName)
+        return Problem{m_options.keptFile + " does not belong to " + m_path + ": name the path that you have edited."};
     m_draft = *draft;
     m_draft.format = m_options.format.value_or(m_draft.format);
     m_draft.isFile = m_draft.isFile || hasFile() || m_options.format.has_value();
@@ -229,7 +232,7 @@ HttpRequest EditCommand::writeRequest(const std::string &text, const ConfigValue
     request.method = "PUT";
     request.fields = {m_draft.etag.empty() ? "If-None-Match: *" : "If-Match: " + m_draft.etag};
     if (config == nullptr) {
-        request.url = m_path + "/config?format=" + std::string(formatName(m_draft.format));
+        request.url = m_path + (m_options.isSchema ? "" : "/config?format=" + std::string(formatName(m_draft.format)));
         request.body = text;
     } else {
         ConfigValue document{ConfigValue::Type::Object, {}, m_document.children};
@@ -245,6 +248,8 @@ HttpRequest EditCommand::writeRequest(const std::string &text, const ConfigValue
 /// Returns whether the application has this text already. config: as for writeRequest().
 bool EditCommand::isCurrent(const std::string &text, const ConfigValue *config) const
 {
+    if (m_options.isSchema)
+        return !m_etag.empty() && haveSameValues(m_document, parseResponse(text));
     if (config == nullptr)
         return hasFile() && m_current.file.format == m_draft.format && m_current.file.bytes() == text;
     return !m_etag.empty() && !hasFile() && haveSameValues(memberOf(m_document, "config"), *config);
@@ -275,6 +280,8 @@ int EditCommand::store(const std::string &text)
     if (response.status / 100 != 2)
         return fail(response);
     printBody(m_options.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
+    if (m_options.isSchema)
+        return confirmCopies(response, m_nodes) ? Success : Failure;
     if (isFile && !m_draft.isFile)
         log("The text is no strict JSON, so the application has a file now. Change it through " + m_path + "/config.");
     if (isFile)

@@ -14,6 +14,7 @@ struct EditOptions {
     std::optional<ConfigFormat> format; ///< Nothing: the present one
     std::string keptFile; ///< The text of an earlier attempt; may be empty
     bool printsJson = false;
+    bool isSchema = false; ///< The schema of the application is edited, not its configuration.
 };
 
 /// Opens the configuration of an application in the user's editor, and stores it unless the application has changed

@@ -262,6 +262,7 @@ void HttpTransfer::readHead()
     m_response.warning = field("Nesoi-Warning");
     m_response.copies = field("Nesoi-Copies");
     m_response.isCutOff = std::string(field("Nesoi-Cut-Off")) == "true";
+    m_response.lacksHistory = std::string(field("Nesoi-History")) == "incomplete";
 }
 
 void HttpTransfer::finish(CURLcode result)

@@ -116,6 +116,7 @@ struct HttpResponse {
     std::string hint; ///< A sentence that the client adds to a refusal
     std::string localAddress; ///< The address of this machine on the connection
     bool isCutOff = false; ///< The field Nesoi-Cut-Off: the node sees no majority of its cluster.
+    bool lacksHistory = false; ///< The field Nesoi-History: versions are missing.
     bool wasSent = false; ///< The request has left this machine, also if there was no response.
     bool isRepeated = false; ///< An earlier node may have processed the request, but its response was lost.
     std::size_t failedNodes = 0; ///< Number of nodes that have failed before this one responded

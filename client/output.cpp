@@ -68,6 +68,13 @@ void printBody(std::string_view bytes)
     std::fflush(stdout);
 }
 
+void printLines(const std::vector<std::string> &lines)
+{
+    for (const std::string &line : lines)
+        std::puts(printable(line).c_str());
+    std::fflush(stdout);
+}
+
 void log(std::string_view message)
 {
     const std::string line = "nesoi: " + printable(message) + '\n';

@@ -16,6 +16,9 @@ std::string printable(std::string_view text);
 /// Prints JSON or a file byte for byte. A terminal gets UTF-8, with control characters escaped as in JSON.
 void printBody(std::string_view bytes);
 
+/// Prints lines without their control characters, at once.
+void printLines(const std::vector<std::string> &lines);
+
 /// Prints a message on the standard error output.
 void log(std::string_view message);
 

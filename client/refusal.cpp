@@ -26,4 +26,14 @@ int logRefusal(const HttpResponse &response, std::string_view advice)
     return response.status == 0 ? NoNode : Failure;
 }
 
+int reportRefusal(const HttpResponse &response, bool printsJson, std::string_view advice)
+{
+    if (printsJson)
+        printBody(response.body);
+    if (response.status != 405 && !isUnknownRoute(response))
+        return logRefusal(response, advice);
+    log("The node is too old for this command, and nothing has changed. Upgrade nesoid.");
+    return Failure;
+}
+
 } // namespace nesoi

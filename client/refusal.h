@@ -14,4 +14,7 @@ namespace nesoi
 /// code. advice: a sentence that follows the cause; may be empty.
 int logRefusal(const HttpResponse &response, std::string_view advice = {});
 
+/// Like logRefusal(), for a request that older nodes do not know. printsJson: also prints the response.
+int reportRefusal(const HttpResponse &response, bool printsJson, std::string_view advice = {});
+
 } // namespace nesoi
