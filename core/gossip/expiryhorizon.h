@@ -16,6 +16,8 @@ struct ExpiryHorizon {
     qint64 untilUs = std::numeric_limits<qint64>::max(); ///< By the steady clock.
     /// The node is cut off, or has not yet caught up after that. The horizon stands still, and no host is reaped.
     bool isHeld = false;
+    /// The node has had messages from a majority since this time. Unlike untilUs, it never rests on an assumption.
+    qint64 majorityUs = std::numeric_limits<qint64>::max();
 };
 
 } // namespace nesoi

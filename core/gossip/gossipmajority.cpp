@@ -31,6 +31,22 @@ bool countsForMajority(const std::unique_ptr<KnownMember> &member)
     return member->state != MemberState::Left;
 }
 
+/// Returns the latest time since which enough other members for a majority have sent a datagram, or −1.
+MonotonicMs heardFromMajority(const Membership &members, int majority)
+{
+    std::vector<MonotonicMs> heard;
+    for (const auto &member : members.all()) {
+        if (countsForMajority(member))
+            heard.push_back(member->heardAt);
+    }
+    const int needed = majority - 1;
+    if (needed == 0 || needed > std::ssize(heard))
+        return -1;
+    const auto last = heard.begin() + needed - 1;
+    std::ranges::nth_element(heard, last, std::greater());
+    return *last;
+}
+
 RosterEntry rosterEntryOf(const KnownMember &member, MonotonicMs now)
 {
     return {.id = member.id,
@@ -186,15 +202,17 @@ void GossipNode::Private::removeReplaced()
 ExpiryHorizon GossipNode::expiryHorizon() const
 {
     const auto until = [](MonotonicMs time) { return time * 1000 + 999; };
+    const bool isAlone = d->majority() == 1;
+    const qint64 heard = isAlone ? ExpiryHorizon().majorityUs : until(heardFromMajority(d->members, d->majority()));
     if (d->settings.holdMs == 0)
-        return {};
+        return {.majorityUs = heard};
     if (!d->firstTick)
-        return {.untilUs = 0, .isHeld = true};
-    if (d->hold)
-        return d->isHolding() ? ExpiryHorizon{.untilUs = until(d->hold->horizon), .isHeld = true} : ExpiryHorizon();
-    if (d->majority() == 1)
-        return {};
-    return {.untilUs = until(d->horizon())};
+        return {.untilUs = 0, .isHeld = true, .majorityUs = heard};
+    if (d->isHolding())
+        return {.untilUs = until(d->hold->horizon), .isHeld = true, .majorityUs = heard};
+    if (d->hold || isAlone)
+        return {.majorityUs = heard};
+    return {.untilUs = until(d->horizon()), .majorityUs = heard};
 }
 
 void GossipNode::advanceHorizon(MonotonicMs now)
@@ -212,17 +230,7 @@ void GossipNode::advanceHorizon(MonotonicMs now)
 /// through other members do not show that, because they go round in a minority for some time.
 MonotonicMs GossipNode::Private::horizon() const
 {
-    std::vector<MonotonicMs> heard;
-    for (const auto &member : members.all()) {
-        if (countsForMajority(member))
-            heard.push_back(member->heardAt);
-    }
-    const int needed = majority() - 1;
-    if (needed == 0 || needed > std::ssize(heard))
-        return *connectedUntil;
-    const auto last = heard.begin() + needed - 1;
-    std::ranges::nth_element(heard, last, std::greater());
-    return std::max(*last, *connectedUntil);
+    return std::max(heardFromMajority(members, majority()), *connectedUntil);
 }
 
 bool GossipNode::Private::isHolding() const
