@@ -80,6 +80,14 @@ bool repeatsHost(const WriteRequest &request, const RecordPointer &current)
         && current && saySame(document, current->body());
 }
 
+/// Returns whether a write moves on or promotes a rollout that has started. A full store must not prevent its end.
+bool continuesRollout(const Document &document, const RecordPointer &live)
+{
+    return document.ticks != 0 && live
+        && (document.path.kind() != ResourceKind::Rollout
+            || topLevelMember(document.text, "version") == topLevelMember(live->body(), "version"));
+}
+
 } // namespace
 
 void sendReplies(std::vector<WriteReply> &&replies)
@@ -211,8 +219,8 @@ WriteOutcome Batch::draft(WriteRequest &request)
     if (outcome.problem)
         return outcome;
     Record *record = makeRecord(request, outcome.replaced);
-    // If the time comes from the replaced record and not from the clock, the next write to this path gets it, too.
-    if (outcome.replaced && record->time.ticks == outcome.replaced->time.ticks + 1)
+    // If the time does not come from the clock, the next write to this path may get it, too.
+    if (request.document.ticks != 0 || (outcome.replaced && record->time.ticks == outcome.replaced->time.ticks + 1))
         record->author = {(record->author.value ^ (m_context.clock.tick(m_context.now).ticks << 1)) | 1};
     outcome.record = RecordPointer(record);
     return outcome;
@@ -234,7 +242,8 @@ WriteOutcome Batch::check(WriteRequest &request) const
     if (auto problem = request.guard ? request.guard(request.document, *this) : std::nullopt)
         return {.token = request.token, .problem = std::move(problem), .replaced = before};
     const qint64 growth = growthBy(request, before);
-    if (growth > 0 && m_context.store.size().stored + m_growth + growth > m_context.maxStorage)
+    if (growth > 0 && m_context.store.size().stored + m_growth + growth > m_context.maxStorage
+        && !continuesRollout(request.document, live))
         return {.token = request.token, .problem = storageFull(), .replaced = before};
     const bool keepsSecret = live && !(live->traits().hasIssuedSecret && isRevokedToken(live->body()));
     QByteArray newSecret = keepsSecret ? QByteArray() : request.document.newSecret;

@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/hostreport.h"
+
+#include "config/format.h"
+
+#include <QString>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qsizetype maxRefusalDetail = 300; // Characters.
+
+const ConfigValue *attributeFor(const ConfigValue &host, std::string_view key, const ResourcePath &application)
+{
+    const ConfigValue *all = host.find(key);
+    return all ? all->find(asStd(application.text())) : nullptr;
+}
+
+QByteArray reportedText(const ConfigValue *value)
+{
+    return value && value->type == ConfigValue::Type::String ? toByteArray(value->text) : QByteArray();
+}
+
+RolloutHost parseRefusal(const Record &host, const ConfigValue &refused)
+{
+    const QByteArray cause = reportedText(refused.find("cause"));
+    QString detail = QString::fromUtf8(reportedText(refused.find("detail"))).left(maxRefusalDetail);
+    if (!detail.isEmpty() && detail.back().isHighSurrogate())
+        detail.chop(1);
+    return {host.pathText().toByteArray(), ResourcePath::isName(cause) ? cause : QByteArray("verify"),
+            detail.isEmpty() ? QByteArray("It has refused the change.") : detail.toUtf8()};
+}
+
+} // namespace
+
+std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePath &application)
+{
+    if (!host.body().contains(QByteArray('"' + application.text() + "\": ")))
+        return std::nullopt;
+    const auto document = parseStrictJson(asStd(host.body()));
+    const ConfigValue *used = document ? attributeFor(*document, "using", application) : nullptr;
+    const ConfigValue *refused = document ? attributeFor(*document, "refused", application) : nullptr;
+    if (!used && !refused)
+        return std::nullopt;
+
+    HostReport report{.usedVersion = reportedText(used)};
+    if (const ConfigValue *level = document->find("nesoi_rollout"); level && level->type == ConfigValue::Type::Number)
+        report.support = toByteArray(level->text).toInt() >= 1 ? Support::TriesCandidates : Support::NoReload;
+    if (const ConfigValue *names = document->find("labels")) {
+        for (const ConfigValue &label : names->children)
+            report.labels.push_back(reportedText(&label));
+    }
+    if (refused) {
+        report.refusedVersion = reportedText(refused->find("version"));
+        report.refusal = parseRefusal(host, *refused);
+    }
+    return report;
+}
+
+} // namespace nesoi

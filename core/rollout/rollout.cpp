@@ -1,0 +1,250 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/rollout.h"
+
+#include "config/format.h"
+#include "config/jsonsyntax.h"
+#include "store/entitytag.h"
+#include "store/version.h"
+
+#include <QDate>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <set>
+
+namespace nesoi
+{
+
+namespace
+{
+
+using JsonType = JsonMember::Type;
+using ValueType = ConfigValue::Type;
+
+constexpr std::array<QByteArrayView, 6> rolloutStateNames{"running", "promoting",  "superseded",
+                                                          "aborted", "taken-back", "promoted"};
+constexpr std::array<QByteArrayView, 15> rolloutMembers{"application", "bake",    "base",    "base_tag",   "client",
+                                                        "ended_at",    "failure", "reason",  "skipped",    "state",
+                                                        "step",        "steps",   "timeout", "updated_at", "version"};
+
+QByteArray momentText(qint64 moment)
+{
+    return HybridTime::fromMicroseconds(moment).toUpdatedAt();
+}
+
+QByteArray stringIn(const CanonicalObject &object, QByteArrayView key)
+{
+    const JsonMember *member = object.find(key);
+    return member ? member->string : QByteArray();
+}
+
+std::optional<qint64> momentIn(const CanonicalObject &object, QByteArrayView key)
+{
+    const QByteArray text = stringIn(object, key);
+    const auto number = [&text](qsizetype at, qsizetype size) { return text.mid(at, size).toInt(); };
+    const qint64 days = QDate(1970, 1, 1).daysTo(QDate(number(0, 4), number(5, 2), number(8, 2)));
+    const qint64 seconds = ((days * 24 + number(11, 2)) * 60 + number(14, 2)) * 60 + number(17, 2);
+    const qint64 moment = seconds * 1'000'000 + number(20, 6);
+    const bool hasRoom = moment > 0 && moment + 2 * Rollout::rankSpan < HybridTime::max.toMicroseconds();
+    return hasRoom && momentText(moment) == text ? std::optional(moment) : std::nullopt;
+}
+
+std::optional<qint64> durationIn(const CanonicalObject &object, QByteArrayView key)
+{
+    const JsonMember *member = object.find(key);
+    const double duration = member && member->type == JsonType::Number ? member->text.toDouble() * 1e6 : -1;
+    return duration >= 0 && duration <= double(Rollout::maxDuration) ? std::optional(qint64(std::llround(duration)))
+                                                                     : std::nullopt;
+}
+
+/// Returns null, as JSON, if the member is missing.
+ConfigValue valueIn(const CanonicalObject &object, QByteArrayView key)
+{
+    const JsonMember *member = object.find(key);
+    auto value = parseStrictJson(member ? asStd(member->text) : "null");
+    return value ? *std::move(value) : ConfigValue();
+}
+
+RolloutHost parseRolloutHost(const ConfigValue &object)
+{
+    const auto text = [&object](std::string_view key) {
+        const ConfigValue *member = object.find(key);
+        return member ? toByteArray(member->text) : QByteArray();
+    };
+    return {text("host"), text("cause"), text("detail")};
+}
+
+/// Returns no steps if one of them is invalid.
+RolloutSteps parseRolloutSteps(const ConfigValue &array)
+{
+    RolloutSteps steps;
+    std::set<std::string_view> seen;
+    for (const ConfigValue &step : array.children) {
+        if (array.type != ValueType::Array || step.type != ValueType::Array || step.children.empty())
+            return {};
+        std::vector<ResourcePath> &hosts = steps.emplace_back();
+        for (const ConfigValue &host : step.children) {
+            auto path = ResourcePath::fromKnownRecordText(QByteArrayView(host.text));
+            if (!path || path->kind() != ResourceKind::Host || !seen.insert(host.text).second)
+                return {};
+            hosts.push_back(*std::move(path));
+        }
+    }
+    return steps;
+}
+
+/// Reads all but the candidate. Returns whether it is valid.
+bool parseProgress(const CanonicalObject &object, Rollout &rollout)
+{
+    const auto startedAt = momentIn(object, "version");
+    const auto endedAt = momentIn(object, "ended_at");
+    const auto base = parseRecordTag(stringIn(object, "base_tag"));
+    const auto bake = durationIn(object, "bake");
+    const JsonMember *step = object.find("step");
+    if (!startedAt || !base || !bake || !step || rollout.hasEnded() != endedAt.has_value())
+        return false;
+    rollout.startedAt = *startedAt;
+    rollout.endedAt = endedAt.value_or(0);
+    rollout.base = *base;
+    rollout.bake = *bake;
+    rollout.timeout = durationIn(object, "timeout");
+    rollout.step = step->text.toInt();
+    rollout.steps = parseRolloutSteps(valueIn(object, "steps"));
+    rollout.client = stringIn(object, "client");
+    rollout.reason = stringIn(object, "reason");
+    const ConfigValue skipped = valueIn(object, "skipped");
+    std::ranges::transform(skipped.children, std::back_inserter(rollout.skipped), parseRolloutHost);
+    if (object.find("failure"))
+        rollout.failure = parseRolloutHost(valueIn(object, "failure"));
+    return rollout.step >= 1 && rollout.step <= std::ssize(rollout.steps)
+        && std::ssize(rollout.steps) <= Rollout::maxSteps && rollout.client.size() <= Record::maxClientSize
+        && rollout.base.time < HybridTime::fromMicroseconds(rollout.startedAt);
+}
+
+QByteArray printRolloutHost(const RolloutHost &host)
+{
+    const QByteArray detail = host.detail.isEmpty() ? QByteArray() : R"(,"detail":)" + jsonString(host.detail);
+    return R"({"cause":)" + jsonString(host.cause) + detail + R"(,"host":)" + jsonString(host.path) + '}';
+}
+
+template <typename Element, typename Print>
+QByteArray printCompactArray(const std::vector<Element> &elements, Print print)
+{
+    QByteArray text = "[";
+    for (const Element &element : elements)
+        text.append(text.size() > 1 ? "," : "").append(print(element));
+    return text + ']';
+}
+
+QByteArray printStep(const std::vector<ResourcePath> &hosts)
+{
+    return printCompactArray(hosts, [](const ResourcePath &host) { return jsonString(host.text()); });
+}
+
+QByteArray printDuration(qint64 duration)
+{
+    return QByteArray::number(double(duration) / 1e6, 'g', 15);
+}
+
+/// Returns the candidate as a member, without its updated_at.
+QByteArray printCandidate(const Document &candidate)
+{
+    const qsizetype begin = candidate.text.lastIndexOf(",\n", candidate.updatedAtOffset); // `name` comes before it.
+    const qsizetype end = candidate.text.indexOf('"', candidate.updatedAtOffset) + 1;
+    QByteArray member;
+    appendIndented(member, QByteArray(candidate.text).remove(begin, end - begin));
+    return member;
+}
+
+} // namespace
+
+QByteArrayView rolloutStateName(RolloutState state)
+{
+    return rolloutStateNames.at(size_t(state));
+}
+
+std::optional<RolloutState> rolloutStateOf(QByteArrayView text)
+{
+    const QByteArrayView state = topLevelMember(text, "state");
+    for (size_t i = 0; i < rolloutStateNames.size(); ++i) {
+        if (state == jsonString(rolloutStateNames.at(i)))
+            return RolloutState(i);
+    }
+    return std::nullopt;
+}
+
+std::optional<RecordVersion> rolloutBaseOf(QByteArrayView text)
+{
+    return parseRecordTag(topLevelMember(text, "base_tag").toByteArray().replace("\\\"", ""));
+}
+
+std::optional<Rollout> Rollout::parse(const Record &record)
+{
+    const std::optional<RolloutState> knownState = rolloutStateOf(record.body());
+    if (!knownState)
+        return std::nullopt;
+    auto object = parseCanonicalObject(record.body(), maxStoredDepth + 1, KeyOrder::Kept);
+    const JsonMember *application = object ? object->find("application") : nullptr;
+    if (!application)
+        return std::nullopt;
+    auto document = parseDocument(record.path().subject(), application->text, storedLimits);
+    if (!document)
+        return std::nullopt;
+    Rollout rollout{.candidate = *std::move(document), .state = *knownState};
+    if (!parseProgress(*object, rollout))
+        return std::nullopt;
+    for (const QByteArrayView member : rolloutMembers)
+        object->remove(member);
+    rollout.otherMembers = *std::move(object);
+    return rollout;
+}
+
+Document Rollout::print() const
+{
+    CanonicalObject object = otherMembers;
+    const auto setString = [&object](const char *key, QByteArrayView text) {
+        object.set({key, JsonType::String, jsonString(text)});
+    };
+    const auto setCompact = [&object](const char *key, JsonType type, const QByteArray &json) {
+        object.set({key, type, toByteArray(indentJson(asStd(json), 1))});
+    };
+    object.set({"application", JsonType::Object, printCandidate(candidate)});
+    setString("version", version());
+    setString("base", base.time.toUpdatedAt());
+    setString("base_tag", entityTag(base));
+    setString("state", rolloutStateName(state));
+    setString("client", client);
+    setCompact("step", JsonType::Number, QByteArray::number(step));
+    setCompact("steps", JsonType::Array, printCompactArray(steps, printStep));
+    setCompact("skipped", JsonType::Array, printCompactArray(skipped, printRolloutHost));
+    setCompact("bake", JsonType::Number, printDuration(bake));
+    if (timeout)
+        setCompact("timeout", JsonType::Number, printDuration(*timeout));
+    if (!reason.isEmpty())
+        setString("reason", reason);
+    if (failure)
+        setCompact("failure", JsonType::Object, printRolloutHost(*failure));
+    if (hasEnded())
+        setString("ended_at", momentText(endedAt));
+
+    Document document = printDocument(path(), std::move(object));
+    const int rank = state == RolloutState::Running ? step - 1 : maxSteps + int(state);
+    document.ticks = HybridTime::fromMicroseconds(startedAt + rank).ticks;
+    return document;
+}
+
+QByteArray Rollout::version() const
+{
+    return momentText(startedAt);
+}
+
+bool Rollout::isCandidate(const Record &application) const
+{
+    return application.body().size() == candidate.text.size()
+        && textHashOf(candidate.path, application.body()) == textHashOf(candidate.path, candidate.text);
+}
+
+} // namespace nesoi

@@ -1,0 +1,226 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/rolloutdriver.h"
+
+#include "store/recordfields.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qint64 moveRepeatPause = 1'000'000; // A move is lost if the disk fails.
+
+bool haveSameVersion(const RecordPointer &a, const RecordPointer &b)
+{
+    return a && b ? a->version() == b->version() : a == b;
+}
+
+/// Returns whether a rollout needs nothing from the leader. It parses nothing, because most rollouts have ended.
+bool isSettled(const Record &rollout, const RecordPointer &application)
+{
+    if (!application || application->isTombstone())
+        return false;
+    const std::optional<RolloutState> state = rolloutStateOf(rollout.body());
+    if (state != RolloutState::Promoted)
+        return !state || state > RolloutState::Promoting;
+    const std::optional<RecordVersion> base = rolloutBaseOf(rollout.body());
+    return !base || application->version() > *base;
+}
+
+/// Returns the write of the application. Each leader that repeats it gives it the same time, so later writes win.
+WriteRequest promotionOf(const Rollout &rollout)
+{
+    WriteRequest request{
+        .document = rollout.candidate, .client = rollout.client, .fields = fieldsWithReason(rollout.reason)};
+    request.document.ticks = HybridTime::fromMicroseconds(rollout.endedAt).ticks;
+    return request;
+}
+
+WriteRequest deletionOf(const Record &rollout, qint64 clusterNow)
+{
+    const qint64 time = std::max(clusterNow, rollout.time.toMicroseconds() + Rollout::rankSpan);
+    return {.operation = WriteRequest::Operation::Delete,
+            .document = {.path = rollout.path(), .text = {}, .ticks = HybridTime::fromMicroseconds(time).ticks},
+            .client = "nesoi"};
+}
+
+} // namespace
+
+std::vector<RecordPointer> RolloutMove::apply(Batch &batch)
+{
+    const ResourcePath path = from->path();
+    if (!haveSameVersion(batch.current(path), from) || !haveSameVersion(batch.current(path.subject()), application))
+        return {};
+    std::vector<RecordPointer> records;
+    for (WriteRequest &write : writes) {
+        if (const WriteOutcome outcome = batch.decide(write); outcome.record)
+            records.push_back(outcome.record);
+    }
+    return records;
+}
+
+std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit)
+{
+    std::vector<ResourcePath> paths;
+    for (const Change &change : commit.changes) {
+        if (!change.isVisible())
+            continue;
+        const ResourceKind kind = change.after->pathKind();
+        if (kind == (change.after->isTombstone() ? ResourceKind::Application : ResourceKind::Rollout))
+            paths.push_back(change.after->path().part(ResourceKind::Rollout));
+    }
+    return paths;
+}
+
+RolloutDriver::RolloutDriver(const Store &store, IsHostAlive isAlive)
+    : m_store(store)
+    , m_isAlive(std::move(isAlive))
+{
+}
+
+void RolloutDriver::notice(const ResourcePath &rollout)
+{
+    if (m_leads)
+        m_noticed.insert(rollout);
+}
+
+RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
+{
+    const qint64 now = situation.steadyNow;
+    // Messages that have waited in a socket during a pause look new, so the horizon does not show it.
+    if (now - std::exchange(m_lastCall, now) > maxPause && !m_watches.empty())
+        m_recoversAt = now + recovery;
+    const bool isWaiting = situation.horizon.isHeld || now < m_recoversAt;
+    const bool hasLed = std::exchange(m_leads, situation.leads && !isWaiting);
+    if (!m_leads) {
+        m_watches.clear();
+        m_noticed.clear();
+        return {.isBusy = situation.leads && m_store.size().rollouts > 0};
+    }
+    if (!hasLed) {
+        m_leadsSince = now;
+        for (const RecordPointer &record : m_store.liveRecords(ResourceKind::Rollout))
+            m_noticed.insert(record->path());
+    }
+    for (const ResourcePath &path : std::exchange(m_noticed, {}))
+        m_watches.try_emplace(path, Watch{.since = now});
+
+    Progress progress;
+    for (auto watch = m_watches.begin(); watch != m_watches.end();)
+        watch = follow(watch->first, watch->second, situation, progress) ? std::next(watch) : m_watches.erase(watch);
+    progress.isBusy = !m_watches.empty();
+    return progress;
+}
+
+/// Returns whether the rollout must be watched further.
+bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situation &situation, Progress &progress)
+{
+    const qint64 now = situation.steadyNow;
+    const RecordPointer record = m_store.find(path);
+    const RecordPointer application = m_store.findIncludingTombstone(path.subject());
+    if (!record || isSettled(*record, application))
+        return false;
+    if (!haveSameVersion(record, watch.record)) {
+        watch = {.since = watch.since, .record = record, .rollout = Rollout::parse(*record)};
+        if (watch.rollout && watch.rollout->state == RolloutState::Running)
+            watch.step.emplace(*watch.rollout, watch.since, now);
+    }
+    if (!watch.rollout && application && !application->isTombstone())
+        return false;
+
+    const Finding finding = examine(watch, application, now);
+    if (std::exchange(watch.finding, finding) != finding)
+        watch.foundAt = now;
+    if (finding == Finding::None || now < watch.nextMoveAt)
+        return true;
+    if (situation.horizon.majorityUs < watch.foundAt) {
+        progress.needsHorizon = true;
+        return true;
+    }
+    progress.moves.push_back(decide(watch, application, situation.clusterNow));
+    watch.foundAt = watch.nextMoveAt = now + moveRepeatPause;
+    return true;
+}
+
+RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer &application, qint64 now) const
+{
+    const std::optional<Rollout> &rollout = watch.rollout;
+    // The rollout may have arrived before its base. If that never comes, the application is another one.
+    const bool isBehind = !application || (rollout && application->version() < rollout->base);
+    if (isBehind && now < watch.since + Rollout::defaultTimeout)
+        return Finding::None;
+    const bool hasEnded = !rollout || rollout->hasEnded();
+    if (hasEnded && (!application || application->isTombstone()))
+        return Finding::Delete;
+    if (!application || application->version() != rollout->base)
+        return hasEnded ? Finding::None : Finding::Replaced;
+    if (!watch.step)
+        return now >= m_leadsSince + catchUp ? Finding::Promote : Finding::None;
+    StepWatch::Verdict verdict = watch.step->update(m_store, m_isAlive, now);
+    watch.failure = std::move(verdict.failure);
+    if (watch.failure)
+        return Finding::Failed;
+    return verdict.hasSucceeded ? Finding::Succeeded : Finding::None;
+}
+
+RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const
+{
+    RolloutMove move{.from = watch.record, .application = application, .to = watch.rollout};
+    if (watch.finding == Finding::Delete || !move.to) {
+        move.to.reset();
+        move.writes.push_back(deletionOf(*watch.record, clusterNow));
+        return move;
+    }
+    Rollout &rollout = *move.to;
+    if (rollout.state == RolloutState::Promoted) { // Only this half of a promotion has arrived.
+        move.writes.push_back(promotionOf(rollout));
+        return move;
+    }
+    rollout.endedAt = std::max(clusterNow, rollout.startedAt + Rollout::rankSpan);
+    if (watch.finding == Finding::Succeeded) {
+        beginNextStep(rollout);
+    } else if (watch.finding == Finding::Failed) {
+        rollout.state = RolloutState::TakenBack;
+        rollout.failure = watch.failure;
+    } else if (watch.finding == Finding::Replaced) {
+        const bool isPromoted = application && rollout.isCandidate(*application);
+        rollout.state = isPromoted ? RolloutState::Promoted : RolloutState::Superseded;
+    } else {
+        rollout.state = RolloutState::Promoted;
+        move.writes.push_back(promotionOf(rollout));
+    }
+    move.writes.push_back({.document = rollout.print(), .client = "nesoi"});
+    return move;
+}
+
+/// Skips the hosts that have ended before their turn: the candidate is not the cause.
+void RolloutDriver::beginNextStep(Rollout &rollout) const
+{
+    const auto isGone = [this](const ResourcePath &host) { return !m_store.find(host) || !m_isAlive(host); };
+    while (rollout.step < std::ssize(rollout.steps)) {
+        const auto next = rollout.steps.begin() + rollout.step;
+        std::vector<ResourcePath> alive;
+        for (const ResourcePath &host : *next) {
+            if (isGone(host))
+                rollout.skipped.push_back({host.text(), "dead"});
+            else
+                alive.push_back(host);
+        }
+        if (!alive.empty()) {
+            *next = std::move(alive);
+            ++rollout.step;
+            return;
+        }
+        rollout.steps.erase(next);
+    }
+    // The promotion is a move of its own. So a leader that follows usually knows of it, and does not take it back.
+    rollout.state = RolloutState::Promoting;
+}
+
+} // namespace nesoi

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "gossip/expiryhorizon.h"
+#include "rollout/rollout.h"
+#include "rollout/stepwatch.h"
+#include "store/batch.h"
+
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+namespace nesoi
+{
+
+/// A decision of the leader about one rollout.
+struct RolloutMove {
+    RecordPointer from; ///< The record of the rollout that it is based on.
+    RecordPointer application; ///< The record or tombstone of the application that it is based on; may be null.
+    std::optional<Rollout> to; ///< Nothing: the record is deleted.
+    std::vector<WriteRequest> writes{};
+
+    /// Adds all writes to a batch, or none if one of the two records has changed. Returns the new records: push them to
+    /// the other nodes when the batch is on disk. Call it once, on the thread that writes.
+    [[nodiscard]] std::vector<RecordPointer> apply(Batch &batch);
+};
+
+/// Returns the rollouts for RolloutDriver::notice(). For most commits there are none. Any thread may call it.
+[[nodiscard]] std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit);
+
+/// Moves rollouts on while its node leads a majority (docs/rollouts.md).
+///
+/// It acts on a finding only after it has heard from a majority since. It keeps its timers in memory, and begins them
+/// again after each break. Times are microseconds. Not thread-safe.
+class RolloutDriver
+{
+public:
+    static constexpr qint64 interval = 100'000; ///< Between two calls of advance() while Progress::isBusy.
+    static constexpr qint64 maxPause = 2'000'000; ///< After a longer one, another node may have led meanwhile.
+    static constexpr qint64 recovery = 5'000'000; ///< The time to receive what has happened in such a pause.
+    static constexpr qint64 catchUp = 2'000'000; ///< A new leader promotes no earlier: it may still lack a write.
+
+    struct Situation {
+        /// The node leads, is ready, and is neither cut off nor recovering (Liveness::isRecovering()).
+        bool leads = false;
+        ExpiryHorizon horizon{}; ///< GossipNode::expiryHorizon().
+        qint64 steadyNow = 0; ///< By the clock of the horizon.
+        qint64 clusterNow = 0; ///< Since 1970.
+    };
+    struct Progress {
+        std::vector<RolloutMove> moves{};
+        bool needsHorizon = false; ///< Call GossipNode::advanceHorizon().
+        bool isBusy = false; ///< Call advance() again after the interval.
+    };
+
+    RolloutDriver(const Store &store, IsHostAlive isAlive);
+
+    /// Makes the next advance() read this rollout.
+    void notice(const ResourcePath &rollout);
+    /// Call it after notice(), while it isBusy, and when Situation::leads may have changed, or else each second. It
+    /// reads all rollouts when the node begins to lead, and from then on only those that run or were noticed.
+    [[nodiscard]] Progress advance(const Situation &situation);
+
+private:
+    enum class Finding : quint8 { None, Succeeded, Failed, Promote, Replaced, Delete };
+    struct Watch {
+        qint64 since = 0;
+        RecordPointer record{};
+        std::optional<Rollout> rollout{}; ///< Nothing if the record is unreadable.
+        std::optional<StepWatch> step{};
+        std::optional<RolloutHost> failure{};
+        Finding finding = Finding::None;
+        qint64 foundAt = 0;
+        qint64 nextMoveAt = 0;
+    };
+
+    [[nodiscard]] bool follow(const ResourcePath &path, Watch &watch, const Situation &situation, Progress &progress);
+    [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, qint64 now) const;
+    [[nodiscard]] RolloutMove decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const;
+    void beginNextStep(Rollout &rollout) const;
+
+    const Store &m_store;
+    const IsHostAlive m_isAlive;
+    bool m_leads = false;
+    qint64 m_leadsSince = 0;
+    qint64 m_lastCall = 0;
+    qint64 m_recoversAt = 0;
+    std::set<ResourcePath> m_noticed;
+    std::map<ResourcePath, Watch> m_watches; ///< The rollouts that may still need a move.
+};
+
+} // namespace nesoi

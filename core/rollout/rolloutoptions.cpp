@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/rolloutoptions.h"
+
+#include "rollout/rollout.h"
+
+#include <QList>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qsizetype maxStepSizes = 50;
+constexpr qsizetype maxLabelBytes = 256;
+static_assert(maxStepSizes + 2 <= Rollout::maxSteps);
+
+Problem badRolloutOption(const QByteArray &detail)
+{
+    return {400, "bad-query", detail};
+}
+
+bool hasOnlyDigits(QByteArrayView text)
+{
+    return !text.isEmpty() && std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; });
+}
+
+/// Returns no sizes if the text is invalid.
+std::vector<RolloutOptions::Size> parseStepSizes(const QByteArray &text)
+{
+    if (text.count(',') >= maxStepSizes)
+        return {};
+    std::vector<RolloutOptions::Size> sizes;
+    std::array<int, 2> last{}; // The last count, and the last percentage.
+    for (const QByteArray &item : text.split(',')) {
+        const bool isPercentage = item.endsWith('%');
+        const QByteArray digits = isPercentage ? item.chopped(1) : item;
+        const int number = hasOnlyDigits(digits) ? digits.toInt() : 0;
+        if (number <= last.at(isPercentage) || (isPercentage && number > 100))
+            return {};
+        last.at(isPercentage) = number;
+        sizes.push_back({number, isPercentage});
+    }
+    return sizes;
+}
+
+/// Returns microseconds, rounded to milliseconds.
+std::optional<qint64> parseRolloutSeconds(const QByteArray &text)
+{
+    const QList<QByteArray> parts = text.split('.');
+    bool isNumber = false;
+    const double seconds = text.toDouble(&isNumber);
+    if (!isNumber || !std::ranges::all_of(parts, hasOnlyDigits) || seconds * 1e6 > double(Rollout::maxDuration))
+        return std::nullopt;
+    return std::llround(seconds * 1000) * 1000;
+}
+
+} // namespace
+
+Result<RolloutOptions, Problem> RolloutOptions::parse(const Parameters &parameters)
+{
+    RolloutOptions options{.sizes = parseStepSizes(parameters.steps.value_or(parameters.label ? "100%" : "1,25%")),
+                           .label = parameters.label.value_or(QByteArray())};
+    if (options.sizes.empty())
+        return badRolloutOption("?steps must be up to 50 growing counts or percentages, such as 1,25%,100%. Each "
+                                "says how many instances have the change after that step. In a URL, write %25 for %.");
+    if (parameters.label && (options.label.isEmpty() || options.label.size() > maxLabelBytes))
+        return badRolloutOption("?label must be a label of instances, of 1 to 256 bytes.");
+    const std::optional<qint64> bakeTime = parameters.bake ? parseRolloutSeconds(*parameters.bake) : options.bake;
+    if (!bakeTime)
+        return badRolloutOption("?bake must be a number of seconds from 0 to 604800 (a week).");
+    options.bake = *bakeTime;
+    if (parameters.timeout) {
+        options.timeout = parseRolloutSeconds(*parameters.timeout);
+        if (options.timeout.value_or(0) < 1'000'000)
+            return badRolloutOption("?timeout must be a number of seconds from 1 to 604800 (a week).");
+    }
+    return options;
+}
+
+} // namespace nesoi

@@ -1,0 +1,174 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/rolloutplan.h"
+
+#include "config/format.h"
+
+#include <algorithm>
+#include <map>
+#include <span>
+#include <tuple>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Finds out whether the patches in `for` hide a change from an instance. They apply as in client/configuration.cpp.
+class PatchedChange
+{
+public:
+    PatchedChange(QByteArrayView base, QByteArrayView candidate)
+        : m_cost(base.size() + candidate.size())
+    {
+        if (topLevelMember(candidate, "for") != "{")
+            return;
+        auto before = parseStrictJson(asStd(base));
+        auto after = parseStrictJson(asStd(candidate));
+        if (!before || !after || !before->find("config") || !after->find("config") || !after->find("for"))
+            return;
+        m_before = *before->find("config");
+        m_after = *after->find("config");
+        for (const ConfigValue &patch : after->find("for")->children)
+            m_patches.emplace(toByteArray(patch.key), patch);
+    }
+
+    /// Returns true if the instance gets other values, or if it would take too long to find out.
+    bool reaches(std::vector<QByteArray> keys, const QByteArray &host)
+    {
+        if (std::ranges::count(keys, host) == 0)
+            keys.push_back(host);
+        std::erase_if(keys, [this](const QByteArray &key) { return !m_patches.contains(key); });
+        if (const auto known = m_results.find(keys); known != m_results.end())
+            return known->second;
+        if (keys.empty() || (m_budget -= m_cost * std::ssize(keys)) < 0)
+            return true;
+        return m_results[keys] = patched(m_before, keys) != patched(m_after, keys);
+    }
+
+private:
+    [[nodiscard]] std::string patched(ConfigValue values, const std::vector<QByteArray> &keys) const
+    {
+        for (const QByteArray &key : keys)
+            applyMergePatch(values, m_patches.at(key));
+        return printCompact(values);
+    }
+
+    const qint64 m_cost; ///< Of applying one patch, at most.
+    qint64 m_budget = qint64(64) << 20;
+    ConfigValue m_before;
+    ConfigValue m_after;
+    std::map<QByteArray, ConfigValue> m_patches;
+    std::map<std::vector<QByteArray>, bool> m_results;
+};
+
+struct PlannedHost {
+    ResourcePath path;
+    bool hasLabel = false;
+    bool isChanged = false;
+    bool isMaster = false;
+    double share = 0; ///< Of its service, from 0 to 1, that comes before the middle of this host.
+
+    [[nodiscard]] auto group() const { return std::tuple(!hasLabel, !isChanged, isMaster); }
+};
+
+/// Sorts hosts that come in the order of their paths.
+void sortPlannedHosts(std::vector<PlannedHost> &hosts)
+{
+    std::ranges::stable_sort(hosts, {}, &PlannedHost::group);
+    std::map<ResourcePath, std::vector<PlannedHost *>> services;
+    for (PlannedHost &host : hosts)
+        services[host.path.collection()].push_back(&host);
+    for (const auto &[service, members] : services) {
+        for (size_t i = 0; i < members.size(); ++i)
+            members[i]->share = (double(i) + 0.5) / double(members.size());
+    }
+    std::ranges::stable_sort(hosts, {}, [](const PlannedHost &host) { return std::pair(host.group(), host.share); });
+}
+
+RolloutSteps divideIntoSteps(const std::vector<PlannedHost> &hosts, const RolloutOptions &options)
+{
+    // Percentages count the hosts that are at risk.
+    const qint64 changed = std::ranges::count_if(hosts, &PlannedHost::isChanged);
+    const qint64 whole = changed > 0 ? changed : std::ssize(hosts);
+    std::vector<qint64> ends{std::ranges::count_if(hosts, &PlannedHost::hasLabel)};
+    for (const RolloutOptions::Size &size : options.sizes) {
+        if (!size.isPercentage || size.number < 100)
+            ends.push_back(size.isPercentage ? (whole * size.number + 99) / 100 : size.number);
+    }
+    ends.push_back(std::ssize(hosts));
+
+    RolloutSteps steps;
+    auto next = hosts.begin();
+    for (const qint64 count : ends) {
+        const auto end = hosts.begin() + std::min<qint64>(count, std::ssize(hosts));
+        if (next < end)
+            steps.emplace_back();
+        for (; next < end; ++next)
+            steps.back().push_back(next->path);
+    }
+    return steps;
+}
+
+/// Returns an empty text if the host can try a candidate.
+QByteArray causeToSkip(const HostReport &report, bool isAlive)
+{
+    if (!isAlive)
+        return "dead";
+    if (report.support == HostReport::Support::TriesCandidates)
+        return {};
+    return report.support == HostReport::Support::OldClient ? "old-client" : "no-reload";
+}
+
+Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped)
+{
+    constexpr size_t maxNamed = 10;
+    QByteArray names;
+    for (const RolloutHost &host : skipped.first(std::min(skipped.size(), maxNamed))) {
+        const char *why = host.cause == "dead" ? " has expired"
+            : host.cause == "old-client"       ? " has an older nesoi"
+                                               : " gets no changes while it runs";
+        names += (names.isEmpty() ? " (" : ", ") + host.path + why;
+    }
+    if (skipped.size() > maxNamed)
+        names += ", and " + QByteArray::number(qint64(skipped.size() - maxNamed)) + " more";
+    return {409, "no-instances",
+            "Nothing was changed, because no instance " + what + " could try the change" + names
+                + (names.isEmpty() ? "" : ")")
+                + ": start one with `nesoi run --app NAME --srv SERVICE`, or write the change without a rollout."};
+}
+
+} // namespace
+
+Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive, const Record &base,
+                                         const Document &candidate, const RolloutOptions &options)
+{
+    PatchedChange change(base.body(), candidate.text);
+    std::vector<PlannedHost> hosts;
+    std::vector<RolloutHost> skipped;
+    for (RecordQueue all = store.allMembers(ResourcePath::services()).first; !all.isEmpty();) {
+        const RecordPointer host = all.takeFirst();
+        const std::optional<HostReport> report = HostReport::parse(*host, candidate.path);
+        if (!report)
+            continue;
+        const ResourcePath path = host->path();
+        if (const QByteArray cause = causeToSkip(*report, isAlive(path)); !cause.isEmpty()) {
+            skipped.push_back({path.text(), cause});
+            continue;
+        }
+        hosts.push_back({.path = path,
+                         .hasLabel = !options.label.isEmpty() && std::ranges::count(report->labels, options.label) > 0,
+                         .isChanged = change.reaches(report->labels, path.name().toByteArray()),
+                         .isMaster = isMaster(host->body())});
+    }
+    if (hosts.empty())
+        return noInstances("of " + candidate.path.text(), skipped);
+    if (!options.label.isEmpty() && std::ranges::none_of(hosts, &PlannedHost::hasLabel))
+        return noInstances("of " + candidate.path.text() + " with this label", skipped);
+    sortPlannedHosts(hosts);
+    return RolloutPlan{divideIntoSteps(hosts, options), std::move(skipped)};
+}
+
+} // namespace nesoi

@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rollout/hostreport.h"
+#include "rollout/rollout.h"
+#include "rollout/rolloutoptions.h"
+#include "store/store.h"
+
+namespace nesoi
+{
+
+/// Which hosts try a candidate, and in which order.
+struct RolloutPlan {
+    RolloutSteps steps;
+    std::vector<RolloutHost> skipped;
+};
+
+/// Returns the plan for the hosts that use an application, or the 409 Problem `no-instances`. It reads all hosts.
+///
+/// The first hosts should prove much and hurt little. So those whose configuration changes come first, and among them
+/// masters come last. Each service loses about the same share of its hosts in a step.
+[[nodiscard]] Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive,
+                                                       const Record &base, const Document &candidate,
+                                                       const RolloutOptions &options);
+
+} // namespace nesoi

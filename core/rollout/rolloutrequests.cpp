@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/rolloutrequests.h"
+
+#include "rollout/rolloutplan.h"
+#include "store/batch.h"
+#include "store/hash128.h"
+#include "store/recordfields.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qsizetype maxRolloutBytes = qsizetype(24) << 20; // The largest application, indented once more, and hosts.
+constexpr QByteArrayView asRequestedType = "rollout-as-requested";
+
+using DeriveRollout = std::function<Result<Document, Problem>(const RecordPointer &current)>;
+using GuardRollout = decltype(WriteRequest::guard);
+
+/// Returns a write that the leader confirms, even if this node would refuse it: the leader may have a later record.
+WriteRequest confirmedWrite(const Store &store, const ResourcePath &path, const RolloutCaller &caller,
+                            DeriveRollout derive, GuardRollout guard)
+{
+    const RecordPointer current = store.find(path);
+    auto first = derive(current);
+    const Problem refusal = first ? Problem() : first.error();
+    WriteRequest request{.document = first ? *std::move(first) : Document{path, QByteArray()},
+                         .client = caller.client,
+                         .fields = fieldsWithReason(caller.reason),
+                         .buildsOnLatest = true};
+    request.derivation
+        = std::make_shared<const WriteRequest::Derivation>(WriteRequest::Derivation{current, std::move(derive)});
+    request.guard = [refusal, next = std::move(guard)](const Document &document, const Batch &batch) {
+        return document.text.isEmpty() ? std::optional(refusal) : next(document, batch);
+    };
+    return request;
+}
+
+Problem applicationHasChanged(const ResourcePath &application, bool isConditional)
+{
+    if (isConditional)
+        return {412, "precondition-failed",
+                application.text()
+                    + " is not in the state that the request's condition asks for: read it again, then decide."};
+    return {409, "conflict", application.text() + " has changed meanwhile: start the rollout again."};
+}
+
+/// Returns why a rollout of this base cannot replace the previous one.
+std::optional<Problem> checkPreviousRollout(const Record &previous, const RecordVersion &base)
+{
+    const std::optional<RolloutState> state = rolloutStateOf(previous.body());
+    const QByteArray path = previous.pathText().toByteArray();
+    const bool isOfLaterRelease = !state && !topLevelMember(previous.body(), "state").isNull();
+    const std::optional<Rollout> rollout = Rollout::parse(previous);
+    const bool isBaseCurrent = rollout && base <= rollout->base;
+    if (isBaseCurrent && state == RolloutState::Promoted)
+        return Problem{409, "rollout-running", path + " is just being promoted: try again in a moment."};
+    if (isOfLaterRelease ? topLevelMember(previous.body(), "ended_at").isNull() : isBaseCurrent && !rollout->hasEnded())
+        return Problem{409, "rollout-running", path + " has not ended yet: wait for it, promote it or abort it."};
+    return std::nullopt;
+}
+
+/// Returns a time that is later than the base and than all ranks of the previous rollout, whatever the clocks say.
+qint64 startTimeAfter(const RecordPointer &previous, const Rollout &rollout, qint64 now)
+{
+    const qint64 taken = std::max(previous ? previous->time.toMicroseconds() + Rollout::rankSpan : 0,
+                                  rollout.base.time.toMicroseconds());
+    // Two nodes may start from the same time. Different candidates should still get different versions.
+    Hash128 hash;
+    hash.absorb(rollout.candidate.text);
+    return std::max(now, taken + 1) + qint64(hash.low % Rollout::rankSpan);
+}
+
+Problem rolloutHasEnded(const ResourcePath &path, QByteArrayView state)
+{
+    return {409, "rollout-ended",
+            "It is too late, because the rollout is " + state.toByteArray() + ": see " + path.text() + '.'};
+}
+
+Result<Document, Problem> withRequestedState(const ResourcePath &path, const RecordPointer &current,
+                                             const QByteArray &version, RolloutState state, qint64 now)
+{
+    if (!current)
+        return Problem{404, "not-found", path.subject().text() + " has no rollout: start one with POST."};
+    std::optional<Rollout> rollout = Rollout::parse(*current);
+    if (!rollout)
+        return Problem{409, "conflict", "This node cannot read " + path.text() + ": ask a node of a later release."};
+    if (!version.isEmpty() && version != rollout->version())
+        return rolloutHasEnded(path, "not the latest one");
+    if (rollout->state == state || (state == RolloutState::Promoting && rollout->state == RolloutState::Promoted))
+        return Problem{409, asRequestedType.toByteArray(),
+                       "An earlier request has done this: see " + path.text() + '.'};
+    if (rollout->hasEnded())
+        return rolloutHasEnded(path, rolloutStateName(rollout->state));
+    rollout->state = state;
+    rollout->endedAt = std::max(now, rollout->startedAt);
+    return rollout->print();
+}
+
+/// Refuses a request if the application has changed, and the leader has only not yet ended the rollout.
+std::optional<Problem> checkBaseOfRollout(const Document &document, const Batch &batch)
+{
+    const RecordPointer application = batch.current(document.path.subject());
+    const std::optional<RecordVersion> base = rolloutBaseOf(document.text);
+    if (application && base && application->version() > *base)
+        return rolloutHasEnded(document.path, "over since its application has changed");
+    return std::nullopt;
+}
+
+WriteRequest requestState(const Store &store, const ResourcePath &path, const QByteArray &version,
+                          const RolloutCaller &caller, RolloutState state)
+{
+    const auto derive = [path, version, state, now = caller.now](const RecordPointer &current) {
+        return withRequestedState(path, current, version, state, now);
+    };
+    return confirmedWrite(store, path, caller, derive, checkBaseOfRollout);
+}
+
+} // namespace
+
+Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive &isAlive, const RolloutStart &start,
+                                           const RolloutCaller &caller)
+{
+    const ResourcePath &application = start.candidate.path;
+    if (!start.precondition.allowsWrite(entityTag(*start.base)))
+        return applicationHasChanged(application, true);
+    Rollout rollout{.candidate = start.candidate,
+                    .base = start.base->version(),
+                    .bake = start.options.bake,
+                    .timeout = start.options.timeout,
+                    .client = caller.client,
+                    .reason = caller.reason};
+    if (rollout.isCandidate(*start.base))
+        return Problem{409, "no-change", application.text() + " has this content already: there is nothing to try."};
+    auto plan = planRollout(store, isAlive, *start.base, start.candidate, start.options);
+    if (!plan)
+        return plan.error();
+    rollout.steps = std::move(plan->steps);
+    rollout.skipped = std::move(plan->skipped);
+
+    const auto derive = [rollout, last = store.findIncludingTombstone(rollout.path()),
+                         now = caller.now](const RecordPointer &previous) -> Result<Document, Problem> {
+        if (auto problem = previous ? checkPreviousRollout(*previous, rollout.base) : std::nullopt)
+            return *std::move(problem);
+        Rollout started = rollout;
+        started.startedAt = startTimeAfter(previous ? previous : last, rollout, now);
+        return started.print();
+    };
+    const auto guard = [base = rollout.base, isConditional = start.precondition.ifMatch.has_value()](
+                           const Document &document, const Batch &batch) -> std::optional<Problem> {
+        const RecordPointer current = batch.current(document.path.subject());
+        const RecordPointer previous = batch.current(document.path); // The derivation does not see a new tombstone.
+        if (!current || current->version() != base || (previous && previous->time.ticks >= document.ticks))
+            return applicationHasChanged(document.path.subject(), isConditional);
+        return std::nullopt;
+    };
+    WriteRequest request = confirmedWrite(store, rollout.path(), caller, derive, guard);
+    if (request.document.text.size() > maxRolloutBytes)
+        return Problem{413, "body-too-large",
+                       "With its indented values and its hosts, a rollout may have at most 24 MiB: split the file."};
+    return request;
+}
+
+WriteRequest promoteRollout(const Store &store, const ResourcePath &path, const QByteArray &version,
+                            const RolloutCaller &caller)
+{
+    return requestState(store, path.part(ResourceKind::Rollout), version, caller, RolloutState::Promoting);
+}
+
+WriteRequest abortRollout(const Store &store, const ResourcePath &path, const QByteArray &version,
+                          const RolloutCaller &caller)
+{
+    return requestState(store, path.part(ResourceKind::Rollout), version, caller, RolloutState::Aborted);
+}
+
+bool isRolloutAsRequested(const Problem &problem)
+{
+    return problem.type == asRequestedType;
+}
+
+} // namespace nesoi

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rollout/hostreport.h"
+#include "rollout/rolloutoptions.h"
+#include "store/store.h"
+#include "store/writerequest.h"
+
+// The writes with which clients start, promote and abort a rollout. Submit them like other conditional writes, so that
+// the leader confirms them. A refusal that depends on the last rollout comes as their outcome.
+
+namespace nesoi
+{
+
+/// Who asks, and when.
+struct RolloutCaller {
+    QByteArray client{}; ///< Record::client.
+    QByteArray reason{}; ///< Checked already; empty if there is none.
+    qint64 now = 0; ///< The cluster's time, in microseconds since 1970.
+};
+
+struct RolloutStart {
+    RecordPointer base; ///< The live application.
+    Document candidate; ///< Made from the base, and checked.
+    RolloutOptions options;
+    Precondition precondition{}; ///< About the application.
+};
+
+/// Plans a rollout, and returns the write that starts it. The Problems are `precondition-failed`, `no-change`,
+/// `no-instances` and `body-too-large`. Those of the outcome are `rollout-running`, and `conflict` or
+/// `precondition-failed` if the application has changed meanwhile.
+[[nodiscard]] Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive &isAlive,
+                                                         const RolloutStart &start, const RolloutCaller &caller);
+
+/// Returns the write that makes the leader promote without the remaining steps. path: of the rollout or its
+/// application. version: of the rollout that is meant; empty: any. The Problems of the outcome are `not-found`,
+/// `rollout-ended`, `conflict`, and one that isRolloutAsRequested().
+[[nodiscard]] WriteRequest promoteRollout(const Store &store, const ResourcePath &path, const QByteArray &version,
+                                          const RolloutCaller &caller);
+/// The same, to abort it.
+[[nodiscard]] WriteRequest abortRollout(const Store &store, const ResourcePath &path, const QByteArray &version,
+                                        const RolloutCaller &caller);
+
+/// Returns whether nothing was written because an earlier request has done the same. Respond as to a success, with the
+/// record in the store.
+[[nodiscard]] bool isRolloutAsRequested(const Problem &problem);
+
+} // namespace nesoi
