@@ -1,0 +1,444 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "schema/compiler.h"
+
+#include "schema/compiledschema.h"
+#include "schema/equalitykey.h"
+#include "schema/evaluator.h"
+#include "schema/place.h"
+#include "schema/schemaindex.h"
+
+#include <algorithm>
+#include <span>
+
+namespace nesoi::draft7
+{
+
+namespace
+{
+
+constexpr std::size_t maxSubschemas = 20'000;
+constexpr std::size_t maxCompiledPatternBytes = std::size_t{2} << 20;
+constexpr std::size_t maxErrorBytes = std::size_t{256} * 1024;
+
+template <typename Value>
+using ByKeyword = std::map<std::string_view, Value>;
+
+/// Returns what to write instead of a keyword of a later draft. Returns null for any other word.
+const char *adviceForLaterKeyword(std::string_view keyword)
+{
+    static const ByKeyword<const char *> advice{
+        {"$anchor", R"(use "$id": "#name")"},
+        {"$defs", R"(use "definitions")"},
+        {"$dynamicAnchor", R"(use "$id": "#name")"},
+        {"$dynamicRef", R"(use "$ref")"},
+        {"$recursiveAnchor", R"(remove it, and use "$ref": "#")"},
+        {"$recursiveRef", R"(use "$ref")"},
+        {"$vocabulary", "remove it"},
+        {"contentSchema", "remove it"},
+        {"dependentRequired", R"(use "dependencies")"},
+        {"dependentSchemas", R"(use "dependencies")"},
+        {"maxContains", R"(draft 7 cannot count matching items, but has "maxItems")"},
+        {"minContains", R"("contains" alone demands one matching item)"},
+        {"prefixItems", R"(use "items" with an array, and "additionalItems" for the other items)"},
+        {"unevaluatedItems", R"(use "additionalItems")"},
+        {"unevaluatedProperties", R"(use "additionalProperties")"},
+    };
+    const auto entry = advice.find(keyword);
+    return entry == advice.end() ? nullptr : entry->second;
+}
+
+/// Returns the schemas that apply to the same value as this one.
+Subschemas appliedInPlace(const Subschema &schema)
+{
+    if (schema.reference)
+        return {schema.reference};
+    Subschemas parts{schema.negated, schema.condition};
+    if (schema.condition)
+        parts.insert(parts.end(), {schema.then, schema.otherwise});
+    for (const Subschemas *list : {&schema.allOf, &schema.anyOf, &schema.oneOf})
+        parts.insert(parts.end(), list->begin(), list->end());
+    for (const auto &[name, rule] : schema.members)
+        parts.push_back(rule.dependency);
+    std::erase(parts, nullptr);
+    return parts;
+}
+
+class Compiler
+{
+public:
+    Compiler(const ConfigValue &root, const Subschema *metaSchema)
+        : m_index(root)
+        , m_metaSchema(metaSchema)
+    {
+    }
+
+    Result<std::shared_ptr<const CompiledSchema>, SchemaReport> compile() &&
+    {
+        if (checkForm(m_index.root()))
+            add(m_index.root());
+        // All $id are known before the first reference is resolved. A target outside of known keywords adds work.
+        for (std::size_t next = 0; !m_errors.hasMore && !m_isTooLarge;) {
+            if (!m_pending.empty())
+                readNext();
+            else if (next < m_references.size())
+                resolve(m_references[next++]);
+            else
+                break;
+        }
+        if (m_errors.violations.empty())
+            refuseCycles();
+        if (!m_errors.violations.empty())
+            return std::move(m_errors);
+        return std::shared_ptr<const CompiledSchema>(std::move(m_compiled));
+    }
+
+private:
+    /// A subschema, and its source or that of one of its keywords.
+    struct Entry {
+        Subschema *schema = nullptr;
+        const Place *place = nullptr;
+    };
+
+    bool checkForm(const Place &place)
+    {
+        if (!m_metaSchema)
+            return true;
+        const SchemaReport report = evaluate(*m_metaSchema, *place.value, m_budget);
+        for (const SchemaFinding &finding : report.violations)
+            addError({place.pointer() + finding.pointer, finding.keyword, finding.reason});
+        m_errors.hasMore = m_errors.hasMore || report.hasMore;
+        if (report.unfinished)
+            refuseSize(place.pointer() + report.unfinished->pointer, report.unfinished->reason);
+        return report.isValid();
+    }
+
+    /// Returns the subschema for a place. Its keywords are read later, so that nothing here is recursive.
+    const Subschema *add(const Place &place)
+    {
+        if (m_compiled->subschemas.size() == maxSubschemas && !m_bySource.contains(place.value))
+            refuseSize({}, "has more than " + std::to_string(maxSubschemas) + " subschemas: share them with \"$ref\"");
+        if (m_isTooLarge)
+            return nullptr;
+        Subschema *&schema = m_bySource[place.value];
+        if (!schema) {
+            schema = &m_compiled->subschemas.emplace_back();
+            m_pending.push_back({schema, &place});
+        }
+        return schema;
+    }
+
+    Subschemas addChildren(const Place &place)
+    {
+        Subschemas schemas;
+        for (const ConfigValue &child : place.value->children) {
+            if (!m_isTooLarge)
+                schemas.push_back(add(m_index.child(place, child)));
+        }
+        return schemas;
+    }
+
+    void readNext()
+    {
+        const Entry entry = m_pending.front();
+        m_pending.pop_front();
+        Subschema &schema = *entry.schema;
+        const ConfigValue &source = *entry.place->value;
+        if (source.type == ConfigValue::Type::Boolean) {
+            if (source.text == "false")
+                schema.falseKeyword = keywordOfFalse(source);
+            return;
+        }
+        if (source.type == ConfigValue::Type::Array) { // Only a value of `dependencies`.
+            schema.requiredBy = quote(source.key);
+            return readRequired(schema, source);
+        }
+        if (const auto error = m_index.declareId(*entry.place, m_budget))
+            fail(m_index.child(*entry.place, *source.find("$id")), "$id", *error);
+        for (const ConfigValue &member : source.children) {
+            const Place &place = m_index.child(*entry.place, member);
+            if (const char *advice = adviceForLaterKeyword(member.key))
+                fail(place, member.key, std::string("is a keyword of a later draft than 7: ") + advice);
+            readValueKeyword(schema, place);
+            readSizeKeyword(schema, place);
+            readNumberKeyword(schema, place);
+            readSchemaKeyword(schema, place);
+            readMemberKeyword(schema, place);
+        }
+    }
+
+    static std::string_view keywordOfFalse(const ConfigValue &source)
+    {
+        for (const std::string_view keyword : {"additionalProperties", "additionalItems"}) {
+            if (source.key == keyword)
+                return keyword;
+        }
+        return "false";
+    }
+
+    void readValueKeyword(Subschema &schema, const Place &place)
+    {
+        const ConfigValue &value = *place.value;
+        if (value.key == "$ref")
+            m_references.push_back({&schema, &place});
+        else if (value.key == "$schema" && !isMetaSchemaUri(value.text))
+            fail(place, value.key, "must be \"http://json-schema.org/draft-07/schema#\": only draft 7 is supported");
+        else if (value.key == "type")
+            schema.types = typeBits(value);
+        else if (value.key == "enum" || value.key == "const")
+            readChoices(schema, place);
+        else if (value.key == "pattern")
+            schema.pattern = addPattern(value.text, "pattern", place);
+        else if (value.key == "format")
+            schema.format = findStringFormat(value.text);
+        else if (value.key == "uniqueItems")
+            schema.hasUniqueItems = value.text == "true";
+    }
+
+    static unsigned typeBits(const ConfigValue &names)
+    {
+        if (names.type == ConfigValue::Type::String)
+            return 1U << (std::ranges::find(typeNames, names.text) - typeNames.begin());
+        unsigned bits = 0;
+        for (const ConfigValue &name : names.children)
+            bits |= typeBits(name);
+        return bits;
+    }
+
+    void readChoices(Subschema &schema, const Place &place)
+    {
+        const ConfigValue &value = *place.value;
+        const bool isEnum = value.key == "enum";
+        ChoiceRule &rule = schema.choices.emplace_back();
+        std::string list;
+        for (const ConfigValue &choice : isEnum ? std::span(value.children) : std::span(&value, 1)) {
+            if (!m_budget.spend(40) || !appendEqualityKey(rule.keys.emplace_back(), choice, m_budget))
+                return refuseSize(place.pointer(), "has too many values, or a number whose exponent is too long");
+            rule.types |= 1U << static_cast<unsigned>(choice.type);
+            if (list.size() < 1000)
+                list += (list.empty() ? "" : ", ") + printCompact(choice);
+        }
+        std::ranges::sort(rule.keys);
+        rule.keyword = value.key;
+        rule.reason = list.empty() ? "is not allowed"
+                                   : (rule.keys.size() == 1 ? "must be " : "must be one of ") + abbreviate(list);
+    }
+
+    void readSizeKeyword(Subschema &schema, const Place &place)
+    {
+        const std::string &keyword = place.value->key;
+        if (!keyword.starts_with("min") && !keyword.starts_with("max"))
+            return;
+        static const ByKeyword<SizeRange Subschema::*> ranges{
+            {"Length", &Subschema::length}, {"Items", &Subschema::itemCount}, {"Properties", &Subschema::memberCount}};
+        if (const auto entry = ranges.find(std::string_view(keyword).substr(3)); entry != ranges.end()) {
+            SizeRange &range = schema.*entry->second;
+            (keyword.starts_with("min") ? range.min : range.max) = readNumber(place).toSize();
+        }
+    }
+
+    void readNumberKeyword(Subschema &schema, const Place &place)
+    {
+        using enum NumberRule::Kind;
+        static const ByKeyword<std::pair<NumberRule::Kind, const char *>> kinds{
+            {"minimum", {Minimum, "must be at least "}},
+            {"exclusiveMinimum", {ExclusiveMinimum, "must be greater than "}},
+            {"maximum", {Maximum, "must be at most "}},
+            {"exclusiveMaximum", {ExclusiveMaximum, "must be less than "}},
+            {"multipleOf", {MultipleOf, "must be a multiple of "}},
+        };
+        const ConfigValue &value = *place.value;
+        const auto entry = kinds.find(value.key);
+        if (entry == kinds.end())
+            return;
+        const auto [kind, reason] = entry->second;
+        schema.numberRules.push_back({kind, readNumber(place), value.key, reason + abbreviate(value.text)});
+        if (kind == MultipleOf && schema.numberRules.back().operand.digits.size() > Decimal::maxDivisorDigits)
+            fail(place, value.key, "must have at most " + std::to_string(Decimal::maxDivisorDigits) + " digits");
+    }
+
+    Decimal readNumber(const Place &place)
+    {
+        const auto number = Decimal::parse(place.value->text);
+        if (!number)
+            fail(place, place.value->key, "has an exponent that is too long");
+        return number.value_or(Decimal{});
+    }
+
+    void readSchemaKeyword(Subschema &schema, const Place &place)
+    {
+        static const ByKeyword<const Subschema * Subschema::*> singles{
+            {"additionalProperties", &Subschema::otherMembers},
+            {"contains", &Subschema::contains},
+            {"else", &Subschema::otherwise},
+            {"if", &Subschema::condition},
+            {"items", &Subschema::otherItems},
+            {"not", &Subschema::negated},
+            {"propertyNames", &Subschema::memberNames},
+            {"then", &Subschema::then},
+        };
+        static const ByKeyword<Subschemas Subschema::*> lists{
+            {"allOf", &Subschema::allOf},
+            {"anyOf", &Subschema::anyOf},
+            {"items", &Subschema::firstItems},
+            {"oneOf", &Subschema::oneOf},
+        };
+        const std::string &keyword = place.value->key;
+        if (place.value->type == ConfigValue::Type::Array) {
+            if (const auto list = lists.find(keyword); list != lists.end())
+                schema.*list->second = addChildren(place);
+        } else if (const auto single = singles.find(keyword); single != singles.end()) {
+            schema.*single->second = add(place);
+        } else if (keyword == "additionalItems") {
+            const Subschema *others = add(place);
+            const ConfigValue *items = place.parent->value->find("items");
+            if (items && items->type == ConfigValue::Type::Array)
+                schema.otherItems = others;
+        } else if (keyword == "definitions") {
+            addChildren(place);
+        }
+    }
+
+    void readMemberKeyword(Subschema &schema, const Place &place)
+    {
+        const std::string &keyword = place.value->key;
+        if (keyword == "required")
+            readRequired(schema, *place.value);
+        if (keyword != "properties" && keyword != "dependencies" && keyword != "patternProperties")
+            return;
+        for (const ConfigValue &member : place.value->children) {
+            if (m_isTooLarge)
+                return;
+            const Place &child = m_index.child(place, member);
+            if (keyword == "properties")
+                schema.members[member.key].schema = add(child);
+            else if (keyword == "dependencies")
+                schema.members[member.key].dependency = add(child);
+            else
+                schema.patternMembers.emplace_back(addPattern(member.key, keyword, child), add(child));
+        }
+    }
+
+    static void readRequired(Subschema &schema, const ConfigValue &names)
+    {
+        for (const ConfigValue &name : names.children) {
+            const auto member = schema.members.try_emplace(name.text).first;
+            member->second.isRequired = true;
+            schema.required.emplace_back(member->first);
+        }
+    }
+
+    const StringRule *addPattern(const std::string &source, std::string_view keyword, const Place &place)
+    {
+        if (const auto known = m_compiled->patterns.find(source); known != m_compiled->patterns.end())
+            return &known->second;
+        if (m_errors.hasMore)
+            return nullptr;
+        auto pattern = Pattern::compile(source);
+        if (!pattern) {
+            fail(place, keyword, pattern.error());
+            return nullptr;
+        }
+        m_patternBytes += std::max(pattern->compiledBytes(), source.size());
+        if (m_patternBytes > maxCompiledPatternBytes)
+            refuseSize({}, "has too many or too large patterns");
+        StringRule rule{*std::move(pattern), "must match the pattern " + quote(source)};
+        return &m_compiled->patterns.emplace(source, std::move(rule)).first->second;
+    }
+
+    void resolve(Entry reference)
+    {
+        const auto target = m_index.resolve(*reference.place, m_budget);
+        if (!target)
+            return fail(*reference.place, "$ref", target.error());
+        if (!*target)
+            reference.schema->reference = m_metaSchema;
+        else if (isKnownSchema(*(*target)->value) || checkForm(**target))
+            reference.schema->reference = add(**target);
+    }
+
+    [[nodiscard]] bool isKnownSchema(const ConfigValue &source) const
+    {
+        return m_bySource.contains(&source) && source.type != ConfigValue::Type::Array;
+    }
+
+    /// Refuses a schema that applies itself to the same value again. Also shortens each chain of references to one.
+    void refuseCycles()
+    {
+        struct Visit {
+            const Subschema *schema = nullptr;
+            Subschemas pending;
+        };
+        std::map<const Subschema *, Entry> references;
+        for (const Entry &reference : m_references)
+            references[reference.schema] = reference;
+        std::map<const Subschema *, bool> isFinished;
+        std::vector<Visit> path(1);
+        for (const Entry &reference : m_references) // Each cycle has a reference.
+            path.front().pending.push_back(reference.schema);
+        while (path.size() > 1 || !path.front().pending.empty()) {
+            Visit &visit = path.back();
+            if (visit.pending.empty()) {
+                if (visit.schema->reference)
+                    references[visit.schema].schema->reference = &visit.schema->reference->resolved();
+                isFinished[visit.schema] = true;
+                path.pop_back();
+                continue;
+            }
+            const Subschema *next = visit.pending.back();
+            visit.pending.pop_back();
+            const auto [state, isNew] = isFinished.try_emplace(next, false);
+            if (isNew) {
+                path.push_back({next, appliedInPlace(*next)});
+            } else if (!state->second) {
+                while (!path.back().schema->reference)
+                    path.pop_back();
+                return fail(*references[path.back().schema].place, "$ref",
+                            "is part of an endless loop: a schema may refer to itself only for a member or an item");
+            }
+        }
+    }
+
+    void refuseSize(const std::string &pointer, const std::string &reason)
+    {
+        if (!std::exchange(m_isTooLarge, true))
+            addError({pointer, {}, reason});
+    }
+
+    void fail(const Place &place, std::string_view keyword, std::string reason)
+    {
+        if (!m_errors.hasMore)
+            addError({place.pointer(), std::string(keyword), std::move(reason)});
+    }
+
+    void addError(SchemaFinding error)
+    {
+        m_errors.hasMore = m_errors.violations.size() == SchemaReport::maxViolations || m_errorBytes > maxErrorBytes;
+        m_errorBytes += error.pointer.size();
+        if (!m_errors.hasMore)
+            m_errors.violations.push_back(std::move(error));
+    }
+
+    SchemaIndex m_index;
+    const Subschema *m_metaSchema;
+    SchemaBudget m_budget;
+    std::shared_ptr<CompiledSchema> m_compiled = std::make_shared<CompiledSchema>();
+    std::map<const ConfigValue *, Subschema *> m_bySource;
+    std::deque<Entry> m_pending; ///< Subschemas whose keywords are not read yet.
+    std::vector<Entry> m_references; ///< With the place of `$ref`.
+    std::size_t m_patternBytes = 0;
+    bool m_isTooLarge = false;
+    SchemaReport m_errors;
+    std::size_t m_errorBytes = 0;
+};
+
+} // namespace
+
+Result<std::shared_ptr<const CompiledSchema>, SchemaReport> compileSchema(const ConfigValue &schema,
+                                                                          const Subschema *metaSchema)
+{
+    return Compiler(schema, metaSchema).compile();
+}
+
+} // namespace nesoi::draft7

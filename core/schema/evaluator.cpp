@@ -1,0 +1,480 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "schema/evaluator.h"
+
+#include "schema/compiledschema.h"
+#include "schema/equalitykey.h"
+#include "schema/place.h"
+
+#include <algorithm>
+#include <bit>
+#include <set>
+
+namespace nesoi::draft7
+{
+
+namespace
+{
+
+using Type = ConfigValue::Type;
+
+constexpr std::size_t maxAppliedSchemas = 4000; ///< Within each other. This limits the stack.
+constexpr std::size_t maxReportBytes = std::size_t{256} * 1024;
+constexpr std::size_t maxExplainedAlternatives = 5;
+
+unsigned typeBit(Type type)
+{
+    return 1U << static_cast<unsigned>(type);
+}
+
+/// Returns a phrase such as "a string or null".
+std::string describeTypes(unsigned types)
+{
+    constexpr std::array articles{"", "a ", "a ", "a ", "an ", "an ", "an "};
+    std::string text;
+    for (std::size_t index = typeNames.size(); index-- > 0;) {
+        if ((types >> index & 1U) != 0)
+            text.append(text.empty() ? "" : " or ").append(articles[index]).append(typeNames[index]);
+    }
+    return text;
+}
+
+bool satisfies(const Decimal &number, const NumberRule &rule)
+{
+    switch (rule.kind) {
+    case NumberRule::Kind::Minimum:
+        return std::is_gteq(number.compare(rule.operand));
+    case NumberRule::Kind::ExclusiveMinimum:
+        return std::is_gt(number.compare(rule.operand));
+    case NumberRule::Kind::Maximum:
+        return std::is_lteq(number.compare(rule.operand));
+    case NumberRule::Kind::ExclusiveMaximum:
+        return std::is_lt(number.compare(rule.operand));
+    case NumberRule::Kind::MultipleOf:
+        break;
+    }
+    return number.isMultipleOf(rule.operand);
+}
+
+/// Runs one check. Its functions return whether to go on: false after a limit, or if no more violations are wanted.
+class Evaluator
+{
+public:
+    explicit Evaluator(SchemaBudget &budget)
+        : m_budget(budget)
+    {
+    }
+
+    SchemaReport run(const Subschema &schema, const ConfigValue &value) &&
+    {
+        apply(schema, {&value});
+        return std::move(m_report);
+    }
+
+private:
+    enum class Mode : std::uint8_t {
+        Report, ///< Lists all violations.
+        Explain, ///< Stops at the first violation, and keeps it in m_explanation.
+        Test, ///< Stops at the first violation, and builds no text.
+    };
+
+    bool apply(const Subschema &given, const Place &place)
+    {
+        const Subschema &schema = given.resolved();
+        if (!spend(3, place))
+            return false;
+        if (m_depth == maxAppliedSchemas)
+            return giveUp(place, {}, "the schema and the value are nested too deeply");
+        if (!schema.falseKeyword.empty())
+            return violate(place, schema.falseKeyword, [] { return "is not allowed"; });
+        ++m_depth;
+        const bool goesOn = checkType(schema, place) && checkChoices(schema, place) && checkContent(schema, place)
+            && checkCombinations(schema, place);
+        --m_depth;
+        return goesOn;
+    }
+
+    /// Returns whether a value is valid, and reports no violation. After a limit the result means nothing, but then
+    /// spend() and violate() stop the check.
+    bool matches(const Subschema &schema, const Place &place, Mode mode = Mode::Test)
+    {
+        const Mode outer = std::exchange(m_mode, mode);
+        const bool isValid = apply(schema, place);
+        m_mode = outer;
+        return isValid;
+    }
+
+    bool checkType(const Subschema &schema, const Place &place)
+    {
+        const Type type = place.value->type;
+        if ((schema.types & typeBit(type)) != 0)
+            return true;
+        if (type == Type::Number && (schema.types & integerBit) != 0) {
+            const auto number = parseNumber(place);
+            if (!number || number->isInteger())
+                return number.has_value();
+        }
+        return violate(place, "type", [&] {
+            const bool isFraction = type == Type::Number && (schema.types & integerBit) != 0;
+            return "must be " + describeTypes(schema.types) + ", not "
+                + (isFraction ? "a fraction" : describeTypes(typeBit(type)));
+        });
+    }
+
+    bool checkChoices(const Subschema &schema, const Place &place)
+    {
+        for (const ChoiceRule &rule : schema.choices) {
+            std::string key; // No value has the empty key.
+            if ((rule.types & typeBit(place.value->type)) != 0 && !appendKey(key, place))
+                return false;
+            if (!spendOnSearch(key, rule.keys.size(), place))
+                return false;
+            if (!std::ranges::binary_search(rule.keys, key)
+                && !violate(place, rule.keyword, [&] { return rule.reason; }))
+                return false;
+        }
+        return true;
+    }
+
+    bool checkContent(const Subschema &schema, const Place &place)
+    {
+        const std::size_t size = place.value->children.size();
+        switch (place.value->type) {
+        case Type::Number:
+            return schema.numberRules.empty() || checkNumber(schema, place);
+        case Type::String:
+            return checkLength(schema.length, place) && checkString(schema.pattern, "pattern", place)
+                && checkString(schema.format, "format", place);
+        case Type::Array:
+            return checkSize(size, schema.itemCount, "minItems", "maxItems", "item", place) && checkItems(schema, place)
+                && (!schema.contains || checkContains(*schema.contains, place))
+                && (!schema.hasUniqueItems || size < 2 || checkUniqueItems(place));
+        case Type::Object:
+            return checkSize(size, schema.memberCount, "minProperties", "maxProperties", "member", place)
+                && checkMembers(schema, place);
+        default:
+            return true;
+        }
+    }
+
+    bool checkNumber(const Subschema &schema, const Place &place)
+    {
+        const auto number = parseNumber(place);
+        return number && std::ranges::all_of(schema.numberRules, [&](const NumberRule &rule) {
+                   return spend(rule.kind == NumberRule::Kind::MultipleOf ? 64 + number->digits.size() : 1, place)
+                       && (satisfies(*number, rule) || violate(place, rule.keyword, [&] { return rule.reason; }));
+               });
+    }
+
+    bool checkSize(std::size_t size, const SizeRange &range, const char *minKeyword, const char *maxKeyword,
+                   const char *unit, const Place &place)
+    {
+        const auto violateLimit = [&](const char *keyword, const char *start, std::size_t limit) {
+            return violate(place, keyword,
+                           [&] { return start + std::to_string(limit) + ' ' + unit + (limit == 1 ? "" : "s"); });
+        };
+        return (size >= range.min || violateLimit(minKeyword, "must have at least ", range.min))
+            && (size <= range.max || violateLimit(maxKeyword, "must have at most ", range.max));
+    }
+
+    bool checkLength(const SizeRange &range, const Place &place)
+    {
+        const std::string &text = place.value->text;
+        if (text.size() / 4 >= range.min && text.size() <= range.max)
+            return true;
+        if (!spend(text.size() / 8, place))
+            return false;
+        const auto length = std::ranges::count_if(text, [](char byte) { return (byte & 0xC0) != 0x80; });
+        return checkSize(static_cast<std::size_t>(length), range, "minLength", "maxLength", "character", place);
+    }
+
+    bool checkString(const StringRule *rule, const char *keyword, const Place &place)
+    {
+        return !rule || search(*rule, place.value->text, keyword, place)
+            || violate(place, keyword, [&] { return rule->reason; });
+    }
+
+    bool checkItems(const Subschema &schema, const Place &place)
+    {
+        const auto &items = place.value->children;
+        for (std::size_t index = 0; index < items.size(); ++index) {
+            const Subschema *rule = index < schema.firstItems.size() ? schema.firstItems[index] : schema.otherItems;
+            if (!rule)
+                break;
+            if (!apply(*rule, {&items[index], &place}))
+                return false;
+        }
+        return true;
+    }
+
+    bool checkContains(const Subschema &wanted, const Place &place)
+    {
+        for (const ConfigValue &item : place.value->children) {
+            if (matches(wanted, {&item, &place}) || m_report.unfinished)
+                return !m_report.unfinished;
+        }
+        return violate(place, "contains", [] { return "must have an item that matches the schema of \"contains\""; });
+    }
+
+    bool checkUniqueItems(const Place &place)
+    {
+        std::map<std::string, std::size_t> firstIndexes;
+        const auto &items = place.value->children;
+        for (std::size_t index = 0; index < items.size(); ++index) {
+            const Place item{&items[index], &place};
+            std::string key;
+            if (!appendKey(key, item) || !spend(10, place) || !spendOnSearch(key, firstIndexes.size(), place))
+                return false;
+            const std::size_t first = firstIndexes.try_emplace(std::move(key), index).first->second;
+            if (first != index
+                && !violate(item, "uniqueItems", [&] { return "must differ from item " + std::to_string(first); }))
+                return false;
+        }
+        return true;
+    }
+
+    bool checkMembers(const Subschema &schema, const Place &place)
+    {
+        if (schema.members.empty() && schema.patternMembers.empty() && !schema.otherMembers && !schema.memberNames)
+            return true;
+        std::size_t requiredCount = 0;
+        for (const ConfigValue &value : place.value->children) {
+            const Place member{&value, &place};
+            if (!spendOnSearch(value.key, schema.members.size(), member))
+                return false;
+            const auto entry = schema.members.find(value.key);
+            const MemberRule rule = entry == schema.members.end() ? MemberRule{} : entry->second;
+            requiredCount += rule.isRequired ? 1 : 0;
+            if ((schema.memberNames && !checkName(*schema.memberNames, member))
+                || !checkMember(schema, rule.schema, member) || (rule.dependency && !apply(*rule.dependency, place)))
+                return false;
+        }
+        return requiredCount == schema.required.size() || reportMissingMembers(schema, place);
+    }
+
+    /// named: the schema that `properties` has for the member, or null.
+    bool checkMember(const Subschema &object, const Subschema *named, const Place &member)
+    {
+        if (named && !apply(*named, member))
+            return false;
+        bool isCovered = named != nullptr;
+        for (const auto &[name, schema] : object.patternMembers) {
+            const bool isMatch = search(*name, member.value->key, "patternProperties", member);
+            if (m_report.unfinished || (isMatch && !apply(*schema, member)))
+                return false;
+            isCovered = isCovered || isMatch;
+        }
+        return isCovered || !object.otherMembers || apply(*object.otherMembers, member);
+    }
+
+    bool checkName(const Subschema &schema, const Place &member)
+    {
+        if (!spend(4 + member.value->key.size() / 8, member))
+            return false;
+        const ConfigValue name{.type = Type::String, .text = member.value->key, .key = member.value->key};
+        const Place place{&name, member.parent};
+        return matches(schema, place, m_mode == Mode::Test ? Mode::Test : Mode::Explain)
+            || violate(member, "propertyNames", [&] { return "has a name that " + m_explanation.reason; });
+    }
+
+    bool reportMissingMembers(const Subschema &schema, const Place &place)
+    {
+        if (m_mode == Mode::Test)
+            return false;
+        std::set<std::string_view> present;
+        for (const ConfigValue &member : place.value->children) {
+            if (!spend(10, place) || !spendOnSearch(member.key, present.size(), place))
+                return false;
+            present.insert(member.key);
+        }
+        const bool isDependency = !schema.requiredBy.empty();
+        return std::ranges::all_of(schema.required, [&](std::string_view name) {
+            const auto reason = [&] {
+                return "must have the member " + quote(name)
+                    + (isDependency ? ", because it has " + schema.requiredBy : "");
+            };
+            return spendOnSearch(name, present.size(), place)
+                && (present.contains(name) || violate(place, isDependency ? "dependencies" : "required", reason));
+        });
+    }
+
+    bool checkCombinations(const Subschema &schema, const Place &place)
+    {
+        for (const Subschema *part : schema.allOf) {
+            if (!apply(*part, place))
+                return false;
+        }
+        if ((!schema.anyOf.empty() && !checkAlternatives(schema.anyOf, false, place))
+            || (!schema.oneOf.empty() && !checkAlternatives(schema.oneOf, true, place)))
+            return false;
+        if (schema.negated && matches(*schema.negated, place)
+            && !violate(place, "not", [] { return "must not match the schema of \"not\""; }))
+            return false;
+        const Subschema *branch = nullptr;
+        if (schema.condition)
+            branch = matches(*schema.condition, place) ? schema.then : schema.otherwise;
+        return !m_report.unfinished && (!branch || apply(*branch, place));
+    }
+
+    bool checkAlternatives(const Subschemas &alternatives, bool isOneOf, const Place &place)
+    {
+        std::size_t first = 0; // Alternatives count from 1.
+        for (std::size_t number = 1; number <= alternatives.size() && !m_report.unfinished; ++number) {
+            if (!matches(*alternatives[number - 1], place))
+                continue;
+            if (!isOneOf)
+                return true;
+            if (first != 0) {
+                return violate(place, "oneOf", [&] {
+                    return "must match only one alternative, but matches " + std::to_string(first) + " and "
+                        + std::to_string(number);
+                });
+            }
+            first = number;
+        }
+        if (first != 0 || m_mode == Mode::Test)
+            return first != 0;
+        if (const Subschema *intended = findIntended(alternatives, place))
+            return apply(*intended, place);
+        return violate(place, isOneOf ? "oneOf" : "anyOf", [&] { return explainAlternatives(alternatives, place); });
+    }
+
+    /// Returns the alternative that the author of the value probably meant, if there is exactly one.
+    const Subschema *findIntended(const Subschemas &alternatives, const Place &place)
+    {
+        const Subschema *intended = nullptr;
+        for (const Subschema *alternative : alternatives) {
+            if (isSameKind(alternative->resolved(), place) && std::exchange(intended, alternative))
+                return nullptr;
+        }
+        return intended;
+    }
+
+    /// Returns whether a value has the type that a schema wants, and its constant members, such as "kind": "file".
+    bool isSameKind(const Subschema &schema, const Place &place)
+    {
+        const Type type = place.value->type;
+        const unsigned bits = typeBit(type) | (type == Type::Number ? integerBit : 0);
+        if ((schema.types & bits) == 0 || type != Type::Object)
+            return (schema.types & bits) != 0;
+        return std::ranges::all_of(place.value->children, [&](const ConfigValue &member) {
+            if (!spendOnSearch(member.key, schema.members.size(), place))
+                return false;
+            const auto entry = schema.members.find(member.key);
+            if (entry == schema.members.end() || !entry->second.schema)
+                return true;
+            const Subschema &rule = entry->second.schema->resolved();
+            return rule.choices.empty() || rule.choices.front().keys.size() != 1 || matches(rule, {&member, &place});
+        });
+    }
+
+    /// Returns a reason that has the first violation of each alternative.
+    std::string explainAlternatives(const Subschemas &alternatives, const Place &place)
+    {
+        std::string reason = "must match one of " + std::to_string(alternatives.size()) + " alternatives";
+        if (m_mode == Mode::Explain)
+            return reason;
+        const std::size_t prefix = place.pointer().size();
+        for (std::size_t index = 0; index < std::min(alternatives.size(), maxExplainedAlternatives); ++index) {
+            if (matches(*alternatives[index], place, Mode::Explain) || m_report.unfinished)
+                break;
+            reason += (index == 0 ? ": (" : "; (") + std::to_string(index + 1) + ") ";
+            if (m_explanation.pointer.size() > prefix)
+                reason += abbreviate(std::string_view(m_explanation.pointer).substr(prefix + 1)) + ' ';
+            reason += m_explanation.reason;
+        }
+        return alternatives.size() > maxExplainedAlternatives ? reason + "; …" : reason;
+    }
+
+    bool search(const StringRule &rule, std::string_view text, const char *keyword, const Place &place)
+    {
+        const auto isMatch = m_matcher.search(rule.pattern, text, m_budget);
+        if (isMatch)
+            return *isMatch;
+        return giveUp(place, keyword,
+                      m_budget.steps == 0 ? "the pattern takes too many steps; avoid nested repetitions such as (a+)+"
+                                          : "the pattern needs too much memory; repeat a class instead of a group");
+    }
+
+    std::optional<Decimal> parseNumber(const Place &place)
+    {
+        if (!spend(3 + place.value->text.size() / 2, place))
+            return std::nullopt;
+        auto number = Decimal::parse(place.value->text);
+        if (!number)
+            giveUp(place, {}, "the exponent of a number is too long");
+        return number;
+    }
+
+    bool appendKey(std::string &key, const Place &place)
+    {
+        return appendEqualityKey(key, *place.value, m_budget)
+            || (spend(1, place) && giveUp(place, {}, "the exponent of a number is too long"));
+    }
+
+    /// Pays for finding a key among sorted ones.
+    bool spendOnSearch(std::string_view key, std::size_t count, const Place &place)
+    {
+        return spend((1 + std::bit_width(count)) * (1 + key.size() / 64), place);
+    }
+
+    bool spend(std::uint64_t steps, const Place &place)
+    {
+        return !m_report.unfinished
+            && (m_budget.spend(steps) || giveUp(place, {}, "the check takes too many steps; simplify the schema"));
+    }
+
+    bool giveUp(const Place &place, std::string_view keyword, const char *cause)
+    {
+        if (!m_report.unfinished)
+            m_report.unfinished
+                = {place.pointer(), std::string(keyword), std::string("could not be checked: ") + cause};
+        return false;
+    }
+
+    /// Builds the reason only if it is wanted. It is not inlined, so that its strings stay out of recursive frames.
+    template <typename MakeReason>
+    [[gnu::noinline]] bool violate(const Place &place, std::string_view keyword, MakeReason makeReason)
+    {
+        if (m_mode == Mode::Test || m_report.unfinished)
+            return false;
+        return record({place.pointer(), std::string(keyword), makeReason()}, place);
+    }
+
+    bool record(SchemaFinding finding, const Place &place)
+    {
+        const std::size_t bytes = finding.pointer.size() + finding.reason.size();
+        if (!spend(100 + bytes, place))
+            return false;
+        if (m_mode == Mode::Explain) {
+            m_explanation = std::move(finding);
+            return false;
+        }
+        auto &violations = m_report.violations;
+        if (std::ranges::find(violations, finding) != violations.end())
+            return true;
+        m_report.hasMore = violations.size() == SchemaReport::maxViolations || m_reportBytes > maxReportBytes;
+        if (!m_report.hasMore)
+            violations.push_back(std::move(finding));
+        m_reportBytes += bytes;
+        return !m_report.hasMore;
+    }
+
+    SchemaBudget &m_budget;
+    PatternMatcher m_matcher;
+    Mode m_mode = Mode::Report;
+    std::size_t m_depth = 0;
+    SchemaReport m_report;
+    std::size_t m_reportBytes = 0;
+    SchemaFinding m_explanation;
+};
+
+} // namespace
+
+SchemaReport evaluate(const Subschema &schema, const ConfigValue &value, SchemaBudget &budget)
+{
+    return Evaluator(budget).run(schema, value);
+}
+
+} // namespace nesoi::draft7

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "schema/jsonschema.h"
+
+namespace nesoi::draft7
+{
+
+struct Subschema;
+
+/// Checks a value. All work is paid from the budget, and the depth of recursion is limited.
+[[nodiscard]] SchemaReport evaluate(const Subschema &schema, const ConfigValue &value, SchemaBudget &budget);
+
+} // namespace nesoi::draft7

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "schema/jsonschema.h"
+
+#include "config/format.h"
+#include "schema/compiledschema.h"
+#include "schema/compiler.h"
+#include "schema/evaluator.h"
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// The forms that draft 7 allows for its keywords. The compiler relies on them. This takes the place of the published
+/// meta-schema. It has "if" instead of "anyOf", so that an error names the exact place.
+constexpr std::string_view keywordForms = R"({
+    "type": ["object", "boolean"],
+    "properties": {
+        "type": {
+            "if": {"type": "array"},
+            "then": {"minItems": 1, "uniqueItems": true, "items": {"$ref": "#type"}},
+            "else": {"$id": "#type", "enum": ["object", "array", "string", "number", "integer", "boolean", "null"]}
+        },
+        "multipleOf": {"type": "number", "exclusiveMinimum": 0},
+        "required": {"$id": "#names", "type": "array", "items": {"type": "string"}, "uniqueItems": true},
+        "items": {"if": {"type": "array"}, "then": {"$ref": "#list"}, "else": {"$ref": "#"}},
+        "dependencies": {
+            "type": "object",
+            "additionalProperties": {"if": {"type": "array"}, "then": {"$ref": "#names"}, "else": {"$ref": "#"}}
+        }
+    },
+    "patternProperties": {
+        "^(\\$(id|schema|ref|comment)|title|description|pattern|format|content(MediaType|Encoding))$": {"type": "string"},
+        "^(readOnly|writeOnly|uniqueItems)$": {"type": "boolean"},
+        "^(enum|examples)$": {"type": "array"},
+        "^(m|exclusiveM)(in|ax)imum$": {"type": "number"},
+        "^(min|max)(Length|Items|Properties)$": {"type": "integer", "minimum": 0},
+        "^(additional(Items|Properties)|contains|propertyNames|if|then|else|not)$": {"$ref": "#"},
+        "^(all|any|one)Of$": {"$id": "#list", "type": "array", "minItems": 1, "items": {"$ref": "#"}},
+        "^(definitions|properties|patternProperties)$": {"type": "object", "additionalProperties": {"$ref": "#"}}
+    }
+})";
+
+const draft7::Subschema &draft7MetaSchema()
+{
+    static const auto compiled = *draft7::compileSchema(*parseStrictJson(keywordForms), nullptr);
+    return compiled->subschemas.front();
+}
+
+} // namespace
+
+JsonSchema::JsonSchema(std::shared_ptr<const draft7::CompiledSchema> compiled)
+    : m_compiled(std::move(compiled))
+{
+}
+
+Result<JsonSchema, SchemaReport> JsonSchema::compile(const ConfigValue &schema)
+{
+    auto compiled = draft7::compileSchema(schema, &draft7MetaSchema());
+    if (!compiled)
+        return compiled.error();
+    return JsonSchema(*std::move(compiled));
+}
+
+SchemaReport JsonSchema::check(const ConfigValue &value, SchemaBudget &budget) const
+{
+    return draft7::evaluate(m_compiled->subschemas.front(), value, budget);
+}
+
+} // namespace nesoi

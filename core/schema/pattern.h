@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "result.h"
+#include "schema/jsonschema.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+struct pcre2_real_code_8;
+struct pcre2_real_match_context_8;
+struct pcre2_real_match_data_8;
+
+namespace nesoi::draft7
+{
+
+/// A regular expression of ECMA-262, compiled by PCRE2. It never changes, so threads can share it.
+class Pattern
+{
+public:
+    /// The error is a reason, as in a SchemaFinding.
+    [[nodiscard]] static Result<Pattern, std::string> compile(std::string_view source);
+
+    [[nodiscard]] std::size_t compiledBytes() const;
+
+private:
+    friend class PatternMatcher;
+
+    std::shared_ptr<pcre2_real_code_8> m_code;
+    std::size_t m_weight = 1; ///< Factor for all work, for long classes and many alternatives.
+    std::size_t m_maxRepeat = 0; ///< Most characters that one item can read before it fails.
+};
+
+/// Runs patterns with limited memory, and counts their work. It keeps its buffers, and belongs to one thread.
+class PatternMatcher
+{
+public:
+    /// Returns whether the pattern matches a part of the text. Returns nothing if the budget or the memory ends first.
+    [[nodiscard]] std::optional<bool> search(const Pattern &pattern, std::string_view text, SchemaBudget &budget);
+
+private:
+    std::shared_ptr<pcre2_real_match_context_8> m_context;
+    std::shared_ptr<pcre2_real_match_data_8> m_data;
+};
+
+} // namespace nesoi::draft7

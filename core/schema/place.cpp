@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "schema/place.h"
+
+#include "config/jsonsyntax.h"
+
+namespace nesoi::draft7
+{
+
+std::string Place::pointer() const
+{
+    if (!parent)
+        return {};
+    std::string text = parent->pointer();
+    text += '/';
+    if (parent->value->type == ConfigValue::Type::Array) {
+        text += std::to_string(value - parent->value->children.data());
+        return text;
+    }
+    for (const char character : value->key) {
+        if (character == '~' || character == '/')
+            text += character == '~' ? "~0" : "~1";
+        else
+            text += character;
+    }
+    return text;
+}
+
+std::string abbreviate(std::string_view text)
+{
+    std::size_t end = 200;
+    if (text.size() <= end)
+        return std::string(text);
+    while (end > 0 && (text[end] & 0xC0) == 0x80)
+        --end;
+    return std::string(text.substr(0, end)) + "…";
+}
+
+std::string quote(std::string_view text)
+{
+    std::string json;
+    appendJsonString(json, abbreviate(text));
+    return json;
+}
+
+} // namespace nesoi::draft7

@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/value.h"
+
+#include <string>
+#include <string_view>
+
+namespace nesoi::draft7
+{
+
+/// A value, and the way from the root to it. It owns nothing.
+struct Place {
+    const ConfigValue *value = nullptr;
+    const Place *parent = nullptr;
+
+    /// Returns the JSON pointer (RFC 6901).
+    [[nodiscard]] std::string pointer() const;
+};
+
+/// Cuts UTF-8 to a length that suits a message.
+[[nodiscard]] std::string abbreviate(std::string_view text);
+/// Returns an abbreviated text as a JSON string.
+[[nodiscard]] std::string quote(std::string_view text);
+
+} // namespace nesoi::draft7

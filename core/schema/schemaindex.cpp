@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "schema/schemaindex.h"
+
+#include <QByteArray>
+#include <QString>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace nesoi::draft7
+{
+
+namespace
+{
+
+constexpr std::size_t maxUriBytes = 2000;
+constexpr const char *defaultBaseUri = "nesoi://schema/";
+
+} // namespace
+
+bool isMetaSchemaUri(std::string_view uri)
+{
+    if (uri.ends_with('#'))
+        uri.remove_suffix(1);
+    return uri == "http://json-schema.org/draft-07/schema" || uri == "https://json-schema.org/draft-07/schema";
+}
+
+SchemaIndex::SchemaIndex(const ConfigValue &root)
+    : m_places{Place{&root}}
+{
+    m_bases[&root] = defaultBaseUri;
+    m_ids[{defaultBaseUri, ""}] = &m_places.front();
+}
+
+const Place &SchemaIndex::child(const Place &parent, const ConfigValue &value)
+{
+    return m_places.emplace_back(Place{&value, &parent});
+}
+
+std::optional<std::string> SchemaIndex::declareId(const Place &schema, SchemaBudget &budget)
+{
+    // Draft 7 ignores an $id next to $ref. That of the root still names the document.
+    const ConfigValue *id = schema.value->find("$id");
+    if (!id || (schema.parent && schema.value->find("$ref")))
+        return std::nullopt;
+    const auto uri = makeAbsolute(id->text, schema, budget);
+    if (!uri)
+        return uri.error();
+    if (m_ids.try_emplace({uri->document, ""}, &schema).second)
+        m_bases[schema.value] = uri->document;
+    if (uri->fragment.starts_with('/') || id->text.empty() || id->text == "#") // Generators write such $id.
+        return std::nullopt;
+    const Place *&named = m_ids.try_emplace({uri->document, uri->fragment}, &schema).first->second;
+    if (named->value != schema.value)
+        return "must differ from each other \"$id\" of the schema";
+    return std::nullopt;
+}
+
+Result<const Place *, std::string> SchemaIndex::resolve(const Place &reference, SchemaBudget &budget)
+{
+    const auto uri = makeAbsolute(reference.value->text, reference, budget);
+    if (!uri)
+        return uri.error();
+    const auto document = m_ids.find({uri->document, ""});
+    if (document == m_ids.end()) {
+        if (isMetaSchemaUri(uri->document) && uri->fragment.empty())
+            return static_cast<const Place *>(nullptr);
+        return std::string("refers to another document, which is never fetched: copy it into \"definitions\"");
+    }
+    const Place *target = nullptr;
+    if (uri->fragment.starts_with('/'))
+        target = followPointer(*document->second, uri->fragment);
+    else if (const auto named = m_ids.find({uri->document, uri->fragment}); named != m_ids.end())
+        target = named->second;
+    if (!target)
+        return "refers to " + quote(reference.value->text) + ", which the schema does not have";
+    return target;
+}
+
+Result<SchemaIndex::Uri, std::string> SchemaIndex::makeAbsolute(const std::string &text, const Place &place,
+                                                                SchemaBudget &budget) const
+{
+    const Place *outer = &place;
+    std::uint64_t levels = 0;
+    for (; !m_bases.contains(outer->value); outer = outer->parent)
+        ++levels;
+    Uri uri{m_bases.at(outer->value), {}};
+    if (uri.document.size() + text.size() > maxUriBytes)
+        return "makes a URI of more than " + std::to_string(maxUriBytes) + " bytes";
+    if (!budget.spend(4 * (levels + text.size()) + uri.document.size()))
+        return std::string("exceeds the work that a schema may take: use fewer or shorter references");
+
+    const std::size_t hash = std::min(text.find('#'), text.size());
+    if (hash < text.size())
+        uri.fragment = QByteArray::fromPercentEncoding(QByteArray::fromStdString(text.substr(hash + 1))).toStdString();
+    if (hash > 0) {
+        const QUrl relative(QString::fromStdString(text.substr(0, hash)));
+        if (!relative.isValid())
+            return std::string("must be a URI or a relative reference");
+        uri.document = QUrl(QString::fromStdString(uri.document)).resolved(relative).toEncoded().toStdString();
+    }
+    return uri;
+}
+
+const Place *SchemaIndex::followPointer(const Place &start, std::string_view pointer)
+{
+    const Place *place = &start;
+    while (!pointer.empty()) {
+        const std::size_t end = std::min(pointer.find('/', 1), pointer.size());
+        QByteArray name(pointer.data() + 1, static_cast<qsizetype>(end - 1));
+        const ConfigValue *value = findChild(*place->value, name.replace("~1", "/").replace("~0", "~").toStdString());
+        if (!value)
+            return nullptr;
+        place = &child(*place, *value);
+        pointer.remove_prefix(end);
+    }
+    return place;
+}
+
+const ConfigValue *SchemaIndex::findChild(const ConfigValue &parent, const std::string &name)
+{
+    if (parent.type == ConfigValue::Type::Array) {
+        const std::size_t index = QByteArray::fromStdString(name).toUInt();
+        return index < parent.children.size() && std::to_string(index) == name ? &parent.children[index] : nullptr;
+    }
+    auto &members = m_members[&parent];
+    if (members.empty()) {
+        for (const ConfigValue &member : parent.children)
+            members.emplace(member.key, &member);
+    }
+    const auto member = members.find(name);
+    return member == members.end() ? nullptr : member->second;
+}
+
+} // namespace nesoi::draft7
