@@ -96,6 +96,12 @@ void addGeneralOptions(CLI::App &app, Arguments &arguments)
     app.add_flag("--json", arguments.printsJson, "Prints responses as the REST API sends them");
 }
 
+/// Returns the error for an empty value. An unset variable of a script must not select the default.
+std::string refuseEmptyValue(const std::string &value)
+{
+    return value.empty() ? "The value is empty" : "";
+}
+
 void addPathArgument(CLI::App *command, Arguments &arguments, const std::string &help)
 {
     command->add_option("PATH", arguments.path, help)->required()->option_text(" ");
@@ -116,12 +122,9 @@ void addSetCommand(CLI::App &app, Arguments &arguments)
 /// Adds the options that say how a rollout runs. Each of them needs another option.
 void addRolloutOptions(CLI::App *command, RolloutOptions &options, CLI::Option *needed)
 {
-    const auto add
-        = [&](const std::string &name, std::string &value, const std::string &text, const std::string &help) {
-              // An empty variable of a script must not select the default.
-              const auto check = [](const std::string &given) { return given.empty() ? "The value is empty" : ""; };
-              command->add_option(name, value, help)->option_text(text)->needs(needed)->check(check);
-          };
+    const auto add = [&](const char *name, std::string &value, const char *text, const char *help) {
+        command->add_option(name, value, help)->option_text(text)->needs(needed)->check(refuseEmptyValue);
+    };
     add("--steps", options.steps, "LIST", "How many instances have the change after each\nstep. Default: 1,25%,100%");
     add("--label", options.label, "LABEL", "The instances with this label are the first step");
     add("--bake", options.bake, "SECONDS", "How long the instances of a step must stay\nhealthy. Default: 30");
@@ -134,12 +137,10 @@ void addRolloutCommand(CLI::App &app, Arguments &arguments)
     CLI::App *rollout
         = app.add_subcommand("rollout", "Changes a configuration in steps, and takes it back if an instance fails");
     addPathArgument(rollout, arguments, "Such as /app/shop");
+    const char *fileHelp
+        = "The new file; - is the standard input. Without\nFILE, the last rollout is followed or shown";
     CLI::Option *file
-        = rollout
-              ->add_option(
-                  "FILE", arguments.rolloutFile,
-                  "The new file; - is the standard input. Without\nFILE, the last rollout is followed or shown")
-              ->option_text(" ");
+        = rollout->add_option("FILE", arguments.rolloutFile, fileHelp)->option_text(" ")->check(refuseEmptyValue);
     rollout->add_option("--format", arguments.format, formatNames() + ".\nDefault: as for put")
         ->option_text("FORMAT")
         ->needs(file);
@@ -165,7 +166,8 @@ void addHistoryCommands(CLI::App &app, Arguments &arguments)
         = app.add_subcommand("undo", "Brings back an earlier version of a resource, also after its deletion");
     addPathArgument(undo, arguments, "Such as /app/shop");
     undo->add_option("VERSION", arguments.version, "One that history shows. Default: the previous one")
-        ->option_text(" ");
+        ->option_text(" ")
+        ->check(refuseEmptyValue);
     undo->add_flag("--dry-run", arguments.isDryRun, "Only shows what would change");
 }
 

@@ -88,7 +88,7 @@ int reportRefusedStart(const HttpResponse &response, const std::string &path, co
     }
     std::string advice;
     if (hasProblemType(response, "no-instances"))
-        advice = "Nothing has changed. To store the file without a trial, use nesoi put.";
+        advice = "nesoi put stores a file without a trial.";
     else if (hasProblemType(response, "rollout-running"))
         advice = "To follow it: nesoi rollout " + path + ". To end it, add --abort or --promote.";
     return reportRefusal(response, options.printsJson, advice);

@@ -53,7 +53,7 @@ std::optional<RolloutState> RolloutState::parse(std::string_view text)
     state.failure = parseHostCause(memberOf(json, "failure"));
     state.bake = memberOf(json, "bake").text;
     if (const double seconds = std::strtod(memberOf(json, "timeout").text.c_str(), nullptr); seconds > 0)
-        state.timeout = std::chrono::seconds(std::lround(std::clamp(seconds, 1.0, 86400.0)));
+        state.timeout = std::chrono::seconds(std::lround(std::clamp(seconds, 1.0, 604800.0)));
     state.endedAt = memberOf(json, "ended_at").text;
     state.text = text;
     return state;
