@@ -27,6 +27,7 @@
 #include "rest/handlers/collectionhandler.h"
 #include "rest/nodecontext.h"
 #include "rest/restapi.h"
+#include "rollout/rolloutservice.h"
 #include "storage/writer.h"
 #include "store/store.h"
 
@@ -168,6 +169,7 @@ struct Node::Private {
     EventBuffer events{QByteArray::number(QRandomGenerator::system()->generate64(), 36)};
     std::unique_ptr<ChangeFeed> feed;
     std::unique_ptr<ExpiryThread> expiry;
+    std::unique_ptr<RolloutService> rollouts;
     std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
     std::unique_ptr<BackupService> backups; ///< Null without --backup-dir.
     RepresentationCache representations;
@@ -214,16 +216,18 @@ Result<quint16, QString> Node::start()
     for (const auto &worker : d->workers) // For requests that wait for the data.
         connect(d->gossip.get(), &GossipService::ready, this, [waiting = worker.get()] { waiting->wake(); });
     connect(d->hooks.get(), &HookService::stopped, d->gossip.get(), &GossipService::leave);
+    connect(d->gossip.get(), &GossipService::leadingChanged, this, [this] { d->rollouts->wake(); });
     d->makeBackups();
     d->makeContext([this] { QMetaObject::invokeMethod(this, &Node::stop, Qt::QueuedConnection); });
 
     d->liveness->start([expiry = d->expiry.get()] { expiry->wake(); });
     d->expiry->start();
     // The tokens come first: before a client receives an event or a response, the new rules are valid.
-    d->writer->start({d->tokens.get(), &d->changes, d->gossip.get(), d->feed.get()});
+    d->writer->start({d->tokens.get(), &d->changes, d->gossip.get(), d->feed.get(), d->rollouts.get()});
     d->gossip->start();
     d->hooks->start();
     d->history->start();
+    d->rollouts->start();
     if (d->dns)
         d->dns->start();
     for (size_t i = 0; i < d->workers.size(); ++i)
@@ -337,6 +341,7 @@ void Node::Private::join()
                              .maxConnections = affordableHookConnections(budget.limits.maxConnections)}});
     feed = std::make_unique<ChangeFeed>(*liveness, std::vector<CommitListener *>{hooks.get(), &events});
     expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
+    rollouts = std::make_unique<RolloutService>(store, *writer, *gossip, *liveness);
 }
 
 Liveness::Clocks Node::Private::livenessClocks() const
@@ -394,6 +399,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .compare = *compare,
                                                         .history = *history,
                                                         .hooks = *hooks,
+                                                        .rollouts = *rollouts,
                                                         .liveness = *liveness,
                                                         .events = events,
                                                         .hookPolicy = hookPolicy,

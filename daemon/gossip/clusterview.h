@@ -31,6 +31,7 @@ struct ClusterView {
 
     /// Returns whether this node is the leader and may act as one.
     [[nodiscard]] bool isLeading() const { return isReady && leader == self; }
+    [[nodiscard]] bool isLeadingMajority() const { return isLeading() && !isCutOff; }
 };
 
 } // namespace nesoi

@@ -370,12 +370,15 @@ void GossipLoop::publish()
     const bool isReady = view->isReady;
     const bool isFirst = isReady && !m_hasBeenReady;
     m_hasBeenReady = m_hasBeenReady || isReady;
+    const bool changesLead = m_view && m_view->isLeadingMajority() != view->isLeadingMajority();
     {
         const std::lock_guard lock(m_mutex);
         m_view = std::move(view);
     }
     if (isFirst)
         Q_EMIT ready();
+    if (changesLead)
+        Q_EMIT leadingChanged();
 }
 
 // ---- Once a second

@@ -57,6 +57,7 @@ public:
 
 Q_SIGNALS:
     void ready(); ///< ClusterView::isReady is true for the first time.
+    void leadingChanged(); ///< ClusterView::isLeadingMajority() has changed.
     void handedOver();
     void left();
 

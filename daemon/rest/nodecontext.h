@@ -38,6 +38,7 @@ class HistoryService;
 class HookService;
 class PeerSecurity;
 class RepresentationCache;
+class RolloutService;
 class SchemaChecker;
 class UnreadableLogger;
 
@@ -68,6 +69,7 @@ struct NodeContext {
     const CompareServer &compare;
     HistoryService &history;
     HookService &hooks;
+    const RolloutService &rollouts;
     Liveness &liveness;
     EventBuffer &events;
     const EndpointPolicy &hookPolicy; ///< Decides whether a web-hook may be registered with an address.

@@ -6,6 +6,7 @@
 #include "gossip/writecodec.h"
 #include "rest/handlers/clusterhandler.h"
 #include "rest/handlers/patchhandler.h"
+#include "rest/handlers/rollouthandler.h"
 
 #include <QRegularExpression>
 
@@ -37,6 +38,9 @@ constexpr auto routeTable = [] {
         {Delete, "/srv/{name}/{host}", Access::Resource, deleteRecord},
         {Delete, "/app/{name}", Access::Resource, deleteRecord},
         {Get, "/app/{name}/rollout", Access::Resource, getResource},
+        {Post, "/app/{name}/rollout", Access::Resource, postRollout, large},
+        {Post, "/app/{name}/rollout/promote", Access::Resource, postPromotion},
+        {Post, "/app/{name}/rollout/abort", Access::Resource, postAbort},
         {Get, "/app", Access::Resource, getResource},
         {Get, "/srv", Access::Resource, getResource},
         {Get, "/web-hooks", Access::Resource, getResource},
@@ -82,9 +86,10 @@ QByteArrayList expandPattern(const QByteArray &pattern)
     const bool isOfResource = pattern.contains("{resource}");
     if (!isOfResource && !pattern.contains("{subject}"))
         return {pattern};
-    const QByteArrayList forms = isOfResource ? QByteArrayList{"app/{name}", "app/{name}/config", "srv/{name}/{host}",
-                                                               "{subject}/web-hooks/{hook}", "tokens/{name}"}
-                                              : QByteArrayList{"app/{name}", "srv/{name}"};
+    const QByteArrayList forms = isOfResource
+        ? QByteArrayList{"app/{name}",        "app/{name}/config",          "app/{name}/rollout",
+                         "srv/{name}/{host}", "{subject}/web-hooks/{hook}", "tokens/{name}"}
+        : QByteArrayList{"app/{name}", "srv/{name}"};
     QByteArrayList paths;
     for (const QByteArray &form : forms)
         paths += expandPattern(QByteArray(pattern).replace(isOfResource ? "{resource}" : "{subject}", form));

@@ -144,6 +144,8 @@ std::optional<QByteArray> missingRight(const Token &token, const Request &reques
     case Access::Resource:
     case Access::Registration: {
         const auto missing = missingRight(rules, request.head, *resource);
+        if (!missing && resource->kind() == ResourcePath::Kind::Rollout && !request.head.isReading())
+            return missingRight(rules, request.head, resource->subject()); // A rollout writes its application.
         const bool isRegistration = needed == Access::Registration && !request.head.isReading();
         return isRegistration && !missing ? missingRightToWatch(rules, resource->subject()) : missing;
     }

@@ -12,6 +12,7 @@
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
 #include "rest/routes.h"
+#include "rollout/rolloutservice.h"
 
 #include <QFile>
 
@@ -173,6 +174,7 @@ void addStore(const NodeContext &node, MetricsText &text)
     text.family("nesoi_store_resources", "gauge", "Resources held, by kind.");
     text.sample(double(size.applications), "kind=\"application\"");
     text.sample(double(size.schemas), "kind=\"schema\"");
+    text.sample(double(size.rollouts), "kind=\"rollout\"");
     text.sample(double(size.services), "kind=\"service\"");
     text.sample(double(size.hosts), "kind=\"host\"");
     text.sample(double(size.hooks), "kind=\"web_hook\"");
@@ -257,6 +259,20 @@ void addHooks(const HookService::Statistics &hooks, MetricsText &text)
                 double(hooks.depth.failing));
     text.single("nesoi_hook_oldest_waiting_seconds", "gauge",
                 "How long the oldest undelivered change has been waiting.", double(hooks.depth.oldest) / 1000);
+}
+
+// ---- Rollouts
+
+void addRollouts(const RolloutService::Statistics &rollouts, MetricsText &text)
+{
+    using enum RolloutState;
+    const auto written = [&rollouts](RolloutState state) { return double(rollouts.written.at(size_t(state))); };
+    text.single("nesoi_rollouts_running", "gauge", "Rollouts that have not ended.", double(rollouts.running));
+    text.single("nesoi_rollout_steps_total", "counter", "Steps of rollouts that this node has begun.",
+                written(Running));
+    text.family("nesoi_rollouts_ended_total", "counter", "Rollouts that this node has ended, by their last state.");
+    for (const RolloutState state : {Promoted, TakenBack, Aborted, Superseded})
+        text.sample(written(state), "state=\"" + rolloutStateName(state).toByteArray() + '"');
 }
 
 // ---- The cluster
@@ -387,6 +403,7 @@ std::optional<Response> getMetrics(const ApiCall &call)
     addCluster(*view, text);
     addDeprecated(*view, *node.changes, text);
     addHooks(node.hooks.statistics(), text);
+    addRollouts(node.rollouts.statistics(), text);
     addLive(node, text);
     addProcess(node, text);
     return Response{.contentType = "text/plain; version=0.0.4; charset=utf-8", .body = text.take()};

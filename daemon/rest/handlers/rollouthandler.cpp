@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/handlers/rollouthandler.h"
+
+#include "gossip/gossipservice.h"
+#include "gossip/level.h"
+#include "rest/copies.h"
+#include "rest/handlers/applicationhandler.h"
+#include "rest/handlers/recordhandler.h"
+#include "rollout/rolloutrequests.h"
+
+#include <QByteArrayList>
+
+#include <algorithm>
+#include <functional>
+#include <memory>
+#include <tuple>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Passes the outcome of one write to a function, and then deletes itself.
+class SingleWriteListener final : public WriteListener
+{
+public:
+    explicit SingleWriteListener(std::function<void(WriteOutcome)> done)
+        : m_done(std::move(done))
+    {
+    }
+
+    void written(std::vector<WriteOutcome> &&outcomes) override
+    {
+        m_done(std::move(outcomes.front()));
+        delete this;
+    }
+
+private:
+    std::function<void(WriteOutcome)> m_done;
+};
+
+/// Checks what all requests have in common. parameters: those that the route takes. Others are refused, because a
+/// misspelt one would make a change faster or wider than the client expects.
+Result<RolloutCaller, Problem> parseRolloutCaller(const ApiCall &call, const QByteArrayList &parameters)
+{
+    const auto isKnown = [&parameters](const auto &parameter) { return parameters.contains(parameter.first); };
+    if (!std::ranges::all_of(call.target.query, isKnown))
+        return Problem{400, "bad-query", "This request has only the parameters ?" + parameters.join(", ?") + '.'};
+    const ResourcePath &path = *call.resource;
+    if (auto problem = checkLevel(call.node.gossip.view()->members, path.traits().level, path.text()))
+        return *std::move(problem);
+    if (const auto fields = parseRecordFields(call.request); !fields)
+        return fields.error();
+    return RolloutCaller{.client = call.client(),
+                         .reason = call.request.field("Nesoi-Reason").value_or(QByteArray()),
+                         .now = call.node.liveness.now()};
+}
+
+/// status: of a success.
+Response rolloutResponse(const Store &store, const ResourcePath &path, WriteOutcome outcome, int status)
+{
+    const bool isRepeated = outcome.problem && isRolloutAsRequested(*outcome.problem);
+    if (isRepeated) {
+        outcome.problem.reset();
+        outcome.record = store.find(path);
+        if (!outcome.record)
+            return notFound(path);
+    }
+    outcome.created = status == 201; // Also if it replaces a rollout that has ended.
+    Response response = responseTo(outcome);
+    if (!outcome.problem)
+        response.status = status;
+    return response;
+}
+
+std::optional<Response> submitRollout(const ApiCall &call, WriteRequest &&write, int status)
+{
+    const auto copies = requiredCopies(call.node, call.target, false);
+    if (!copies)
+        return Response::refusal(copies.error());
+    const auto respond = [&store = call.node.store, path = *call.resource, status](const WriteOutcome &outcome) {
+        return rolloutResponse(store, path, outcome, status);
+    };
+    auto listener = std::make_unique<SingleWriteListener>(call.request.reply().then(respond));
+    write.listener = listener.get();
+    write.copies = *copies;
+    auto refusal = submitWrite(call.node, std::move(write), false);
+    if (!refusal)
+        std::ignore = listener.release();
+    return refusal;
+}
+
+Result<RolloutStart, Problem> parseRolloutStart(const ApiCall &call)
+{
+    const Target &target = call.target;
+    auto options = RolloutOptions::parse({.steps = target.value("steps"),
+                                          .label = target.value("label"),
+                                          .bake = target.value("bake"),
+                                          .timeout = target.value("timeout")});
+    auto conditions = parseConditions(call.request);
+    if (!options || !conditions)
+        return options ? conditions.error() : options.error();
+    const ResourcePath path = call.resource->subject();
+    const RecordPointer base = call.node.store.find(path);
+    if (!base)
+        return Problem{404, "not-found", path.text() + " is not there: store its first version with PUT."};
+    const auto members = parseFileBody(call, base);
+    auto candidate = members ? replaceConfigFile(path, base->body(), *members) : members.error();
+    if (!candidate)
+        return candidate.error();
+    return RolloutStart{base, *std::move(candidate), *std::move(options), *std::move(conditions)};
+}
+
+std::optional<Response> endRollout(const ApiCall &call, decltype(abortRollout) makeWrite, int status)
+{
+    const auto caller = parseRolloutCaller(call, {"version", "copies"});
+    if (!caller)
+        return Response::of(caller.error());
+    const std::optional<QByteArray> version = call.target.value("version");
+    if (version && version->isEmpty()) // A client that has lost the version must not end another rollout.
+        return Response::of({400, "bad-query", "?version must be the `version` of a rollout."});
+    return submitRollout(call, makeWrite(call.node.store, *call.resource, version.value_or(QByteArray()), *caller),
+                         status);
+}
+
+} // namespace
+
+std::optional<Response> postRollout(const ApiCall &call)
+{
+    const auto caller = parseRolloutCaller(call, {"format", "steps", "label", "bake", "timeout", "copies"});
+    if (!caller)
+        return Response::of(caller.error());
+    const auto start = parseRolloutStart(call);
+    if (!start)
+        return Response::of(start.error());
+    const auto isAlive = [&liveness = call.node.liveness](const ResourcePath &host) { return liveness.isAlive(host); };
+    auto write = startRollout(call.node.store, isAlive, *start, *caller);
+    return write ? submitRollout(call, *std::move(write), 201) : Response::of(write.error());
+}
+
+std::optional<Response> postPromotion(const ApiCall &call)
+{
+    return endRollout(call, promoteRollout, 202);
+}
+
+std::optional<Response> postAbort(const ApiCall &call)
+{
+    return endRollout(call, abortRollout, 200);
+}
+
+} // namespace nesoi

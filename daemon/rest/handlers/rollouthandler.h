@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rest/handlers/handlers.h"
+
+namespace nesoi
+{
+
+// Handlers of the route table for /app/NAME/rollout (docs/rollouts.md). getResource() reads it.
+
+std::optional<Response> postRollout(const ApiCall &call);
+std::optional<Response> postPromotion(const ApiCall &call);
+std::optional<Response> postAbort(const ApiCall &call);
+
+} // namespace nesoi

@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "live/liveness.h"
+#include "rollout/rolloutdriver.h"
+#include "storage/writer.h"
+#include "store/store.h"
+
+#include <array>
+#include <condition_variable>
+#include <mutex>
+#include <stop_token>
+#include <thread>
+#include <vector>
+
+namespace nesoi
+{
+
+class GossipService;
+
+/// The thread "rollout". It runs the RolloutDriver, and logs and counts what this node writes of rollouts. It sleeps
+/// unless this node leads and a rollout runs.
+///
+/// Threads: created, started and destroyed on the main thread; everything else can be called from any thread. The
+/// Writer must have stopped before this is destroyed.
+class RolloutService final : public CommitListener
+{
+public:
+    RolloutService(const Store &store, Writer &writer, GossipService &gossip, Liveness &liveness);
+
+    void start();
+    void wake(); ///< Call it after GossipService::leadingChanged().
+
+    void committed(const Commit &commit) override;
+
+    struct Statistics {
+        qint64 running = 0; ///< Rollouts that have not ended, on any node.
+        std::array<quint64, size_t(RolloutState::Promoted) + 1> written{}; ///< By this node, for each RolloutState.
+    };
+    [[nodiscard]] Statistics statistics() const;
+
+private:
+    void run(const std::stop_token &stop);
+    [[nodiscard]] bool advance();
+
+    Writer &m_writer;
+    GossipService &m_gossip;
+    Liveness &m_liveness;
+    RolloutDriver m_driver;
+
+    mutable std::mutex m_mutex; ///< Guards what follows.
+    std::condition_variable_any m_call;
+    bool m_isCalled = false;
+    std::vector<ResourcePath> m_toNotice;
+    std::vector<RecordPointer> m_toLog;
+    Statistics m_statistics;
+
+    std::jthread m_thread; ///< Destroyed first, which stops it.
+};
+
+} // namespace nesoi
