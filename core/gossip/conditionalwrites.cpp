@@ -13,10 +13,18 @@ namespace
 {
 
 constexpr MonotonicMs leaderPatience = 1000;
+constexpr MonotonicMs patchPatience = 3000; // Deciding alone may lose the patches of other clients.
 constexpr MonotonicMs heartbeatPatience = 300; // Clients give a heartbeat only a second, or a third of the ttl.
 constexpr MonotonicMs lastAnswerPatience = 250; // A leader that has left still answers for a moment.
 constexpr int maxLaterVersions = 50;
 constexpr int maxLaterValues = 5;
+
+MonotonicMs patienceOf(const WriteRequest &request)
+{
+    if (request.buildsOnLatest)
+        return patchPatience;
+    return request.isHeartbeat ? heartbeatPatience : leaderPatience;
+}
 
 Problem contended(const ResourcePath &path)
 {
@@ -49,16 +57,17 @@ struct ConditionalWrites::Write {
     }
 };
 
-ConditionalWrites::ConditionalWrites(const WriteEnvironment &environment, WriteCaller &caller)
+ConditionalWrites::ConditionalWrites(const WriteEnvironment &environment, WriteCaller &caller, WriteTurns &turns)
     : m_environment(environment)
     , m_caller(caller)
+    , m_turns(turns)
 {
 }
 
 void ConditionalWrites::add(WriteRequest &&request, Decided decided)
 {
     const QByteArray path = request.document.path.text();
-    const MonotonicMs patience = request.isHeartbeat ? heartbeatPatience : leaderPatience;
+    const MonotonicMs patience = patienceOf(request);
     m_queues[path].writes.push_back(std::make_shared<Write>(Write{.request = std::move(request),
                                                                   .decided = std::move(decided),
                                                                   .path = path,
@@ -71,8 +80,11 @@ void ConditionalWrites::tick()
 {
     std::vector<WritePointer> first;
     first.reserve(m_queues.size());
-    for (const auto &[path, queue] : m_queues)
-        first.push_back(queue.writes.front());
+    for (auto &[path, queue] : m_queues) {
+        const WritePointer &write = first.emplace_back(queue.writes.front());
+        if (write->call)
+            queue.waitsSince = std::max(queue.waitsSince, m_caller.seenWaitingAt(*write->call));
+    }
     for (const WritePointer &write : first) {
         if (!write->hasBegun)
             advance(write->path);
@@ -103,8 +115,11 @@ void ConditionalWrites::advance(const QByteArray &path)
         const WritePointer write = queue.writes.front();
         if (write->hasBegun)
             return;
+        if (roster.decidesHere && m_turns.blocks(path, 0))
+            return waitForTurn(path);
         // A condition such as If-Match: * holds for each new value, so the write might be overtaken for ever.
-        const bool isAlone = hasWaitedEnough(queue, *write) || write->laterValues >= maxLaterValues;
+        const bool isOvertaken = write->laterValues >= maxLaterValues && !write->request.buildsOnLatest;
+        const bool isAlone = hasWaitedEnough(queue, *write) || isOvertaken;
         if (roster.decidesHere || isAlone) {
             decideHere(write, roster.decidesHere.value_or(DecidedBy::Node));
         } else if (roster.leader) {
@@ -116,6 +131,18 @@ void ConditionalWrites::advance(const QByteArray &path)
         }
     }
     m_queues.erase(path);
+}
+
+void ConditionalWrites::waitForTurn(const QByteArray &path)
+{
+    if (std::exchange(m_queues.at(path).waitsForTurn, true))
+        return;
+    m_turns.wait(path, [this, path] {
+        if (const auto queue = m_queues.find(path); queue != m_queues.end()) {
+            queue->second.waitsForTurn = false;
+            advance(path);
+        }
+    });
 }
 
 void ConditionalWrites::endTurn(const Write &write)
@@ -138,8 +165,9 @@ void ConditionalWrites::draft(const WritePointer &write)
     };
     m_environment.addToBatch(job, [this, write](bool isOnDisk) {
         const std::optional<Problem> &problem = write->outcome.problem;
-        const bool isAboutState
-            = problem && (problem->status == 404 || problem->status == 409 || problem->status == 412);
+        const bool isAboutState = problem
+            && (write->request.buildsOnLatest || problem->status == 404 || problem->status == 409
+                || problem->status == 412);
         if (!isOnDisk)
             refuse(write, m_environment.storageProblem(), DecidedBy::None);
         else if (problem && (write->later || !isAboutState))
@@ -155,13 +183,18 @@ void ConditionalWrites::ask(const WritePointer &write)
 {
     Queue &queue = m_queues.at(write->path);
     queue.waitsSince = queue.waitsSince.value_or(m_environment.now());
-    const RecordPointer &replaced = write->outcome.replaced;
-    WriteCall call{.condition = WriteCall::Condition{write->request.document.path,
-                                                     replaced ? replaced->version() : RecordVersion()},
-                   .records = recordsOf(write->outcome)};
+    WriteCall call{.condition = conditionOf(*write), .records = recordsOf(write->outcome)};
     write->calledAt = m_environment.now();
     write->call = m_caller.call(write->leader, std::move(call),
                                 [this, write](const RecordPointer &later) { receive(write, later); });
+}
+
+WriteCall::Condition ConditionalWrites::conditionOf(const Write &write) const
+{
+    const RecordPointer &replaced = write.outcome.replaced;
+    return {.path = write.request.document.path,
+            .replaced = replaced ? replaced->version() : RecordVersion(),
+            .caller = write.request.buildsOnLatest ? m_environment.firstNumber | 1 : 0};
 }
 
 void ConditionalWrites::receive(const WritePointer &write, const RecordPointer &later)
@@ -197,6 +230,8 @@ void ConditionalWrites::giveUp(const WritePointer &write)
 void ConditionalWrites::refuse(const WritePointer &write, Problem problem, DecidedBy decidedBy)
 {
     m_refused += problem.status == 503 ? 0 : 1;
+    if (write->request.buildsOnLatest && write->later) // The leader keeps the turn for this node.
+        m_caller.call(write->leader, {.condition = conditionOf(*write)}, {});
     write->decided({.problem = std::move(problem), .decidedBy = decidedBy});
     endTurn(*write);
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "gossip/writecaller.h"
+#include "gossip/writeturns.h"
 
 #include <deque>
 #include <functional>
@@ -24,12 +25,13 @@ namespace nesoi
 ///  2. A draft goes to one process only, and only its answer can refuse the write. Without an answer it may be stored
 ///     there, so the node stores it, too.
 ///  3. Meanwhile the node decides no call for this path, even if it has become the leader: see isBusyWith().
+///  4. A write that builds on the latest version is never decided alone while the leader answers.
 class ConditionalWrites
 {
 public:
     using Decided = std::function<void(WriteOutcome &&outcome)>;
 
-    ConditionalWrites(const WriteEnvironment &environment, WriteCaller &caller);
+    ConditionalWrites(const WriteEnvironment &environment, WriteCaller &caller, WriteTurns &turns);
 
     void add(WriteRequest &&request, Decided decided);
     void tick();
@@ -45,14 +47,17 @@ private:
     struct Queue {
         std::deque<WritePointer> writes;
         std::optional<MonotonicMs> waitsSince; ///< For a leader or its answer, without a break.
+        bool waitsForTurn = false; ///< This node leads, and WriteTurns will resume the queue.
     };
 
     void advance(const QByteArray &path);
+    void waitForTurn(const QByteArray &path);
     void endTurn(const Write &write);
     [[nodiscard]] bool hasWaitedEnough(const Queue &queue, const Write &write) const;
     [[nodiscard]] bool hasLostLeader(const Write &write) const;
     void draft(const WritePointer &write);
     void ask(const WritePointer &write);
+    [[nodiscard]] WriteCall::Condition conditionOf(const Write &write) const;
     void receive(const WritePointer &write, const RecordPointer &later);
     void giveUp(const WritePointer &write);
     void refuse(const WritePointer &write, Problem problem, DecidedBy decidedBy);
@@ -61,6 +66,7 @@ private:
 
     const WriteEnvironment &m_environment;
     WriteCaller &m_caller;
+    WriteTurns &m_turns; ///< Those that this node has given to other members.
     std::map<QByteArray, Queue> m_queues; ///< By path. None is empty.
     quint64 m_refused = 0;
 };

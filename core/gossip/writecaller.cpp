@@ -33,17 +33,26 @@ quint64 WriteCaller::call(const WritePeer &to, WriteCall call, Answered answered
     return call.number;
 }
 
+std::optional<MonotonicMs> WriteCaller::seenWaitingAt(quint64 number) const
+{
+    const auto found = m_calls.find(number);
+    return found == m_calls.end() ? std::nullopt : found->second.seenWaitingAt;
+}
+
 void WriteCaller::receive(const WriteAnswer &answer)
 {
     const auto found = m_calls.find(answer.number);
-    if (found == m_calls.end())
+    if (found == m_calls.end() || !found->second.answered)
         return;
-    if (answer.kind != WriteAnswer::Kind::TooLarge) {
+    const bool isWaiting = answer.kind == WriteAnswer::Kind::Waiting;
+    if (answer.kind != WriteAnswer::Kind::TooLarge && !isWaiting) {
         m_calls.extract(found).mapped().answered(answer.later);
         return;
     }
     Call &call = found->second;
-    if (!std::exchange(call.needsTcp, true) && std::exchange(call.repeatAt, std::nullopt))
+    if (isWaiting)
+        call.seenWaitingAt = m_environment.now();
+    if ((isWaiting || !std::exchange(call.needsTcp, true)) && std::exchange(call.repeatAt, std::nullopt))
         m_due.push_back(answer.number);
 }
 
@@ -86,6 +95,8 @@ void WriteCaller::take(std::vector<OutgoingDatagram> &datagrams, std::vector<Out
             byPeer[call.to].push_back(call.bytes);
             scheduleRepeat(call);
         }
+        if (!call.answered)
+            m_calls.erase(found);
     }
     for (const auto &[peer, calls] : byPeer) {
         for (QByteArray &bytes : packWriteMessages(headOfCalls(m_environment.cluster, peer), calls, m_environment.mtu))

@@ -30,9 +30,11 @@ public:
 
     explicit WriteCaller(const WriteEnvironment &environment);
 
-    /// Gives the call its number, and returns it.
+    /// Gives the call its number, and returns it. answered: if it is empty, the call is sent only once.
     quint64 call(const WritePeer &to, WriteCall call, Answered answered);
     void cancel(quint64 number) { m_calls.erase(number); }
+    /// Returns when the member has last said that this call waits for its turn.
+    [[nodiscard]] std::optional<MonotonicMs> seenWaitingAt(quint64 number) const;
 
     void receive(const WriteAnswer &answer);
     void requestEnded(quint64 number); ///< With or without an answer.
@@ -48,6 +50,7 @@ private:
         Answered answered;
         MonotonicMs begun;
         std::optional<MonotonicMs> repeatAt{}; ///< Nothing while it is in m_due or on its way over TCP.
+        std::optional<MonotonicMs> seenWaitingAt{};
         bool needsTcp = false;
     };
     void scheduleRepeat(Call &call) const;

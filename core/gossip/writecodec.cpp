@@ -42,6 +42,8 @@ std::optional<WriteCall> decodeWriteCall(Decoder in)
         return std::nullopt;
     RecordList list = decodeRecordList(in, maxWriteMessageBytes, WireFormat::V3);
     call.records = std::move(list.records);
+    if (call.condition && !in.atEnd())
+        call.condition->caller = in.fixed64();
     return in.failed() || list.skipped > 0 ? std::nullopt : std::optional(std::move(call));
 }
 
@@ -51,7 +53,8 @@ std::optional<WriteAnswer> decodeWriteAnswer(Decoder in)
     WriteAnswer answer{.number = in.fixed64(), .kind = static_cast<Kind>(in.byte())};
     if (answer.kind == Kind::Later)
         answer.later = decodeRecord(in, maxWriteMessageBytes, WireFormat::V3);
-    const bool isValid = answer.later || answer.kind == Kind::Stored || answer.kind == Kind::TooLarge;
+    const bool isValid
+        = answer.later || answer.kind == Kind::Stored || answer.kind == Kind::TooLarge || answer.kind == Kind::Waiting;
     return isValid && !in.failed() ? std::optional(std::move(answer)) : std::nullopt;
 }
 
@@ -81,6 +84,8 @@ QByteArray encode(const WriteCall &call)
         out.fixed64(call.condition->replaced.author.value);
     }
     encodeRecordList(out, call.records, WireFormat::V3);
+    if (call.condition && call.condition->caller != 0)
+        out.fixed64(call.condition->caller);
     return wrapWriteItem(out);
 }
 

@@ -23,6 +23,9 @@ struct WriteCall {
     struct Condition {
         ResourcePath path;
         RecordVersion replaced{}; ///< 0: the caller has neither a record nor a tombstone.
+        /// Identifies the calling process if it wants a turn (WriteTurns), otherwise 0. Without records, it ends its
+        /// turn.
+        quint64 caller = 0;
     };
 
     quint64 number = 0; ///< The same in each repetition.
@@ -36,6 +39,7 @@ struct WriteAnswer {
         Stored = 1, ///< The disk has these records or later ones. With a condition: it is about to have them.
         Later = 2, ///< Nothing was stored, and nothing will be.
         TooLarge = 3, ///< The same, but the later version does not fit into a datagram.
+        Waiting = 4, ///< No verdict yet, because another member has the turn: repeat the call.
     };
 
     quint64 number = 0;

@@ -148,6 +148,8 @@ void WriteCoordinator::tick()
                {.problem = tooFewCopies(write.copies(), write.required),
                 .decidedBy = write.outcome ? write.outcome->decidedBy : DecidedBy::None});
     }
+    m_turns.tick(now);
+    m_responder.tick();
     m_conditional.tick();
     m_caller.tick();
 }
@@ -188,9 +190,9 @@ void WriteCoordinator::respond(QByteArrayView request,
 
 void WriteCoordinator::receiveResponse(quint64 number, QByteArrayView response)
 {
+    m_caller.requestEnded(number);
     if (const auto message = decodeWriteMessage(response, m_environment.cluster); message && !message->answers.empty())
         m_caller.receive(message->answers.front());
-    m_caller.requestEnded(number);
 }
 
 WriteCoordinator::Outgoing WriteCoordinator::takeOutgoing()

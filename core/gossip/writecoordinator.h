@@ -6,6 +6,7 @@
 #include "gossip/conditionalwrites.h"
 #include "gossip/writecaller.h"
 #include "gossip/writeresponder.h"
+#include "gossip/writeturns.h"
 
 #include <functional>
 #include <map>
@@ -31,9 +32,12 @@ public:
     using Finished = std::function<void(WriteOutcome &&outcome)>;
     /// Stores a client's write on as many disks as WriteRequest::copies says. finished: called once.
     void write(WriteRequest &&request, Finished finished);
-    /// Call it about every 10 ms unless isIdle().
+    /// Call it about every 10 ms while needsTick().
     void tick();
     [[nodiscard]] bool isIdle() const { return m_writes.empty(); }
+    /// Returns whether another member has the turn for some path. Then no conditional write may bypass write().
+    [[nodiscard]] bool hasTurns() const { return !m_turns.isEmpty(); }
+    [[nodiscard]] bool needsTick() const { return !isIdle() || hasTurns(); }
 
     /// datagram: one for which isWriteMessage() is true.
     void receive(const NetworkAddress &from, QByteArrayView datagram);
@@ -76,8 +80,9 @@ private:
 
     const WriteEnvironment m_environment;
     WriteCaller m_caller{m_environment};
-    ConditionalWrites m_conditional{m_environment, m_caller};
-    WriteResponder m_responder{m_environment, m_conditional};
+    WriteTurns m_turns;
+    ConditionalWrites m_conditional{m_environment, m_caller, m_turns};
+    WriteResponder m_responder{m_environment, m_conditional, m_turns};
     quint64 m_lastId = 0;
     std::map<quint64, Write> m_writes;
     qint64 m_bytes = 0; ///< Of these writes.

@@ -31,7 +31,7 @@ WriteService::WriteService(Setup setup, QObject *parent)
     connect(m_tick, &QTimer::timeout, this, [this] {
         m_coordinator.tick();
         flush();
-        if (m_coordinator.isIdle())
+        if (!m_coordinator.needsTick())
             m_tick->stop();
     });
 }
@@ -63,7 +63,7 @@ std::optional<WriteOutcome> WriteService::submit(WriteRequest &&request, Writer:
 {
     if (request.copies <= 1) {
         // A conditional write must not overtake those that are with the leader, even if this node leads by now.
-        if (request.isConditional() && isIdle())
+        if (request.isConditional() && isIdle() && !m_hasTurns)
             request.decidedBy = roster()->decidesHere.value_or(DecidedBy::None);
         if (!request.isConditional() || request.decidedBy != DecidedBy::None) {
             count(request.decidedBy);
@@ -79,8 +79,6 @@ std::optional<WriteOutcome> WriteService::submit(WriteRequest &&request, Writer:
         WriteListener *listener = request.listener;
         m_coordinator.write(std::move(request),
                             [this, listener](WriteOutcome &&outcome) { finished(listener, std::move(outcome)); });
-        if (!m_tick->isActive())
-            m_tick->start(writeTickMs);
     });
     return std::nullopt;
 }
@@ -160,6 +158,9 @@ void WriteService::runTasks()
 
 void WriteService::flush()
 {
+    m_hasTurns = m_coordinator.hasTurns();
+    if (m_coordinator.needsTick() && !m_tick->isActive())
+        m_tick->start(writeTickMs);
     const WriteCoordinator::Outgoing outgoing = m_coordinator.takeOutgoing();
     for (const OutgoingDatagram &datagram : outgoing.datagrams)
         m_setup.send(datagram);

@@ -80,6 +80,7 @@ private:
     std::vector<WriteReply> m_replies;
 
     std::atomic<qint64> m_pending{0}; ///< Writes that were posted and have no outcome yet.
+    std::atomic<bool> m_hasTurns{false}; ///< WriteCoordinator::hasTurns().
     std::atomic<quint64> m_decidedByLeader{0};
     std::atomic<quint64> m_decidedByNode{0};
     std::atomic<quint64> m_refused{0};

@@ -36,6 +36,8 @@ foreach(scenario
     a_node_decides_alone_while_the_leader_is_frozen
     a_counter_through_one_node_is_exact_while_the_leader_freezes_and_thaws
     a_cut_off_node_says_that_it_decides_alone
+    patches_through_three_nodes_all_survive
+    a_node_without_a_leader_accepts_a_patch
     a_write_with_copies_survives_the_loss_of_its_node
     a_write_with_impossible_copies_is_not_stored
     frozen_members_confirm_no_copies

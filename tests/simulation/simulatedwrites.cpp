@@ -70,17 +70,14 @@ const WriteRoster &SimulatedWrites::roster()
 void SimulatedWrites::write(WriteRequest &&request, WriteCoordinator::Finished finished)
 {
     m_coordinator.write(std::move(request), std::move(finished));
-    if (!m_isTicking)
-        tick();
+    flush();
 }
 
 void SimulatedWrites::tick()
 {
     m_coordinator.tick();
+    m_isTicking = false;
     flush();
-    m_isTicking = !m_coordinator.isIdle();
-    if (m_isTicking)
-        m_world.timeline.after(writeTickInterval, m_node.whileAlive([this] { tick(); }));
 }
 
 void SimulatedWrites::receive(int from, const QByteArray &datagram)
@@ -91,6 +88,8 @@ void SimulatedWrites::receive(int from, const QByteArray &datagram)
 
 void SimulatedWrites::flush()
 {
+    if (m_coordinator.needsTick() && !std::exchange(m_isTicking, true))
+        m_world.timeline.after(writeTickInterval, m_node.whileAlive([this] { tick(); }));
     const WriteCoordinator::Outgoing outgoing = m_coordinator.takeOutgoing();
     for (const OutgoingDatagram &datagram : outgoing.datagrams)
         m_node.send({datagram.to, mutateAnswers(datagram.bytes)});

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "gossip/writecoordinator.h"
+#include "resource/mergepatch.h"
 
 #include <QTest>
 
@@ -37,6 +38,19 @@ WriteRequest put(const QByteArray &config, const QByteArray &ifMatch = {}, int c
     if (!ifMatch.isEmpty())
         request.precondition.ifMatch = EntityTagList::parse(ifMatch);
     return request;
+}
+
+/// Returns a patch that sets a member to its own name, unless the application has the member `locked`.
+WriteRequest patch(const QByteArray &member)
+{
+    const auto derive = [member](const RecordPointer &base) -> Result<Document, Problem> {
+        if (!base || base->body().contains("locked"))
+            return Problem{base ? 422 : 404, "refused", "No."};
+        return patchDocument(shop(), base->body(), "{\"" + member + "\": \"" + member + "\"}", {});
+    };
+    return {.document = {shop(), {}},
+            .derivation = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{{}, derive}),
+            .buildsOnLatest = true};
 }
 
 WritePeer peerOf(int number)
@@ -354,6 +368,89 @@ private Q_SLOTS:
         QCOMPARE(resultOf(outcome), "200 node");
     }
 
+    void aBusyLeaderStarvesNoPatch_data()
+    {
+        QTest::addColumn<int>("size");
+        QTest::newRow("datagrams") << 1;
+        QTest::newRow("TCP") << 3000;
+    }
+    void aBusyLeaderStarvesNoPatch()
+    {
+        QFETCH(const int, size);
+        Trio trio;
+        trio.nodes[0].write(put(QByteArray(size, 'x')));
+        std::vector<Node::Outcome> outcomes{trio.nodes[1].write(patch("a")), trio.nodes[2].write(patch("b"))};
+        for (int i = 0; i < 20; ++i) {
+            outcomes.push_back(trio.nodes[0].write(patch(QByteArray::number(i))));
+            trio.run(1);
+        }
+        for (const Node::Outcome &outcome : outcomes)
+            QCOMPARE(resultOf(outcome), "200 leader");
+        QVERIFY(trio.nodes[0].has("a") && trio.nodes[0].has("b"));
+        for (int i = 0; i < 20; ++i)
+            QVERIFY(trio.nodes[0].has(QByteArray::number(i)));
+        QVERIFY(!trio.nodes[0].coordinator.needsTick());
+    }
+
+    void aPatchThatFailsHereIsTriedWithTheLeadersVersion()
+    {
+        Trio trio;
+        trio.nodes[0].write({.operation = WriteRequest::Operation::Delete, .document = {shop(), {}}, .copies = 3});
+        trio.run();
+        const auto missing = trio.nodes[1].write(patch("a"));
+        trio.run();
+        QCOMPARE(resultOf(missing), "404 leader");
+
+        trio.nodes[0].write(put("locked", {}, 3));
+        trio.run();
+        const auto refused = trio.nodes[1].write(patch("a"));
+        trio.run();
+        QCOMPARE(resultOf(refused), "422 leader");
+
+        trio.nodes[0].write(put("open"));
+        const auto accepted = trio.nodes[1].write(patch("a"));
+        trio.run();
+        QCOMPARE(resultOf(accepted), "200 leader");
+        QVERIFY(trio.nodes[0].has("open") && trio.nodes[0].has("a"));
+    }
+
+    void aPatchThatFailsWithTheLeadersVersionEndsItsTurn()
+    {
+        Trio trio;
+        trio.nodes[0].write(put("locked"));
+        const auto outcome = trio.nodes[1].write(patch("a"));
+        trio.run();
+        QCOMPARE(resultOf(outcome), "422 leader");
+        QVERIFY(!trio.nodes[0].coordinator.hasTurns());
+    }
+
+    void aWriteThatWaitsForItsTurnIsNotDecidedAlone_data() { aBusyLeaderStarvesNoPatch_data(); }
+    void aWriteThatWaitsForItsTurnIsNotDecidedAlone()
+    {
+        QFETCH(const int, size);
+        Trio trio;
+        trio.nodes[0].write(put("second"));
+        trio.nodes[1].isDeaf = true; // It repeats its call, and so keeps the turn.
+        trio.nodes[1].write(patch("a"));
+        trio.run();
+        const auto outcome = trio.nodes[2].write(put(QByteArray(size, 'b'), "*"));
+        trio.run(2000);
+        QCOMPARE(resultOf(outcome), "waits");
+        trio.nodes[1].isMute = true;
+        trio.run(WriteTurns::duration + 10);
+        QCOMPARE(resultOf(outcome), "200 leader");
+    }
+
+    void withoutALeaderAPatchIsDecidedAlone()
+    {
+        Trio trio;
+        trio.nodes[0].isDeaf = true;
+        const auto outcome = trio.nodes[1].write(patch("a"));
+        trio.run(3100);
+        QCOMPARE(resultOf(outcome), "200 node");
+        QVERIFY(trio.nodes[1].has("a"));
+    }
+
     void aDraftSharesNoVersionAfterARecordFromTheFuture()
     {
         Trio trio;
@@ -447,7 +544,7 @@ private Q_SLOTS:
     {
         const Trio trio;
         const RecordPointer record = trio.nodes[0].store.find(shop());
-        const WriteCall call{.number = 5, .condition = {{shop(), record->version()}}, .records = {record}};
+        const WriteCall call{.number = 5, .condition = {{shop(), record->version(), 9}}, .records = {record}};
         const QByteArray whole = headOfCalls(cluster, peerOf(1)) + encode(call);
         QCOMPARE(encode(decodeWriteMessage(whole, cluster).value().calls.at(0)), encode(call));
         QVERIFY(!decodeWriteMessage(whole, cluster + 1));
