@@ -6,6 +6,7 @@
 #include "rest/handlers/historyhandler.h"
 #include "rest/routes.h"
 #include "store/exportdocument.h"
+#include "store/recordfields.h"
 
 using namespace nesoi;
 
@@ -29,6 +30,8 @@ void fuzzVersions(QByteArrayView input)
         for (const Version &version : *versions)
             require(version.record->replaces < version.record->time, "a version replaces an older one");
     }
+    for (const Version &version : decodeVersions(input, WireFormat::V3).value_or(std::vector<Version>()))
+        require(isValidReason(reasonOf(*version.record)), "a reason is one line of text");
 }
 
 void fuzzScanResponse(QByteArrayView input)
