@@ -27,6 +27,7 @@
 #include "rest/handlers/collectionhandler.h"
 #include "rest/nodecontext.h"
 #include "rest/restapi.h"
+#include "rest/schemas/schemachecker.h"
 #include "rollout/rolloutservice.h"
 #include "storage/writer.h"
 #include "store/store.h"
@@ -162,6 +163,7 @@ struct Node::Private {
     std::unique_ptr<TokenIndex> tokens;
     std::unique_ptr<Writer> writer;
     std::unique_ptr<GossipService> gossip;
+    std::unique_ptr<SchemaChecker> schemaChecker;
     std::unique_ptr<CompareServer> compare;
     std::unique_ptr<HistoryService> history;
     std::unique_ptr<Liveness> liveness;
@@ -188,6 +190,8 @@ Node::Node(Options options, ClusterKeys keys)
 Node::~Node()
 {
     d->listener.reset();
+    if (d->schemaChecker)
+        d->schemaChecker->stop(); // It responds through the workers.
     if (d->writer)
         d->writer->stop(); // Destroyed after the workers and the gossip, which use it.
     if (d->expiry)
@@ -318,6 +322,7 @@ void Node::Private::join()
                                                          .seeds = options.seeds,
                                                          .isCutOff = &budget.isCutOff},
                                              std::move(transport), store, *writer, clock);
+    schemaChecker = std::make_unique<SchemaChecker>(store, gossip->writes());
     compare = std::make_unique<CompareServer>(options.cluster, store);
     history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security, *writer);
     liveness = std::make_unique<Liveness>(
@@ -411,6 +416,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .leave = std::move(leave),
                                                         .copies = options.copies,
                                                         .changes = &changes,
+                                                        .schemaChecker = schemaChecker.get(),
                                                         .backups = backups.get(),
                                                         .dns = dns.get()});
     for (const auto &worker : workers) {

@@ -44,8 +44,8 @@ private:
 /// The counters of one HTTP worker. Written by its thread, read by any.
 struct HttpMetrics {
     static constexpr std::array methods{"GET", "PUT", "DELETE", "POST", "HEAD", "OPTIONS", "PATCH", "other"};
-    static constexpr std::array<int, 21> statuses{200, 201, 202, 204, 304, 400, 401, 403, 404, 405, 408,
-                                                  409, 412, 413, 417, 421, 431, 500, 501, 503, 505};
+    static constexpr std::array<int, 22> statuses{200, 201, 202, 204, 304, 400, 401, 403, 404, 405, 408,
+                                                  409, 412, 413, 417, 421, 422, 431, 500, 501, 503, 505};
     /// Upper bounds in seconds.
     static constexpr std::array latencyBounds{0.00005, 0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01,
                                               0.025,   0.05,   0.1,     0.25,   0.5,   1.0,    5.0};

@@ -5,13 +5,13 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
-#include "gossip/writeservice.h"
 #include "history/historyservice.h"
 #include "hooks/checkpoint.h"
 #include "hooks/endpointpolicy.h"
 #include "resource/application.h"
 #include "resource/hookregistration.h"
 #include "rest/copies.h"
+#include "rest/schemas/schemachecker.h"
 #include "store/recordfields.h"
 
 #include <QRandomGenerator>
@@ -242,7 +242,7 @@ std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest
 {
     if (!write)
         return Response::refusal(write.error());
-    const auto outcome = node.gossip.writes().submit(
+    const auto outcome = node.schemaChecker->submit(
         *std::move(write), isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued);
     return outcome ? std::optional(responseTo(*outcome)) : std::nullopt;
 }

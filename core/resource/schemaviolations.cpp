@@ -1,0 +1,172 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "resource/schemaviolations.h"
+
+#include "config/configfile.h"
+#include "resource/canonicaljson.h"
+
+#include <QByteArrayList>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns the beginning of a text, without cutting a character of UTF-8.
+QByteArray abbreviated(std::string_view text)
+{
+    size_t size = 200;
+    if (text.size() <= size)
+        return toByteArray(text);
+    while (size > 0 && (uchar(text[size]) & 0xC0) == 0x80)
+        --size;
+    return toByteArray(text.substr(0, size)) + "…";
+}
+
+/// Collects findings for the members `detail` and `errors` of a Problem.
+class FindingList
+{
+public:
+    /// root: the pointer of what is checked.
+    explicit FindingList(std::string root)
+        : m_root(std::move(root))
+    {
+    }
+
+    /// patch: the member of `for` that has caused it; may be null.
+    void add(const SchemaFinding &finding, const ConfigValue *patch = nullptr)
+    {
+        constexpr qsizetype maxInDetail = 3;
+        constexpr qsizetype maxBytes = 512 * 1024;
+        m_hasMore = m_hasMore || m_count == qsizetype(SchemaReport::maxViolations) || m_errors.size() > maxBytes;
+        if (m_hasMore)
+            return;
+        const std::string pointer = m_root + finding.pointer;
+        m_errors += (m_count > 0 ? "," : "") + ("\n    {\n      \"detail\": " + jsonString(finding.reason));
+        if (patch)
+            m_errors += ",\n      \"for\": " + jsonString(patch->key);
+        m_errors += ",\n      \"keyword\": " + jsonString(finding.keyword)
+            + ",\n      \"pointer\": " + jsonString(pointer) + "\n    }";
+        if (++m_count <= maxInDetail)
+            m_first.append((pointer.empty() ? "the top level" : abbreviated(pointer))
+                           + (patch ? " (for " + abbreviated(patch->key) + ") " : " ") + abbreviated(finding.reason));
+    }
+    void noteMore(bool hasMore) { m_hasMore = m_hasMore || hasMore; }
+    [[nodiscard]] bool isEmpty() const { return m_count == 0; }
+    [[nodiscard]] bool hasMore() const { return m_hasMore; }
+
+    /// beginning: of the sentence that names the first places.
+    [[nodiscard]] Problem toProblem(int status, QByteArray type, const QByteArray &beginning) const
+    {
+        QByteArray detail = beginning + ": " + m_first.join("; ");
+        if (m_count > m_first.size())
+            detail += "; and " + QByteArray::number(m_count - m_first.size()) + " more";
+        detail += m_hasMore ? ". There may be more than `errors` lists." : ".";
+        return {.status = status, .type = std::move(type), .detail = detail, .errors = '[' + m_errors + "\n  ]"};
+    }
+
+private:
+    std::string m_root;
+    QByteArray m_errors;
+    QByteArrayList m_first;
+    qsizetype m_count = 0;
+    bool m_hasMore = false;
+};
+
+/// The check of one application.
+struct ApplicationCheck {
+    const JsonSchema &schema;
+    SchemaBudget &budget;
+    FindingList violations{"/config"};
+    FindingList unfinished{"/config"};
+    bool hasWrongType = false;
+
+    void run(const ConfigValue &config, const ConfigValue *patches)
+    {
+        const SchemaReport base = schema.check(config, budget);
+        note(base, {}, nullptr);
+        if (!patches || patches->type != ConfigValue::Type::Object || patches->children.empty())
+            return;
+        const size_t stepsOfCopy = printCompact(config).size() / 4;
+        for (const ConfigValue &patch : patches->children) {
+            if (violations.hasMore() || !unfinished.isEmpty())
+                return;
+            if (!budget.spend(stepsOfCopy))
+                return note({.unfinished = {{"", "", "there are too many patches for its size"}}}, {}, &patch);
+            ConfigValue patched = config;
+            applyMergePatch(patched, patch);
+            note(schema.check(patched, budget), base.violations, &patch);
+        }
+    }
+
+    /// known: the violations without the patch, which are not repeated.
+    void note(const SchemaReport &report, const std::vector<SchemaFinding> &known, const ConfigValue *patch)
+    {
+        for (const SchemaFinding &finding : report.violations) {
+            hasWrongType = hasWrongType || finding.keyword == "type";
+            if (std::ranges::find(known, finding) == known.end())
+                violations.add(finding, patch);
+        }
+        violations.noteMore(report.hasMore || report.unfinished);
+        if (report.unfinished)
+            unfinished.add(*report.unfinished, patch);
+    }
+};
+
+/// Returns a sentence if the file of an application cannot have numbers or booleans.
+QByteArray hintAboutStrings(const ConfigValue &application)
+{
+    const ConfigValue *file = application.find("config_file");
+    const ConfigValue *name = file && hasFileMarker(*file) ? file->find("format") : nullptr;
+    const auto format = name ? parseFormat(name->text) : std::nullopt;
+    if (format != ConfigFormat::Env && format != ConfigFormat::Properties && format != ConfigFormat::Ini)
+        return {};
+    return " The format " + toByteArray(name->text) + " has only strings: check them with `pattern` or `enum`.";
+}
+
+} // namespace
+
+Result<JsonSchema, Problem> compileSchemaText(QByteArrayView text)
+{
+    const auto value = parseStrictJson(asStd(text));
+    if (!value)
+        return Problem{400, "bad-schema", "Correct the schema at " + toByteArray(value.error().message()) + '.'};
+    auto schema = JsonSchema::compile(*value);
+    if (schema)
+        return *std::move(schema);
+    FindingList errors("");
+    for (const SchemaFinding &finding : schema.error().violations)
+        errors.add(finding);
+    errors.noteMore(schema.error().hasMore);
+    return errors.toProblem(400, "bad-schema", "Correct the schema");
+}
+
+std::optional<Problem> findViolations(const JsonSchema &schema, const ResourcePath &path, QByteArrayView text,
+                                      SchemaBudget &budget)
+{
+    const bool isCandidate = path.kind() == ResourceKind::Rollout;
+    const QByteArray subject = (isCandidate ? "The candidate in " : "The configuration of ") + path.text();
+    const auto document = parseStrictJson(asStd(text), {.maxDepth = ParseLimits().maxDepth + 1});
+    const ConfigValue *application = !document ? nullptr : isCandidate ? document->find("application") : &*document;
+    const ConfigValue *config = application ? application->find("config") : nullptr;
+    if (!config)
+        return Problem{422, "check-unfinished", subject + " cannot be read by this node: write it again."};
+
+    ApplicationCheck check{schema, budget};
+    check.run(*config, application->find("for"));
+    if (!check.violations.isEmpty()) {
+        Problem problem = check.violations.toProblem(422, "schema-violation", subject + " violates the schema");
+        problem.detail += check.hasWrongType ? hintAboutStrings(*application) : QByteArray();
+        return problem;
+    }
+    if (!check.unfinished.isEmpty())
+        return check.unfinished.toProblem(422, "check-unfinished",
+                                          subject + " could not be checked against the schema");
+    return std::nullopt;
+}
+
+} // namespace nesoi

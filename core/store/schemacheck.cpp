@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "store/schemacheck.h"
+
+#include "store/store.h"
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns whether the candidate of a rollout can still become the application.
+bool mayBePromoted(const Record &rollout, const Record &application)
+{
+    const QByteArrayView state = topLevelMember(rollout.body(), "state");
+    return (state == R"("running")" || state == R"("promoting")")
+        && topLevelMember(rollout.body(), "base") == topLevelMember(application.body(), "updated_at");
+}
+
+} // namespace
+
+bool SchemaCheck::appliesTo(const ResourcePath &path)
+{
+    const ResourceKind kind = path.kind();
+    return kind == ResourceKind::Application || kind == ResourceKind::Schema || kind == ResourceKind::Rollout;
+}
+
+SchemaCheck SchemaCheck::of(const Document &document, const Find &find)
+{
+    const ResourcePath &path = document.path;
+    if (path.kind() == ResourceKind::Rollout && topLevelMember(document.text, "state") != R"("running")")
+        return {path, {}}; // No schema keeps a client from ending a rollout.
+    if (path.kind() != ResourceKind::Schema) {
+        const RecordPointer schema = find(path.part(ResourceKind::Schema));
+        return schema ? SchemaCheck{path, document.text, {schema}} : SchemaCheck{path, {}};
+    }
+    SchemaCheck check{path, document.text};
+    if (const RecordPointer application = find(path.subject())) {
+        check.counterparts.push_back(application);
+        const RecordPointer rollout = find(path.part(ResourceKind::Rollout));
+        if (rollout && mayBePromoted(*rollout, *application))
+            check.counterparts.push_back(rollout);
+    }
+    return check;
+}
+
+SchemaCheck SchemaCheck::of(const Document &document, const Store &store)
+{
+    return of(document, [&store](const ResourcePath &path) { return store.find(path); });
+}
+
+SchemaCheck SchemaCheck::ofPair(const Document &schema, const Document &application)
+{
+    return {schema.path, schema.text, {unversionedRecord(application)}};
+}
+
+RecordPointer unversionedRecord(const Document &document)
+{
+    return RecordPointer(Record::create(document.path, {}, {}, Record::Kind::Value, document.text));
+}
+
+} // namespace nesoi

@@ -1,0 +1,187 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/schemas/schemachecker.h"
+
+#include "gossip/writeservice.h"
+#include "resource/schemaviolations.h"
+#include "store/batch.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qsizetype maxCachedSchemaBytes = 64 * 1024 * 1024;
+constexpr quint64 quickCheckSteps = 50'000; ///< About half a millisecond.
+
+Problem unusableSchema(const Record &schema, const Problem &cause)
+{
+    return {409, "unusable-schema",
+            "This node cannot use " + schema.pathText().toByteArray()
+                + ", which another version of nesoid may have stored: upgrade this node, or replace or delete the "
+                  "schema. "
+                + cause.detail};
+}
+
+/// A client gets it only from a guard, which has no time for more.
+Problem quickCheckNotEnough()
+{
+    return {503, "overloaded",
+            "Nothing was stored, because the application or its schema has changed during the check: try again."};
+}
+
+/// written: the size of what the client writes.
+std::optional<Problem> findViolationsWith(SchemaChecker::Effort effort, qsizetype written, const JsonSchema &schema,
+                                          const ResourcePath &path, QByteArrayView text)
+{
+    SchemaBudget budget;
+    if (effort == SchemaChecker::Effort::Full)
+        return findViolations(schema, path, text, budget);
+    // Never more than the full budget, so the result does not depend on the effort.
+    budget.steps = std::min<std::uint64_t>(budget.steps, quickCheckSteps + 2 * quint64(written));
+    const bool mayParse = budget.spend(quint64(text.size()));
+    auto problem = mayParse ? findViolations(schema, path, text, budget) : std::nullopt;
+    return budget.steps == 0 ? quickCheckNotEnough() : std::move(problem);
+}
+
+} // namespace
+
+SchemaChecker::SchemaChecker(const Store &store, WriteService &writes)
+    : m_store(store)
+    , m_writes(writes)
+    , m_cache(maxCachedSchemaBytes)
+{
+}
+
+std::optional<WriteOutcome> SchemaChecker::submit(WriteRequest &&write, Writer::SubmitMode mode)
+{
+    if (write.isDeletion() || !SchemaCheck::appliesTo(write.document.path))
+        return m_writes.submit(std::move(write), mode);
+    const SchemaCheck check = SchemaCheck::of(write.document, m_store);
+    if (const auto problem = run(check, Effort::Quick); !needsFullEffort(problem))
+        return submitChecked(std::move(write), check, problem, mode);
+
+    const auto done = [this, write, check](const std::optional<Problem> &problem) {
+        if (auto outcome = submitChecked(WriteRequest(write), check, problem, Writer::SubmitMode::Queued))
+            write.listener->written({*std::move(outcome)});
+    };
+    auto refusal = runLater(check.path.subject().text(), check, done);
+    return refusal ? std::optional(WriteOutcome{.token = write.token, .problem = std::move(refusal)}) : std::nullopt;
+}
+
+std::optional<WriteOutcome> SchemaChecker::submitChecked(WriteRequest &&write, const SchemaCheck &check,
+                                                         const std::optional<Problem> &problem, Writer::SubmitMode mode)
+{
+    // A patch that violates the schema here may be right for a newer version of the application.
+    if (problem && !(write.buildsOnLatest && problem->status == 422))
+        return WriteOutcome{.token = write.token, .problem = problem};
+    addGuard(write, check, problem);
+    return m_writes.submit(std::move(write), mode);
+}
+
+std::optional<Problem> SchemaChecker::prepare(WriteRequest &write)
+{
+    if (!SchemaCheck::appliesTo(write.document.path))
+        return std::nullopt;
+    const SchemaCheck check = SchemaCheck::of(write.document, m_store);
+    auto problem = run(check, Effort::Full);
+    addGuard(write, check, problem);
+    return problem;
+}
+
+/// problem: the result of the check so far.
+void SchemaChecker::addGuard(WriteRequest &write, const SchemaCheck &checked, const std::optional<Problem> &problem)
+{
+    write.guard = [this, checked, problem, earlier = std::move(write.guard),
+                   draft = write.isConditional() ? std::make_shared<Draft>() : nullptr](const Document &document,
+                                                                                        const Batch &batch) {
+        if (auto refusal = earlier ? earlier(document, batch) : std::nullopt)
+            return refusal;
+        const SchemaCheck check = checkInBatch(document, batch);
+        std::optional<Problem> result = check == checked ? problem : run(check, Effort::Quick);
+        if (draft && !result) {
+            *draft = {unversionedRecord(document), batch.current(document.path)};
+            noteDraft(draft);
+        }
+        return result;
+    };
+}
+
+SchemaCheck SchemaChecker::checkInBatch(const Document &document, const Batch &batch) const
+{
+    std::vector<RecordPointer> drafts;
+    SchemaCheck check = SchemaCheck::of(document, [&](const ResourcePath &path) {
+        const RecordPointer current = batch.current(path);
+        if (const auto draft = m_drafts.value(path).lock(); draft && draft->replaces == current)
+            drafts.push_back(draft->record);
+        return current && !current->isTombstone() ? current : RecordPointer();
+    });
+    if (!drafts.empty()) {
+        check.text = document.text;
+        check.counterparts.insert(check.counterparts.end(), drafts.begin(), drafts.end());
+    }
+    return check;
+}
+
+void SchemaChecker::noteDraft(const std::shared_ptr<Draft> &draft)
+{
+    constexpr qsizetype minDraftsForCleanup = 64;
+    m_drafts.insert(draft->record->path(), draft);
+    if (m_drafts.size() > 2 * m_draftsAfterCleanup + minDraftsForCleanup) {
+        m_drafts.removeIf([](decltype(m_drafts)::iterator entry) { return entry.value().expired(); });
+        m_draftsAfterCleanup = m_drafts.size();
+    }
+}
+
+std::optional<Problem> SchemaChecker::run(const SchemaCheck &check, Effort effort)
+{
+    if (check.text.isEmpty())
+        return std::nullopt;
+    if (check.isOfSchema()) {
+        const auto schema = compile(check.text, effort);
+        if (!schema)
+            return schema.error();
+        for (const RecordPointer &other : check.counterparts) {
+            if (auto problem = findViolationsWith(effort, check.text.size(), *schema, other->path(), other->body()))
+                return problem;
+        }
+        return std::nullopt;
+    }
+    for (const RecordPointer &stored : check.counterparts) {
+        const auto schema = compile(stored->body(), effort);
+        if (!schema)
+            return needsFullEffort(schema.error()) ? schema.error() : unusableSchema(*stored, schema.error());
+        if (auto problem = findViolationsWith(effort, check.text.size(), *schema, check.path, check.text))
+            return problem;
+    }
+    return std::nullopt;
+}
+
+std::optional<Problem> SchemaChecker::runLater(const QByteArray &lane, const SchemaCheck &check, Done done)
+{
+    return m_queue.add(lane, check.text.size(), [this, check, done = std::move(done)](std::optional<Problem> refusal) {
+        done(refusal ? std::move(refusal) : run(check, Effort::Full));
+    });
+}
+
+Result<JsonSchema, Problem> SchemaChecker::compile(QByteArrayView text, Effort effort)
+{
+    std::unique_lock lock(m_cacheMutex);
+    if (const JsonSchema *cached = m_cache.object(QByteArray::fromRawData(text.data(), text.size())))
+        return *cached;
+    lock.unlock();
+    if (effort == Effort::Quick)
+        return quickCheckNotEnough();
+    auto schema = compileSchemaText(text);
+    lock.lock();
+    if (schema)
+        m_cache.insert(text.toByteArray(), new JsonSchema(*schema), 32 * text.size());
+    return schema;
+}
+
+} // namespace nesoi

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rest/schemas/checkqueue.h"
+#include "schema/jsonschema.h"
+#include "storage/writer.h"
+#include "store/schemacheck.h"
+
+#include <QByteArray>
+#include <QCache>
+#include <QHash>
+
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+
+namespace nesoi
+{
+
+class WriteService;
+
+/// Checks the writes of this node's clients against schemas (docs/schemas.md).
+///
+/// A write is checked before it goes to the Writer: with little effort on the calling thread, and if that is not
+/// enough, in a CheckQueue. Its WriteRequest::guard checks it again only if something has changed meanwhile. So a
+/// schema and a configuration that violates it are never both accepted, and no slow check delays other clients.
+///
+/// Threads: any. It must outlive the last batch of the Writer.
+class SchemaChecker
+{
+public:
+    enum class Effort : quint8 {
+        Quick, ///< About as much as the write takes anyway. It compiles no schema.
+        Full, ///< Only for threads that serve no other clients.
+    };
+    using Done = std::function<void(std::optional<Problem> problem)>;
+
+    SchemaChecker(const Store &store, WriteService &writes);
+
+    /// Like WriteService::submit(), but checks the write if it needs that.
+    [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&write, Writer::SubmitMode mode);
+    /// Checks a write with full effort, and gives it the guard. The caller submits it.
+    [[nodiscard]] std::optional<Problem> prepare(WriteRequest &write);
+
+    /// Returns why a write is refused.
+    [[nodiscard]] std::optional<Problem> run(const SchemaCheck &check, Effort effort);
+    /// Returns whether this result of run() only says that Effort::Quick is not enough.
+    [[nodiscard]] static bool needsFullEffort(const std::optional<Problem> &result)
+    {
+        return result && result->status == 503;
+    }
+    /// Runs a check with full effort on another thread, which calls `done`. Returns why it cannot.
+    [[nodiscard]] std::optional<Problem> runLater(const QByteArray &lane, const SchemaCheck &check, Done done);
+    /// Waits for the running checks. Afterwards it calls no `done` and no WriteListener any more.
+    void stop() { m_queue.stop(); }
+
+private:
+    /// A conditional write that has passed its guard. Other writes can come first while the leader decides it.
+    struct Draft {
+        RecordPointer record;
+        RecordPointer replaces; ///< As long as this is current, the draft may still be stored.
+    };
+
+    [[nodiscard]] std::optional<WriteOutcome> submitChecked(WriteRequest &&write, const SchemaCheck &check,
+                                                            const std::optional<Problem> &problem,
+                                                            Writer::SubmitMode mode);
+    void addGuard(WriteRequest &write, const SchemaCheck &checked, const std::optional<Problem> &problem);
+    [[nodiscard]] SchemaCheck checkInBatch(const Document &document, const Batch &batch) const;
+    void noteDraft(const std::shared_ptr<Draft> &draft);
+    [[nodiscard]] Result<JsonSchema, Problem> compile(QByteArrayView text, Effort effort);
+
+    const Store &m_store;
+    WriteService &m_writes;
+    std::mutex m_cacheMutex;
+    QCache<QByteArray, JsonSchema> m_cache; ///< By the text of the schema.
+    /// Their writes own them. Only guards use this, and batches run one at a time.
+    QHash<ResourcePath, std::weak_ptr<const Draft>> m_drafts;
+    qsizetype m_draftsAfterCleanup = 0;
+    CheckQueue m_queue; ///< Last, because its tasks use the others.
+};
+
+} // namespace nesoi
