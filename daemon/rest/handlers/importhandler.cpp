@@ -6,9 +6,12 @@
 #include "resource/application.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/handlers/recordhandler.h"
+#include "rest/schemas/schemachecker.h"
 #include "rest/transfer/transfers.h"
 #include "store/exportreader.h"
 
+#include <map>
+#include <memory>
 #include <utility>
 
 namespace nesoi
@@ -42,20 +45,33 @@ private:
     qint64 m_count = 0;
 };
 
+using ImportedSchemas = std::map<ResourcePath, Document>; ///< Those that differ from the stored ones.
+
 /// One pass over an exported file.
+///
+/// Schemas judge the state after the import. So the first pass reads the file once more if any schema matters, and the
+/// second pass writes the schemas last.
 class Import
 {
 public:
-    Import(const NodeContext &node, TokenPointer access, Pass &pass)
+    /// schemas: the first pass fills it.
+    Import(const NodeContext &node, TokenPointer access, Pass &pass, ImportedSchemas &schemas)
         : m_node(node)
         , m_access(std::move(access))
         , m_pass(pass)
+        , m_schemas(schemas)
     {
     }
 
     [[nodiscard]] std::optional<Problem> read(const Spool &file);
 
 private:
+    [[nodiscard]] ExportReader openReader(const Spool &file, std::optional<Problem> &interruption);
+    [[nodiscard]] std::optional<Problem> readResources(const Spool &file);
+    [[nodiscard]] std::optional<Problem> checkSchemas(const Spool &file);
+    [[nodiscard]] std::optional<Problem> checkSchema(const SchemaCheck &check, const ResourcePath &inFileAt);
+    [[nodiscard]] std::optional<Problem> writeSchemas();
+    [[nodiscard]] std::optional<Problem> writeChecked(Document &&document);
     [[nodiscard]] Result<Document, Problem> parse(const QByteArray &key, QByteArrayView text);
     [[nodiscard]] std::optional<Problem> write(Document &&document);
     [[nodiscard]] bool isStored(const Document &document) const;
@@ -63,6 +79,8 @@ private:
     const NodeContext &m_node;
     const TokenPointer m_access;
     Pass &m_pass;
+    ImportedSchemas &m_schemas;
+    bool m_changesCheckedApplication = false; ///< One that has a stored schema.
     SomePaths m_mismatches;
     SomePaths m_unsigned;
 };
@@ -78,15 +96,29 @@ Problem inFile(Problem problem, const QByteArray &path)
 
 std::optional<Problem> Import::read(const Spool &file)
 {
-    qint64 position = 0;
-    std::optional<Problem> interruption;
-    const auto input = [&] {
+    if (auto problem = readResources(file))
+        return problem;
+    if (m_pass.isWriting())
+        return writeSchemas();
+    return m_changesCheckedApplication || !m_schemas.empty() ? checkSchemas(file) : std::nullopt;
+}
+
+/// interruption: receives why the reader gets no more input.
+ExportReader Import::openReader(const Spool &file, std::optional<Problem> &interruption)
+{
+    const auto input = [this, &file, &interruption, position = qint64(0)]() mutable {
         const auto bytes = file.read(position);
         interruption = bytes ? m_pass.advance(position, file.size()) : bytes.error();
         position += interruption ? 0 : bytes->size();
         return interruption ? QByteArray() : *bytes;
     };
-    ExportReader reader(input, std::max(maxImportedBytes, 4 * m_node.budget.limits.maxBody));
+    return {input, std::max(maxImportedBytes, 4 * m_node.budget.limits.maxBody)};
+}
+
+std::optional<Problem> Import::readResources(const Spool &file)
+{
+    std::optional<Problem> interruption;
+    ExportReader reader = openReader(file, interruption);
     if (m_pass.isWriting())
         reader.skipDuplicateCheck();
     const auto error = reader.read([&](const QByteArray &path, QByteArrayView text) -> std::optional<ExportError> {
@@ -112,11 +144,71 @@ std::optional<Problem> Import::read(const Spool &file)
     return std::nullopt;
 }
 
+std::optional<Problem> Import::checkSchemas(const Spool &file)
+{
+    std::optional<Problem> interruption;
+    ExportReader reader = openReader(file, interruption);
+    reader.skipDuplicateCheck();
+    ImportedSchemas unchecked = m_schemas;
+    const auto error = reader.read([&](const QByteArray &key, QByteArrayView text) -> std::optional<ExportError> {
+        const ResourcePath path = *ResourcePath::fromRecordText(key);
+        if (path.kind() != ResourceKind::Application)
+            return std::nullopt;
+        const auto application = parse(key, text);
+        if (!application)
+            return ExportError{inFile(application.error(), key)};
+        if (isStored(*application))
+            return std::nullopt;
+        const auto schema = unchecked.extract(path.part(ResourceKind::Schema));
+        const auto problem = checkSchema(schema ? SchemaCheck::ofPair(schema.mapped(), *application)
+                                                : SchemaCheck::of(*application, m_node.store),
+                                         path);
+        return problem ? std::optional(ExportError{*problem}) : std::nullopt;
+    });
+    if (interruption || error)
+        return interruption ? interruption : error->problem;
+    for (const auto &[path, schema] : unchecked) {
+        if (auto problem = checkSchema(SchemaCheck::of(schema, m_node.store), path))
+            return problem;
+    }
+    return std::nullopt;
+}
+
+/// inFileAt: the resource that a violation names.
+std::optional<Problem> Import::checkSchema(const SchemaCheck &check, const ResourcePath &inFileAt)
+{
+    const auto problem = m_node.schemaChecker->run(check, SchemaChecker::Effort::Full);
+    if (problem)
+        return inFile(*problem, problem->type == "bad-schema" ? check.path.text() : inFileAt.text());
+    return m_pass.checkCancelled();
+}
+
+std::optional<Problem> Import::writeSchemas()
+{
+    if (auto problem = m_pass.flush())
+        return problem;
+    for (const auto &[path, schema] : m_schemas) {
+        if (auto problem = isStored(schema) ? std::nullopt : writeChecked(Document(schema)))
+            return problem;
+    }
+    return std::nullopt;
+}
+
+/// Checks once more, because other clients may have written since the first pass.
+std::optional<Problem> Import::writeChecked(Document &&document)
+{
+    WriteRequest request{.document = std::move(document)};
+    if (const auto problem = m_node.schemaChecker->prepare(request))
+        return inFile(*problem, request.document.path.text());
+    const auto problem = m_pass.checkCancelled();
+    return problem ? problem : m_pass.write(std::move(request));
+}
+
 Result<Document, Problem> Import::parse(const QByteArray &key, QByteArrayView text)
 {
     const auto path = ResourcePath::fromRecordText(key);
     if (!path || !path->traits().isExported)
-        return Problem{400, "bad-export", "Only applications, hosts and web-hooks can be imported."};
+        return Problem{400, "bad-export", "Only applications, schemas, hosts and web-hooks can be imported."};
     const auto missing = m_access ? missingRightToPut(m_access->rules, *path) : std::nullopt;
     if (missing)
         return forbidden(*m_access, *missing);
@@ -147,8 +239,20 @@ std::optional<Problem> Import::write(Document &&document)
     const ResourcePath path = document.path;
     if (path.kind() == ResourceKind::Application && hasFileMismatch(document.text))
         m_mismatches.add(path.text());
-    const auto problem = m_pass.list(path.text(), m_node.store.holds(path) ? "replaced" : "created");
-    return problem ? problem : m_pass.write({.document = std::move(document)});
+    if (auto problem = m_pass.list(path.text(), m_node.store.holds(path) ? "replaced" : "created"))
+        return problem;
+    if (path.kind() == ResourceKind::Schema) {
+        m_schemas.insert_or_assign(path, document);
+        if (m_pass.isWriting())
+            return std::nullopt;
+    } else if (path.kind() == ResourceKind::Application) {
+        const ResourcePath schema = path.part(ResourceKind::Schema);
+        if (!m_pass.isWriting())
+            m_changesCheckedApplication = m_changesCheckedApplication || m_node.store.holds(schema);
+        else if (!m_schemas.contains(schema))
+            return writeChecked(std::move(document));
+    }
+    return m_pass.write({.document = std::move(document)});
 }
 
 bool Import::isStored(const Document &document) const
@@ -169,9 +273,9 @@ std::optional<Response> postImport(const ApiCall &call)
             return Response::of({400, "bad-query",
                                  "An import takes the whole file, and its only parameters are ?dry_run and ?copies."});
     }
-    return call.worker.transfers.begin(call, [&node = call.node, access = call.access](Spool &file, Pass &pass) {
-        return Import(node, access, pass).read(file);
-    });
+    const auto read = [&node = call.node, access = call.access, schemas = std::make_shared<ImportedSchemas>()](
+                          Spool &file, Pass &pass) { return Import(node, access, pass, *schemas).read(file); };
+    return call.worker.transfers.begin(call, read);
 }
 
 } // namespace nesoi

@@ -5,6 +5,7 @@
 #include "logging.h"
 #include "resource/pathfilter.h"
 #include "resource/token.h"
+#include "rest/schemas/schemachecker.h"
 #include "rest/streams/eventfilter.h"
 #include "rest/transfer/transfers.h"
 #include "storage/backupfile.h"
@@ -35,6 +36,8 @@ struct RestoreOptions {
 ///
 /// If the cluster knows nothing newer than a record of the backup, the record returns as it is, with its time and its
 /// entity tag. Otherwise its text is written again, so that it wins against later changes and deletions.
+///
+/// An application and its schema are not checked if both come from the backup: the cluster has had them together.
 class Restore
 {
 public:
@@ -55,6 +58,7 @@ private:
     [[nodiscard]] std::optional<Problem> restoreValue(const RecordPointer &record, const RecordPointer &current);
     [[nodiscard]] std::optional<Problem> noteLoss(const Record &unknown);
     [[nodiscard]] std::optional<Problem> handleOthers();
+    [[nodiscard]] std::optional<Problem> checkSchemas();
 
     const NodeContext &m_node;
     const RestoreOptions &m_options;
@@ -63,6 +67,8 @@ private:
     QByteArray m_lastPath;
     QSet<size_t> m_present; ///< Hashes of the selected paths that the backup decides.
     std::vector<std::vector<QByteArray>> m_unmatched; ///< For each path that has selected nothing yet: its filter.
+    /// In the first pass: the changed applications and schemas whose counterpart the cluster has.
+    std::vector<RecordPointer> m_toCheck;
     BackupNotes m_notes;
     /// The cluster has never seen an earlier change. Nothing once a record from before that time was found.
     std::optional<HybridTime> m_clusterOldest = m_node.writer.historyBounds().oldest;
@@ -82,12 +88,28 @@ bool isRevoked(const Record &token, const Record &current)
     return !then || !now || then->hash != now->hash;
 }
 
+/// Returns the path of the schema of an application, or of the application of a schema.
+std::optional<ResourcePath> schemaCounterpartOf(const ResourcePath &path)
+{
+    if (path.kind() == ResourceKind::Application)
+        return path.part(ResourceKind::Schema);
+    return path.kind() == ResourceKind::Schema ? std::optional(path.subject()) : std::nullopt;
+}
+
+bool isIntact(const Record &record)
+{
+    if (record.pathKind() == ResourceKind::Schema)
+        return parseDocument(record.path(), record.body(), storedLimits).ok();
+    return parseCanonicalObject(record.body(), maxStoredDepth).ok();
+}
+
 /// Returns the write of a record's text with a new time.
 WriteRequest writeAgain(const Record &record, const Record &current)
 {
     constexpr qsizetype quotedTimeSize = 28;
     Document document{record.path(), record.body().toByteArray()};
-    if (const QByteArrayView time = topLevelMember(document.text, "updated_at"); time.size() == quotedTimeSize)
+    const QByteArrayView time = topLevelMember(document.text, "updated_at");
+    if (time.size() == quotedTimeSize && record.pathKind() != ResourceKind::Schema)
         document.updatedAtOffset = time.data() - document.text.constData() + 1;
     WriteRequest request{.document = std::move(document)};
     if (record.traits().hasIssuedSecret) // It must not return if it is deleted meanwhile.
@@ -111,7 +133,7 @@ std::optional<Problem> Restore::read(Spool &file)
         *name,
         [&](const RecordPointer &record) {
             problem = m_pass.advance(++m_rows);
-            if (!problem && anySelects(m_options.withBelow, *record))
+            if (!problem && record->traits().isListed && anySelects(m_options.withBelow, *record))
                 problem = visit(record);
             return !problem;
         },
@@ -128,7 +150,8 @@ std::optional<Problem> Restore::read(Spool &file)
                            + ": check the path, or take another backup."};
     if (m_hasSkippedTokens)
         m_pass.warn("Tokens are left out, because this node has no cluster key.");
-    return handleOthers();
+    problem = checkSchemas();
+    return problem ? problem : handleOthers();
 }
 
 /// Takes the records of a path, the newest first.
@@ -177,9 +200,12 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     if (exists && haveSameContent(path, current->body(), record->body()))
         return supersedes(*record, *current) ? m_pass.merge(record) : std::nullopt;
 
-    if (!parseCanonicalObject(record->body(), maxStoredDepth))
+    if (!isIntact(*record))
         return Problem{400, "bad-backup",
                        "The text of " + path.text() + " in the backup is damaged: take another one."};
+    if (const auto other = m_pass.isWriting() ? std::nullopt : schemaCounterpartOf(path);
+        other && m_node.store.holds(*other))
+        m_toCheck.push_back(record);
     const std::optional<qint64> ttl = ttlOf(*record);
     const bool isExpired = ttl && record->time.toMicroseconds() + *ttl < m_node.liveness.now();
     const QByteArrayView change = isExpired ? "expired" : exists ? "replaced" : "created";
@@ -207,6 +233,27 @@ std::optional<Problem> Restore::noteLoss(const Record &unknown)
                                .forgottenHosts = std::min(inBackup.forgottenHosts, m_notes.reaches),
                                .lostAfter = isWhole ? std::min(inBackup.lostAfter, m_notes.reaches) : HybridTime(),
                                .lostUntil = HybridTime::fromMicroseconds(m_node.liveness.now())});
+}
+
+/// Checks the applications and schemas of the backup against counterparts that only the cluster has, and keeps.
+std::optional<Problem> Restore::checkSchemas()
+{
+    for (const RecordPointer &record : std::exchange(m_toCheck, {})) {
+        const ResourcePath other = *schemaCounterpartOf(record->path());
+        if (m_present.contains(qHash(QByteArrayView(other.text())))
+            || (m_options.prunes && anySelects(m_options.withBelow, other)))
+            continue;
+        const SchemaCheck check = SchemaCheck::of({record->path(), record->body().toByteArray()}, m_node.store);
+        if (auto problem = m_node.schemaChecker->run(check, SchemaChecker::Effort::Full)) {
+            problem->detail = record->path().text() + " of the backup does not fit " + other.text()
+                + ", which this restore would keep: change or delete that first, or restore both with --prune. "
+                + problem->detail;
+            return problem;
+        }
+        if (auto problem = m_pass.checkCancelled())
+            return problem;
+    }
+    return std::nullopt;
 }
 
 /// Lists or deletes the resources that the backup lacks.

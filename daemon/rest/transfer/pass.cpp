@@ -3,6 +3,8 @@
 
 #include "rest/transfer/pass.h"
 
+#include "gossip/gossipservice.h"
+#include "gossip/level.h"
 #include "resource/hookregistration.h"
 #include "store/version.h"
 
@@ -64,7 +66,8 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteAr
 std::optional<Problem> Pass::advance(qint64 done, qint64 total)
 {
     m_done = done;
-    if (m_progress(isWriting(), done, total > 0 ? total : m_total))
+    m_total = total > 0 ? total : m_total;
+    if (m_progress(isWriting(), done, m_total))
         return std::nullopt;
     return Problem{503, "stopping", "The work was stopped, because the client has left or the node is stopping."};
 }
@@ -105,6 +108,10 @@ std::optional<Problem> Pass::mergeBounds(const HistoryBounds &bounds)
 
 std::optional<Problem> Pass::count(const ResourcePath &path, QByteArrayView body, QByteArrayView fields)
 {
+    if (const int level = path.traits().level; level > 0 && path.isKnown() && !body.isEmpty()) {
+        if (auto problem = checkLevel(m_node.gossip.view()->members, level, path.text()))
+            return problem;
+    }
     m_hasWrites = true;
     const RecordPointer current = m_node.store.findIncludingTombstone(path);
     const qint64 size = storedSize(path.text(), body) + fields.size();

@@ -44,6 +44,8 @@ public:
     [[nodiscard]] bool isWriting() const { return m_writer != nullptr; }
     /// Reports the progress. total: 0 if it is not known; the second pass then takes that of the first.
     [[nodiscard]] std::optional<Problem> advance(qint64 done, qint64 total = 0);
+    /// Like advance(), if there is no progress.
+    [[nodiscard]] std::optional<Problem> checkCancelled() { return advance(m_done); }
     /// Adds a resource to the report.
     [[nodiscard]] std::optional<Problem> list(QByteArrayView path, QByteArrayView change);
     void warn(const QByteArray &sentence);
@@ -53,6 +55,7 @@ public:
     [[nodiscard]] std::optional<Problem> merge(const RecordPointer &record);
     [[nodiscard]] std::optional<Problem> addHistory(const RecordPointer &record);
     [[nodiscard]] std::optional<Problem> mergeBounds(const HistoryBounds &bounds);
+    [[nodiscard]] std::optional<Problem> flush() { return m_writer ? m_writer->flush() : std::nullopt; }
 
 private:
     Pass(const NodeContext &node, const QByteArray &fields, const Progress &progress);
