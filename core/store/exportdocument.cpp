@@ -19,10 +19,17 @@ namespace nesoi
 namespace
 {
 
-/// Returns the text without `updated_at`. It is a line of its own, and never the first member.
+QByteArray exportedText(const Record &record)
+{
+    // All members of a schema are its author's.
+    return record.pathKind() == ResourceKind::Schema ? record.shownBody() : withoutUpdatedAt(record.shownBody());
+}
+
+} // namespace
+
 QByteArray withoutUpdatedAt(const QByteArray &text)
 {
-    const QByteArrayView value = topLevelMember(text, "updated_at");
+    const QByteArrayView value = topLevelMember(text, "updated_at"); // A line of its own, and never the first.
     if (value.isNull())
         return text;
     const qsizetype begin = text.lastIndexOf('\n', value.data() - text.constData()); // The end of the line before.
@@ -31,14 +38,6 @@ QByteArray withoutUpdatedAt(const QByteArray &text)
         return text.first(begin) + text.sliced(end + 1);
     return text.first(begin - 1) + text.sliced(end); // The last member: no comma before it.
 }
-
-QByteArray exportedText(const Record &record)
-{
-    // All members of a schema are its author's.
-    return record.pathKind() == ResourceKind::Schema ? record.shownBody() : withoutUpdatedAt(record.shownBody());
-}
-
-} // namespace
 
 void ExportDocument::add(const Record &record)
 {

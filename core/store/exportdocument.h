@@ -90,6 +90,9 @@ private:
     std::vector<QByteArray> m_paths;
 };
 
+/// Returns the canonical text of a document without `updated_at`.
+[[nodiscard]] QByteArray withoutUpdatedAt(const QByteArray &text);
+
 /// Returns a text that clients have seen in a form that a PUT accepts. `"secret": true` keeps the current secret of a
 /// web-hook, so it is left out if there is none, for example because the web-hook was deleted.
 [[nodiscard]] QByteArray writableText(const Store &store, const ResourcePath &path, const QByteArray &text);

@@ -4,6 +4,7 @@
 #include "rest/routes.h"
 
 #include "gossip/writecodec.h"
+#include "rest/handlers/checkhandler.h"
 #include "rest/handlers/clusterhandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
@@ -41,6 +42,10 @@ constexpr auto routeTable = [] {
         {Post, "/app/{name}/rollout", Access::Resource, postRollout, large},
         {Post, "/app/{name}/rollout/promote", Access::Resource, postPromotion},
         {Post, "/app/{name}/rollout/abort", Access::Resource, postAbort},
+        {Get, "/app/{name}/schema", Access::Resource, getResource},
+        {Put, "/app/{name}/schema", Access::Registration, putRecord, large},
+        {Delete, "/app/{name}/schema", Access::Resource, deleteRecord},
+        {Post, "/app/{name}/check", Access::Reading, postCheck, large},
         {Get, "/app", Access::Resource, getResource},
         {Get, "/srv", Access::Resource, getResource},
         {Get, "/web-hooks", Access::Resource, getResource},
@@ -87,7 +92,7 @@ QByteArrayList expandPattern(const QByteArray &pattern)
     if (!isOfResource && !pattern.contains("{subject}"))
         return {pattern};
     const QByteArrayList forms = isOfResource
-        ? QByteArrayList{"app/{name}",        "app/{name}/config",          "app/{name}/rollout",
+        ? QByteArrayList{"app/{name}",        "app/{name}/config",          "app/{name}/rollout", "app/{name}/schema",
                          "srv/{name}/{host}", "{subject}/web-hooks/{hook}", "tokens/{name}"}
         : QByteArrayList{"app/{name}", "srv/{name}"};
     QByteArrayList paths;
@@ -210,7 +215,8 @@ RouteMatch matchRoute(std::optional<size_t> rule, const QByteArray &path)
     }
     match.route = &routeTable[*rule];
     match.label = labelOfRow[*rule];
-    if (match.route->access == Access::Resource || match.route->access == Access::Registration) {
+    const Access access = match.route->access;
+    if (access == Access::Resource || access == Access::Registration || access == Access::Reading) {
         match.resource = resourceIn(path);
         if (!match.resource)
             return {.problem = whyUnknown(path)};

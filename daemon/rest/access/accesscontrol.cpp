@@ -149,6 +149,8 @@ std::optional<QByteArray> missingRight(const Token &token, const Request &reques
         const bool isRegistration = needed == Access::Registration && !request.head.isReading();
         return isRegistration && !missing ? missingRightToWatch(rules, resource->subject()) : missing;
     }
+    case Access::Reading:
+        return unless(rules.allows(Right::Read, resource->text()), Right::Read, resource->text().constData());
     case Access::Selection:
     case Access::WholeSelection:
         return missingSelection(rules, request.target, needed == Access::WholeSelection);
@@ -194,7 +196,9 @@ std::optional<QByteArray> missingRightToPut(const AccessRules &rules, const Reso
 {
     if (!rules.allows(Right::Write, path.text()))
         return named(Right::Write, path.text());
-    return path.isOfHooks() ? missingRightToWatch(rules, path.subject()) : std::nullopt;
+    // The refusal of a schema tells something about the configuration.
+    const bool needsToRead = path.isOfHooks() || path.kind() == ResourceKind::Schema;
+    return needsToRead ? missingRightToWatch(rules, path.subject()) : std::nullopt;
 }
 
 Problem forbidden(const Token &token, const QByteArray &right)

@@ -24,7 +24,8 @@ enum class Access : quint8 {
     Members, ///< No token and no TLS: the handler opens the message with the cluster key.
     AnyToken, ///< Any token. A request without one needs `read` on "/".
     Resource, ///< `read` or `write`, by the method, on the resource or collection with which the path begins.
-    Registration, ///< The same, and for a write also `read` on all that the web-hook watches.
+    Registration, ///< The same, and for a write also `read` on all that the web-hook watches or the schema checks.
+    Reading, ///< `read` on that resource, whatever the method.
     Selection, ///< `read` on something in each ?path=. The handler leaves out the rest.
     WholeSelection, ///< `read` on everything in each ?path=. A backup without some resources would look complete.
     History, ///< WholeSelection with ?at=, otherwise Selection.

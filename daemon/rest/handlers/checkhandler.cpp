@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/handlers/checkhandler.h"
+
+#include "gossip/gossipservice.h"
+#include "gossip/level.h"
+#include "resource/application.h"
+#include "rest/handlers/applicationhandler.h"
+#include "rest/handlers/patchhandler.h"
+#include "rest/handlers/recordhandler.h"
+#include "rest/read.h"
+#include "rest/schemas/schemachecker.h"
+#include "store/entitytag.h"
+#include "store/exportdocument.h"
+
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// What a client would write.
+struct ProposedChange {
+    Document document; ///< The response shows it, and conditions are about it.
+    SchemaCheck check;
+};
+
+Result<Document, Problem> parseProposedApplication(const ApiCall &call)
+{
+    const ResourcePath &path = *call.resource;
+    if (call.target.value("format")) {
+        const RecordPointer current = call.node.store.find(path);
+        const auto members = parseFileBody(call, current);
+        return members ? replaceConfigFile(path, current ? current->body() : QByteArrayView(), *members)
+                       : members.error();
+    }
+    if (hasPatchType(call.request))
+        return patchedDocument(call);
+    DocumentLimits limits = documentLimits(call.node);
+    limits.acceptsMismatch = call.target.value("restore") == "true";
+    return parseBody(call.node, path, call.request.body, limits);
+}
+
+Result<Document, Problem> parseProposedSchema(const ApiCall &call, QByteArrayView body)
+{
+    const ResourcePath path = call.resource->part(ResourceKind::Schema);
+    auto schema = parseBody(call.node, path, body, documentLimits(call.node));
+    const RecordPointer current = call.node.store.find(path);
+    if (schema && !(current && current->body() == schema->text)) {
+        if (auto problem = checkLevel(call.node.gossip.view()->members, path.traits().level, path.text()))
+            return *std::move(problem);
+    }
+    return schema;
+}
+
+Result<ProposedChange, Problem> parseProposedPair(const ApiCall &call)
+{
+    const DocumentLimits limits = documentLimits(call.node);
+    const auto pair = parseCanonicalObject(call.request.body, limits.maxDepth + 1, KeyOrder::Kept);
+    if (!pair)
+        return pair.error();
+    const JsonMember *schemaMember = pair->find("schema");
+    const JsonMember *applicationMember = pair->find("application");
+    if (!schemaMember || !applicationMember)
+        return Problem{400, "missing-member",
+                       "With ?part=both, send the members `application` and `schema`. The schema may be null.", ""};
+    const auto application = parseBody(call.node, *call.resource, applicationMember->text, limits);
+    if (!application)
+        return application.error();
+    if (schemaMember->type == JsonMember::Type::Null)
+        return ProposedChange{*application, {application->path, application->text}};
+    const auto schema = parseProposedSchema(call, schemaMember->text);
+    if (!schema)
+        return schema.error();
+    return ProposedChange{*application, SchemaCheck::ofPair(*schema, *application)};
+}
+
+Result<ProposedChange, Problem> parseProposedChange(const ApiCall &call)
+{
+    const auto part = call.target.value("part");
+    if (part && (call.target.value("format") || (*part != "schema" && *part != "both")))
+        return Problem{400, "bad-query", "?part must be schema or both, and cannot be combined with ?format."};
+    if (part == "both")
+        return parseProposedPair(call);
+    const auto document = part ? parseProposedSchema(call, call.request.body) : parseProposedApplication(call);
+    if (!document)
+        return document.error();
+    return ProposedChange{*document, SchemaCheck::of(*document, call.node.store)};
+}
+
+std::optional<Problem> checkProposedConditions(const ApiCall &call, const ResourcePath &path)
+{
+    const auto conditions = parseConditions(call.request);
+    if (!conditions)
+        return conditions.error();
+    const RecordPointer current = call.node.store.find(path);
+    if (conditions->allowsWrite(current ? entityTag(*current) : QByteArray()))
+        return std::nullopt;
+    return Problem{412, "precondition-failed",
+                   path.text() + " is not in the state that the request's condition asks for: read it again."};
+}
+
+Response responseToCheck(const Document &document, const std::optional<Problem> &problem)
+{
+    if (problem)
+        return Response::refusal(*problem);
+    if (document.path.kind() == ResourceKind::Schema)
+        return {.body = document.text};
+    return {.body = withoutUpdatedAt(document.text)};
+}
+
+} // namespace
+
+std::optional<Response> postCheck(const ApiCall &call)
+{
+    const auto change = parseProposedChange(call);
+    if (const auto problem = change ? checkProposedConditions(call, change->document.path) : change.error())
+        return Response::refusal(*problem);
+    const auto respond = [document = change->document](const std::optional<Problem> &problem) {
+        return responseToCheck(document, problem);
+    };
+    SchemaChecker &checker = *call.node.schemaChecker;
+    if (const auto problem = checker.run(change->check, SchemaChecker::Effort::Quick);
+        !SchemaChecker::needsFullEffort(problem))
+        return respond(problem);
+    // One lane for all: readers may send these requests, and must not delay any write.
+    const auto refusal = checker.runLater("/check", change->check, call.request.reply().then(respond));
+    return refusal ? std::optional(respond(refusal)) : std::nullopt;
+}
+
+} // namespace nesoi
