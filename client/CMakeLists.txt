@@ -32,6 +32,12 @@ add_executable(nesoi
     set.cpp
     undo.cpp
 
+    # nesoi diff and apply
+    apply.cpp
+    folder.cpp
+    plan.cpp
+    schemabridge.cpp
+
     # nesoi rollout
     rollout.cpp
     rolloutfollower.cpp

@@ -127,6 +127,23 @@ std::optional<Problem> readChangeArguments(Arguments &arguments)
     return arguments.rollout.label.empty() ? std::nullopt : checkLabels({arguments.rollout.label});
 }
 
+/// Checks the arguments of diff and apply.
+std::optional<Problem> readFolderArguments(Arguments &arguments)
+{
+    ApplyOptions &apply = arguments.apply;
+    apply.printsJson = arguments.printsJson;
+    apply.plan.showsSecrets = arguments.showsSecrets;
+    if (arguments.rollsOut)
+        apply.rollout = arguments.rollout;
+    if (!arguments.prunedPrefix)
+        return std::nullopt;
+    apply.plan.prunedPrefix = parsePrunedPrefix(*arguments.prunedPrefix);
+    if (!apply.plan.prunedPrefix)
+        return Problem{"--prune needs the beginning of paths, such as /app/shop-, or /app/ for all applications, not \""
+                       + *arguments.prunedPrefix + "\"."};
+    return std::nullopt;
+}
+
 } // namespace
 
 std::optional<Problem> readArguments(const std::string &command, Arguments &arguments)
@@ -146,6 +163,8 @@ std::optional<Problem> readArguments(const std::string &command, Arguments &argu
         problem = readResourcePath(command, arguments.path);
     if (!problem)
         problem = readChangeArguments(arguments);
+    if (!problem)
+        problem = readFolderArguments(arguments);
     if (!problem && command == "run")
         problem = readRunOptions(arguments.run, arguments.command);
     return problem;

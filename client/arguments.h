@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "apply.h"
 #include "assignment.h"
 #include "nodes.h"
 #include "rollout.h"
@@ -48,6 +49,10 @@ struct Arguments {
     RolloutOptions rollout;
     bool promotes = false;
     bool aborts = false;
+
+    ApplyOptions apply;
+    std::optional<std::string> prunedPrefix;
+    bool rollsOut = false;
 };
 
 /// Checks the arguments, opens the files that they name, and completes the members that follow from others.

@@ -4,6 +4,7 @@
 // Starts the command of `nesoi` that the user has named.
 
 #include "apipath.h"
+#include "apply.h"
 #include "arguments.h"
 #include "commands.h"
 #include "edit.h"
@@ -81,6 +82,10 @@ int execute(const std::string &command, Arguments &arguments)
                          {arguments.path, arguments.assignments, arguments.showsSecrets, arguments.printsJson});
     if (command == "rollout")
         return executeRollout(arguments);
+    if (command == "diff")
+        return diffFolder(arguments.nodes, arguments.apply);
+    if (command == "apply")
+        return applyFolder(arguments.nodes, arguments.apply);
     if (command == "history")
         return showHistory(arguments.nodes,
                            {.path = arguments.path,
@@ -116,5 +121,5 @@ int main(int argc, char **argv)
     if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
         return exitCode;
     log("The output cannot be written.");
-    return Failure;
+    return command == "diff" ? WrongUsage : Failure; // For diff, 1 means that something differs.
 }

@@ -64,6 +64,8 @@ private:
             {"delete", "[OPTION]... PATH"},
             {"set", "[OPTION]... PATH KEY=VALUE..."},
             {"rollout", "[OPTION]... PATH [FILE]"},
+            {"diff", "[OPTION]... FOLDER"},
+            {"apply", "[OPTION]... FOLDER"},
             {"history", "[OPTION]... PATH"},
             {"undo", "[OPTION]... PATH [VERSION]"},
             {"members", "[OPTION]..."},
@@ -153,6 +155,26 @@ void addRolloutCommand(CLI::App &app, Arguments &arguments)
     rollout->add_flag("--abort", arguments.aborts, "Takes the change back")->option_text(" ")->excludes(file, promote);
 }
 
+void addFolderCommands(CLI::App &app, Arguments &arguments)
+{
+    CLI::App *diff = app.add_subcommand("diff", "Checks the files of a folder, and shows what apply would change");
+    CLI::App *apply = app.add_subcommand("apply", "Checks the files of a folder, and writes those that differ");
+    for (CLI::App *command : {diff, apply}) {
+        command
+            ->add_option("FOLDER", arguments.apply.folder,
+                         "In it, shop.yaml is /app/shop, and\nshop.schema.json is its schema")
+            ->required()
+            ->option_text(" ");
+        command
+            ->add_option(
+                "--prune", arguments.prunedPrefix,
+                "Also deletes applications and schemas without a\nfile whose paths begin so, such as /app/shop-")
+            ->option_text("PREFIX");
+    }
+    addRolloutOptions(apply, arguments.rollout,
+                      apply->add_flag("--rollout", arguments.rollsOut, "Rolls out each changed application in steps"));
+}
+
 void addHistoryCommands(CLI::App &app, Arguments &arguments)
 {
     CLI::App *history = app.add_subcommand("history", "Shows who has changed what, when and why");
@@ -174,7 +196,7 @@ void addHistoryCommands(CLI::App &app, Arguments &arguments)
 /// Adds the options that several commands have.
 void addSharedOptions(CLI::App &app, Arguments &arguments)
 {
-    for (const std::string name : {"put", "edit", "delete", "set", "rollout", "undo", "import", "restore"}) {
+    for (const std::string name : {"put", "edit", "delete", "set", "rollout", "apply", "undo", "import", "restore"}) {
         CLI::App *command = app.get_subcommand(name);
         command->add_option("--reason", arguments.nodes.reason, "Why this is changed. The history shows it")
             ->option_text("TEXT");
@@ -188,7 +210,7 @@ void addSharedOptions(CLI::App &app, Arguments &arguments)
                 return isCopiesValue(value) ? "" : "Use majority or a number such as 2, not \"" + value + '"';
             });
     }
-    for (const char *name : {"set", "rollout", "history", "undo"}) {
+    for (const char *name : {"set", "rollout", "diff", "apply", "history", "undo"}) {
         app.get_subcommand(name)->add_flag("--show-secrets", arguments.showsSecrets,
                                            "Shows the values of members such as password");
     }
@@ -228,6 +250,7 @@ void addCommands(CLI::App &app, Arguments &arguments)
     addPath(deleting, "Such as /app/shop");
     addSetCommand(app, arguments);
     addRolloutCommand(app, arguments);
+    addFolderCommands(app, arguments);
     addHistoryCommands(app, arguments);
     app.add_subcommand("members", "Shows the nodes of the cluster");
     addPath(app.add_subcommand("watch", "Prints a resource or passes it to a command, now and after each change"),

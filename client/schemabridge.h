@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/value.h"
+
+namespace nesoi
+{
+
+/// Returns a JSON Schema that accepts what one of these two accepts. It guards an application while its schema and its
+/// configuration change together, and neither new one fits the old other one.
+ConfigValue bridgeSchemas(const ConfigValue &before, const ConfigValue &after);
+
+} // namespace nesoi
