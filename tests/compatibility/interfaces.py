@@ -24,7 +24,7 @@ FRAMING = {"content-length", "transfer-encoding", "connection"}  # HTTP lets a s
 PLACEHOLDERS = {"/app/NAME": "/app/shop", "/srv/NAME": "/srv/web", "HOST": "timed", "HOOK": "signed", "PATH": "/app",
                 "TEXT": "count", "TIME": "2100-01-01T00:00:00Z"}
 FAULTY_REQUESTS = [
-    ("GET", "/nothing"), ("GET", "/app/nothing"), ("GET", "/app/a%20b"), ("GET", "/app?limit=x"), ("PATCH", "/app/a"),
+    ("GET", "/nothing"), ("GET", "/app/nothing"), ("GET", "/app/a%20b"), ("GET", "/app?limit=x"), ("PATCH", "/app"),
     ("PUT", "/app/a", b"{"), ("PUT", "/app/a", b"[]"), ("PUT", "/app/a", {"name": "a"}),
     ("PUT", "/app/a", application("b", 1)), ("PUT", "/srv/a/b", {"name": "b", "endpoints": 1}),
     ("PUT", "/app/a/web-hooks/b", {"name": "b", "endpoint": "b"}),

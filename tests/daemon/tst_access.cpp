@@ -127,11 +127,11 @@ constexpr Statuses administrators(int status)
 
 struct Expectation {
     QByteArray path;
-    std::map<QByteArray, Statuses> methods; ///< HEAD is as GET, and PATCH is allowed nowhere.
+    std::map<QByteArray, Statuses> methods; ///< HEAD is as GET.
 };
 
 /// What is expected of a resource or a collection that clients with the right `read` or `write` can access.
-Expectation resource(const char *path, int put, int post, int remove)
+Expectation resource(const char *path, int put, int post, int remove, int patch = 405)
 {
     return {path,
             {{"GET", readers(200)},
@@ -139,7 +139,7 @@ Expectation resource(const char *path, int put, int post, int remove)
              {"PUT", writers(put)},
              {"POST", writers(post)},
              {"DELETE", writers(remove)},
-             {"PATCH", writers(405)}}};
+             {"PATCH", writers(patch)}}};
 }
 
 Expectation ofTokens(const char *path, int put, int remove)
@@ -178,11 +178,11 @@ std::map<QByteArray, Expectation> expectations()
         {"other", nothing},
         {"/", fixed("/", anyToken(200), anyToken(405), anyToken(405))},
         {"/app", resource("/app", 405, 405, 405)},
-        {"/app/{name}", resource("/app/there", 200, 405, 204)},
+        {"/app/{name}", resource("/app/there", 200, 405, 204, 200)},
         {"/app/{name}/config", resource("/app/there/config", 200, 405, 405)},
         {"/srv", resource("/srv", 405, 405, 405)},
         {"/srv/{name}", resource("/srv/there", 405, 405, 405)},
-        {"/srv/{name}/{host}", resource("/srv/there/host", 200, 405, 204)},
+        {"/srv/{name}/{host}", resource("/srv/there/host", 200, 405, 204, 200)},
         {"/{subject}/web-hooks", resource("/app/there/web-hooks", 405, 201, 405)},
         {"/{subject}/web-hooks/{hook}", resource("/app/there/web-hooks/hook", 200, 405, 204)},
         {"/{subject}/web-hooks/{hook}/deliveries", resource("/app/there/web-hooks/hook/deliveries", 405, 405, 405)},

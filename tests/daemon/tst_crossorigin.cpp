@@ -146,7 +146,7 @@ void TestCrossOrigin::aPageMaySendConditions()
     QCOMPARE(allowed(answer), console);
     QVERIFY(answer.field("Access-Control-Allow-Headers").toLower().contains("if-none-match"));
     QVERIFY(answer.field("Access-Control-Allow-Headers").toLower().contains("prefer"));
-    QCOMPARE(answer.field("Allow"), QByteArray("GET, HEAD, PUT, DELETE, OPTIONS"));
+    QCOMPARE(answer.field("Allow"), QByteArray("GET, HEAD, PUT, PATCH, DELETE, OPTIONS"));
 }
 
 void TestCrossOrigin::aPageMayNotWrite()

@@ -302,7 +302,7 @@ void TestHostile::servesWhatOnlyLooksOdd_data()
                                 << 200;
     QTest::newRow("unknown method") << RawClient::requestBytes("BREW", "/app") << 405;
     QTest::newRow("lower case method") << RawClient::requestBytes("get", "/app") << 405;
-    QTest::newRow("PATCH") << RawClient::requestBytes("PATCH", "/app/dm", "{}") << 405;
+    QTest::newRow("PATCH") << RawClient::requestBytes("PATCH", "/app", "{}") << 405;
     QTest::newRow("TRACE") << RawClient::requestBytes("TRACE", "/app") << 405;
     QTest::newRow("CONNECT") << RawClient::requestBytes("CONNECT", "node:6553") << 400;
     QTest::newRow("asterisk") << RawClient::requestBytes("OPTIONS", "*") << 204;

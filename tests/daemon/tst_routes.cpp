@@ -135,7 +135,7 @@ void TestRoutes::allowListsTheMethodsOfAPath_data()
     QTest::addColumn<QByteArray>("allow");
     const auto row
         = [](const char *path, const char *allow) { QTest::newRow(path) << QByteArray(path) << QByteArray(allow); };
-    row("/srv/a/history", "GET, HEAD, PUT, DELETE, OPTIONS"); // A host.
+    row("/srv/a/history", "GET, HEAD, PUT, PATCH, DELETE, OPTIONS"); // A host.
     row("/srv/a/web-hooks/", "GET, HEAD, POST, OPTIONS");
     row("/srv/a/web-hooks/history", "GET, HEAD, PUT, DELETE, OPTIONS");
     row("/srv/a/web-hooks/history/test", "POST, OPTIONS");
@@ -147,7 +147,7 @@ void TestRoutes::allowListsTheMethodsOfAPath()
 {
     QFETCH(const QByteArray, path);
     QFETCH(const QByteArray, allow);
-    for (const QByteArrayView method : {"OPTIONS", "PATCH", "UNKNOWN"}) {
+    for (const QByteArrayView method : {"OPTIONS", "TRACE", "UNKNOWN"}) {
         const RawResponse response = RestClient(m_node.port()).request(method, path);
         QCOMPARE(response.status, method == "OPTIONS" ? 204 : 405);
         QCOMPARE(response.field("Allow"), allow);

@@ -309,7 +309,7 @@ void TestStatus::requestsAreCountedByRouteMethodAndStatus_data()
     add("GET", "/app/counted/config", "/app/{name}/config", 404);
     add("PUT", "/app/counted2", "/app/{name}", 201);
     add("DELETE", "/app/counted", "/app/{name}", 404);
-    add("PATCH", "/app/counted", "/app/{name}", 405);
+    add("PATCH", "/app/counted", "/app/{name}", 400);
     add("GET", "/srv", "/srv", 200);
     add("GET", "/srv/counted", "/srv/{name}", 200);
     add("GET", "/srv/counted/?master=x", "/srv/{name}", 400);
@@ -461,7 +461,9 @@ void TestStatus::optionsTellsWhatAPathTakes_data()
     for (const char *path :
          {"/", "/app", "/app/", "/srv", "/srv/a", "/livez", "/readyz", "/cluster", "/metrics", "/web-hooks"})
         QTest::newRow(path) << QByteArray(path) << QByteArray("GET, HEAD, OPTIONS");
-    for (const char *path : {"/app/a", "/srv/a/b", "/app/a/web-hooks/h", "/srv/a/web-hooks/h", "/app/web-hooks"})
+    for (const char *path : {"/app/a", "/srv/a/b", "/app/web-hooks"})
+        QTest::newRow(path) << QByteArray(path) << QByteArray("GET, HEAD, PUT, PATCH, DELETE, OPTIONS");
+    for (const char *path : {"/app/a/web-hooks/h", "/srv/a/web-hooks/h"})
         QTest::newRow(path) << QByteArray(path) << QByteArray("GET, HEAD, PUT, DELETE, OPTIONS");
     for (const char *path : {"/app/a/web-hooks", "/srv/a/web-hooks"})
         QTest::newRow(path) << QByteArray(path) << QByteArray("GET, HEAD, POST, OPTIONS");
@@ -502,7 +504,7 @@ void TestStatus::optionsOfTheWholeServer()
 {
     const RawResponse options = m_client->request("OPTIONS", "*");
     QCOMPARE(options.status, 204);
-    QCOMPARE(options.field("Allow"), QByteArray("GET, HEAD, PUT, POST, DELETE, OPTIONS"));
+    QCOMPARE(options.field("Allow"), QByteArray("GET, HEAD, PUT, PATCH, POST, DELETE, OPTIONS"));
 }
 
 QTEST_GUILESS_MAIN(TestStatus)
