@@ -16,7 +16,7 @@ from email.message import Message
 
 import jsonschema
 
-METHODS = ("get", "put", "post", "delete")
+METHODS = ("get", "put", "patch", "post", "delete")
 # The header fields that the introduction describes, or HTTP itself.
 GENERAL_REQUEST_FIELDS = {"authorization", "content-type", "content-encoding"}
 GENERAL_RESPONSE_FIELDS = {"cache-control", "connection", "content-length", "content-type", "date", "nesoi-cut-off",

@@ -26,6 +26,7 @@ SECRET = "correct horse battery staple"
 SUBJECTS = {"/app/shop": ("/app/shop", APPLICATION), "/srv/shop": ("/srv/shop/web1", HOST)}
 PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history", "/cluster/writes")
 CATCH_UP = "/cluster/catch-up"
+REASON = {"Nesoi-Reason": "larger pool"}
 OTHER_TAG = '"0000000000000001-0000000000000001"'
 
 
@@ -98,7 +99,7 @@ class ApiTest(ClientTest):
     def write_and_read(self, path: str, first: object, second: object) -> None:
         """Creates a resource, replaces it, and reads it and its history."""
         self.send(404, "GET", path, fields={"Prefer": "wait=0"})
-        old = self.send(201, "PUT", f"{path}?copies=1", first, {"If-None-Match": "*"}).fields["ETag"]
+        old = self.send(201, "PUT", f"{path}?copies=1", first, REASON | {"If-None-Match": "*"}).fields["ETag"]
         self.send(412, "PUT", path, second, {"If-None-Match": "*"})
         new = self.send(200, "PUT", path, second, {"If-Match": old}).fields["ETag"].strip('"')
         self.read_conditionally(f"{path}?seen={new}")
@@ -110,7 +111,7 @@ class ApiTest(ClientTest):
 
     def delete(self, path: str) -> None:
         self.send(412, "DELETE", path, fields={"If-Match": OTHER_TAG})
-        self.send(204, "DELETE", f"{path}?copies=1", fields={"If-Match": "*", "If-None-Match": OTHER_TAG})
+        self.send(204, "DELETE", f"{path}?copies=1", fields=REASON | {"If-Match": "*", "If-None-Match": OTHER_TAG})
         self.send(404, "DELETE", path)
         self.assertEqual(self.send(200, "GET", f"{path}/history").json()[0]["event"], "deleted")
 
@@ -163,6 +164,18 @@ class OpenNode(ApiTest):
         self.assert_both_refuse("PUT", "/app/shop", {"name": "shop"}, {"config": 1}, {"name": 1, "config": 1},
                                 {"name": "shop", "config_file": {"nesoi_file": 1, "format": "yaml"}})
 
+    def test_patches(self) -> None:
+        for path, document in SUBJECTS.values():
+            self.send(404, "PATCH", path, {})
+            tag = self.send(201, "PUT", path, document).fields["ETag"]
+            self.send(200, "PATCH", f"{path}?copies=1", {"name": document["name"]},
+                      REASON | {"If-Match": tag, "If-None-Match": OTHER_TAG})
+            self.send(412, "PATCH", path, {}, {"If-Match": tag})
+            self.send(415, "PATCH", path, [])
+            self.send(400, "PATCH", path, {}, {"Nesoi-Reason": "x" * 1001})
+        self.send(200, "PUT", "/app/shop/config", b"{}")
+        self.send(409, "PATCH", "/app/shop", {"config": {"a": 1}})
+
     def test_files(self) -> None:
         self.write_and_read("/app/shop/config", b"[1] // one", b"[2]")
         schemas = self.description.document["components"]["schemas"]
@@ -183,7 +196,7 @@ class OpenNode(ApiTest):
         self.send(200, "PUT", "/app/shop?restore=true", document)
         self.assertIn("Nesoi-Warning", self.send(200, "GET", "/app/shop/config").fields)
         file = {"nesoi_export": 1, "resources": {"/app/shop": document | {"config": 3}}}
-        self.assertIn("Nesoi-Warning", self.send(200, "POST", "/import?copies=1", file).fields)
+        self.assertIn("Nesoi-Warning", self.send(200, "POST", "/import?copies=1", file, REASON).fields)
 
     def test_services(self) -> None:
         self.write_and_read("/srv/shop/web1", HOST | {"master": False}, HOST)
@@ -204,7 +217,7 @@ class OpenNode(ApiTest):
             self.write_and_read(f"{hooks}/mine", hook, hook | {"secret": SECRET, "refreshes": True})
             self.send(409, "POST", hooks, hook)
             other = hook | {"name": "history"}  # Its path also matches /srv/{name}/{host}/history.
-            self.send(201, "POST", f"{hooks}?copies=1", other, {"If-None-Match": "*"})
+            self.send(201, "POST", f"{hooks}?copies=1", other, REASON | {"If-None-Match": "*"})
             self.send(412, "POST", hooks, other, {"If-None-Match": "*"})
             self.send(200, "GET", f"{hooks}/history")
             self.read_collection(hooks)
@@ -224,7 +237,7 @@ class OpenNode(ApiTest):
                 receiver.statuses.put(status)
                 self.assertEqual(self.send(200, "POST", f"{hook}/test").json()["outcome"], outcome)
                 self.assertEqual(self.receive(receiver)["event"], "test")
-            self.send(201, "PUT", path, document)
+            self.send(201, "PUT", path, document, REASON)
             self.assertEqual(self.receive(receiver)["uri"], self.node.url + subject)
             self.send(409, "POST", f"{hook}/test")  # The receiver has not responded yet.
             receiver.statuses.put(500)
@@ -259,7 +272,8 @@ class OpenNode(ApiTest):
         with contextlib.closing(sqlite3.connect(self.folder / f"{self.node.port}.db")) as data_file:
             data_file.execute("VACUUM INTO ?", [str(backup)])
         self.send(204, "DELETE", "/app/shop")
-        changes = self.send(200, "POST", "/restore?path=/app&dry_run=true&prune=true&copies=1", backup.read_bytes())
+        changes = self.send(200, "POST", "/restore?path=/app&dry_run=true&prune=true&copies=1", backup.read_bytes(),
+                            REASON)
         self.assertEqual(changes.json(), {"/app/shop": "created"})
         self.send(400, "POST", "/restore", b"no backup")
 
@@ -318,7 +332,7 @@ class OpenNode(ApiTest):
                 options = self.send_unchecked("OPTIONS", example_of(template))
                 self.assertEqual((options.status, set(options.fields["Allow"].split(", "))),
                                  (204, methods | {"OPTIONS"} | ({"HEAD"} if "GET" in methods else set())))
-                for method in {"GET", "PUT", "POST", "DELETE"} - methods:
+                for method in {"GET", "PUT", "PATCH", "POST", "DELETE"} - methods:
                     response = self.send_unchecked(method, example_of(template))
                     self.assertEqual((response.status, response.fields["Allow"]), (405, options.fields["Allow"]))
                     self.description.check_response(problem, response)
