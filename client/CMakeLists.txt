@@ -51,13 +51,17 @@ add_executable(nesoi
     uploadfile.cpp
 
     # nesoi run
+    applicationset.cpp
     applicationwatch.cpp
+    candidatewatch.cpp
     changesignal.cpp
     configuration.cpp
     environment.cpp
+    filetoverify.cpp
     filewriter.cpp
     jobcontrol.cpp
     keeper.cpp
+    localcopy.cpp
     masterelection.cpp
     masterrule.cpp
     offline.cpp
@@ -68,6 +72,9 @@ add_executable(nesoi
     regularfile.cpp
     run.cpp
     runarguments.cpp
+    trialcheck.cpp
+    verifier.cpp
+    verifycommand.cpp
 )
 set_target_properties(nesoi PROPERTIES AUTOMOC OFF)
 nesoi_options(nesoi)

@@ -16,6 +16,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <functional>
 #include <tuple>
 
 namespace nesoi
@@ -76,7 +77,8 @@ void passToSupervisor(pid_t supervisor, const siginfo_t &signal)
         kill(supervisor, signal.si_signo);
 }
 
-void runKeeper(const ProgramStart &start, pid_t supervisor, int pipe)
+/// Returns the blocked signals, which are all.
+sigset_t becomeKeeper()
 {
     sigset_t all;
     sigfillset(&all);
@@ -84,6 +86,12 @@ void runKeeper(const ProgramStart &start, pid_t supervisor, int pipe)
     prctl(PR_SET_NAME, "run-keeper"); // Without "nesoi", so that it survives `pkill -9 nesoi`.
     prctl(PR_SET_CHILD_SUBREAPER, 1);
     prctl(PR_SET_PDEATHSIG, SIGCHLD);
+    return all;
+}
+
+void runKeeper(const ProgramStart &start, pid_t supervisor, int pipe)
+{
+    const sigset_t all = becomeKeeper();
     // In its own session, the keeper survives signals for the supervisor's group, and has no effect on job control.
     // In a terminal, the program stays in the shell's job. Elsewhere it leaves, too, so that no signal comes twice.
     const bool isInTerminal = hasControllingTerminal();
@@ -111,15 +119,47 @@ void runKeeper(const ProgramStart &start, pid_t supervisor, int pipe)
     kill(-getpid(), SIGKILL); // The keeper's process group can also be found without /proc.
 }
 
-} // namespace
+/// Returns the exit code of the command. Kills it if the supervisor ends or sends SIGTERM.
+int awaitCommand(pid_t command, pid_t supervisor, const sigset_t &signals)
+{
+    siginfo_t signal{};
+    while (getppid() == supervisor && (signal.si_signo != SIGTERM || signal.si_pid != supervisor)) {
+        int status = 0;
+        const pid_t child = waitpid(-1, &status, WNOHANG);
+        if (child == command)
+            return exitCode(status);
+        if (child <= 0)
+            sigwaitinfo(&signals, &signal);
+    }
+    kill(command, SIGKILL);
+    return 128 + SIGKILL;
+}
 
-Result<Keeper, StartFailure> startKeeper(const ProgramStart &start)
+void runCommandKeeper(ProgramStart start, const std::string &temporaryFile, pid_t supervisor, int pipe)
+{
+    const sigset_t all = becomeKeeper();
+    setsid();
+    dup2(STDERR_FILENO, STDOUT_FILENO);
+    start.input = open("/dev/null", O_RDONLY | O_CLOEXEC);
+    const Result<pid_t, StartFailure> started = startProgram(start);
+    closeDescriptorsExcept(pipe);
+    reportNumber(pipe, started ? *started : -started.error());
+    if (!started)
+        return;
+    const int code = awaitCommand(*started, supervisor, all);
+    killOwnDescendants();
+    unlink(temporaryFile.c_str());
+    reportNumber(pipe, code);
+    kill(-getpid(), SIGKILL); // For a system without /proc
+}
+
+Result<Keeper, StartFailure> forkKeeper(const ProgramStart &start, const std::function<void(pid_t, int)> &run)
 {
     std::array<int, 2> pipe{-1, -1};
     const pid_t supervisor = getpid();
     const pid_t keeper = pipe2(pipe.data(), O_CLOEXEC) == 0 ? fork() : -1;
     if (keeper == 0) {
-        runKeeper(start, supervisor, pipe[1]);
+        run(supervisor, pipe[1]);
         _exit(0);
     }
     if (keeper < 0)
@@ -134,6 +174,19 @@ Result<Keeper, StartFailure> startKeeper(const ProgramStart &start)
     if (keeper > 0)
         waitpid(keeper, nullptr, 0);
     return program == -NotFound ? NotFound : NotExecutable;
+}
+
+} // namespace
+
+Result<Keeper, StartFailure> startKeeper(const ProgramStart &start)
+{
+    return forkKeeper(start, [&](pid_t supervisor, int pipe) { runKeeper(start, supervisor, pipe); });
+}
+
+Result<Keeper, StartFailure> startCommandKeeper(const ProgramStart &start, const std::string &temporaryFile)
+{
+    return forkKeeper(start,
+                      [&](pid_t supervisor, int pipe) { runCommandKeeper(start, temporaryFile, supervisor, pipe); });
 }
 
 } // namespace nesoi

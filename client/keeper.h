@@ -23,4 +23,11 @@ struct Keeper {
 /// Starts a keeper, which starts the program. An error is the exit code for it, after a message.
 Result<Keeper, StartFailure> startKeeper(const ProgramStart &start);
 
+/// Starts a keeper for a command that works for `nesoi run` itself. The command has its own session and no input, and
+/// prints to the standard error output.
+///
+/// If the command or `nesoi run` ends, or on SIGTERM, this keeper kills all descendants and removes the temporary file.
+/// It writes the exit code after that.
+Result<Keeper, StartFailure> startCommandKeeper(const ProgramStart &start, const std::string &temporaryFile);
+
 } // namespace nesoi

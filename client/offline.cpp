@@ -77,6 +77,25 @@ void writeAttribute(const std::string &file, const char *attribute, const std::s
         std::ignore = attributeEntry(file, attribute).write(value);
 }
 
+/// Returns an empty path if something of another user is there, which may happen in a folder such as /tmp.
+std::filesystem::path goodFileBeside(const std::string &file)
+{
+    std::error_code error;
+    std::filesystem::path path = std::filesystem::absolute(file, error);
+    path.replace_filename('.' + path.filename().string() + ".nesoi-good");
+    using Status = struct stat;
+    Status status{};
+    if (lstat(path.c_str(), &status) == 0 && (!S_ISREG(status.st_mode) || status.st_uid != geteuid()))
+        path.clear();
+    return path;
+}
+
+CacheEntry goodFileInCache(const std::string &file)
+{
+    std::error_code error;
+    return {"good", {std::filesystem::weakly_canonical(std::filesystem::absolute(file, error), error).string()}};
+}
+
 ConfigFormat guessFormat(const std::string &file, std::string_view text)
 {
     const auto hasKeys = [&](ConfigFormat format) {
@@ -129,6 +148,12 @@ bool CacheEntry::write(std::string_view bytes) const
     return isPrivateFolder(folder) && writeRegularFile(m_path, bytes).ok();
 }
 
+void CacheEntry::remove() const
+{
+    if (isPrivateFolder(cacheFolder()))
+        unlink(m_path.c_str());
+}
+
 void recordFormat(const std::string &file, ConfigFormat format)
 {
     writeAttribute(file, formatAttribute, std::string(formatName(format)));
@@ -159,6 +184,31 @@ std::optional<Configuration> readLastFile(const std::string &file)
     if (!recorded && format != ConfigFormat::Json)
         configuration.warning = "The format of " + file + " is guessed: " + std::string(formatName(format)) + '.';
     return configuration;
+}
+
+bool keepGoodFile(const std::string &file, const Configuration &good)
+{
+    const std::string content = std::string(formatName(good.format)) + '\n' + good.bytes;
+    const std::filesystem::path beside = goodFileBeside(file);
+    return (!beside.empty() && writeRegularFile(beside, content).ok()) || goodFileInCache(file).write(content);
+}
+
+std::optional<Configuration> readGoodFile(const std::string &file)
+{
+    std::optional<std::string> content = readRegularFile(goodFileBeside(file));
+    if (!content)
+        content = goodFileInCache(file).read();
+    const std::size_t lineEnd = content ? content->find('\n') : std::string::npos;
+    if (lineEnd == std::string::npos)
+        return std::nullopt;
+    return Configuration{.bytes = content->substr(lineEnd + 1),
+                         .format = parseFormat(content->substr(0, lineEnd)).value_or(ConfigFormat::Text)};
+}
+
+void removeGoodFile(const std::string &file)
+{
+    unlink(goodFileBeside(file).c_str());
+    goodFileInCache(file).remove();
 }
 
 } // namespace nesoi

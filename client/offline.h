@@ -24,6 +24,7 @@ public:
     [[nodiscard]] std::optional<std::string> read() const;
     /// Returns false if there is no usable cache folder.
     [[nodiscard]] bool write(std::string_view bytes) const;
+    void remove() const;
 
     [[nodiscard]] const std::string &path() const { return m_path; }
 
@@ -43,5 +44,14 @@ std::string recordedPosition(const std::string &file);
 /// Returns the configuration in a regular file, unless it is missing or damaged. If its format was not recorded, the
 /// format is guessed, and the result has a warning.
 std::optional<Configuration> readLastFile(const std::string &file);
+
+/// Keeps the good version of a regular file before that gets a candidate: in a hidden file beside it, or else in the
+/// cache. While this copy exists, the file is not to be trusted. Returns false if it cannot be written.
+[[nodiscard]] bool keepGoodFile(const std::string &file, const Configuration &good);
+
+/// Returns the bytes and the format that keepGoodFile() has kept.
+std::optional<Configuration> readGoodFile(const std::string &file);
+
+void removeGoodFile(const std::string &file);
 
 } // namespace nesoi

@@ -106,6 +106,14 @@ void Registration::setVersions(Json versions)
     checkSoon();
 }
 
+void Registration::setRefusals(Json refusals)
+{
+    if (refusals == m_refusals)
+        return;
+    m_refusals = std::move(refusals);
+    checkSoon();
+}
+
 void Registration::checkSoon()
 {
     if (m_checkTimer.isActive())
@@ -144,7 +152,9 @@ void Registration::processCheck(const HttpResponse &response)
                    + (response.error.empty() ? "HTTP status " + std::to_string(response.status) : response.error)
                    + '.');
     // While the program starts, checks come more often, so that it is available soon.
-    const Clock::duration interval = isStarting ? std::min(m_interval, 500ms) : m_interval;
+    Clock::duration interval = isStarting ? std::min(m_interval, 500ms) : m_interval;
+    if (m_checkObserver)
+        interval = std::min(interval, m_checkObserver(isHealthy));
     m_checkTimer.start(std::max<Clock::duration>(m_checkedAt + interval - Clock::now(), 0s));
 }
 
@@ -349,9 +359,16 @@ std::string Registration::document() const
         own["labels"] = m_options.labels;
     if (!m_versions.empty())
         own["using"] = m_versions;
-    // `nesoi put` warns about hosts without this marker. An attribute of the user with its name stays.
-    if (m_options.usesApplications && m_options.attributes.find("nesoi_files") == nullptr)
-        own["nesoi_files"] = 1;
+    const auto addUnlessSetByUser = [&](const char *name, const Json &value) {
+        if (m_options.attributes.find(name) == nullptr)
+            own[name] = value;
+    };
+    if (m_options.usesApplications) {
+        addUnlessSetByUser("nesoi_files", 1); // `nesoi put` warns about hosts without this marker.
+        addUnlessSetByUser("nesoi_rollout", m_options.triesCandidates ? 1 : 0);
+    }
+    if (!m_refusals.empty())
+        addUnlessSetByUser("refused", m_refusals);
     if (m_observer)
         own.update(m_observer->attributes());
     ConfigValue document = m_options.attributes;

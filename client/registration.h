@@ -20,6 +20,7 @@ struct HostOptions {
     std::string name;
     std::vector<std::string> labels;
     bool usesApplications = false;
+    bool triesCandidates = false; ///< Whether the program can take part in a rollout
     ConfigValue attributes{ConfigValue::Type::Object}; ///< Those of the user
     Json endpoints = Json::object(); ///< URIs by name. This machine's address is added to those without a host.
     std::string check; ///< URL with http, https or tcp; empty: the program is always considered healthy
@@ -31,6 +32,9 @@ struct HeartbeatObserver {
     std::function<Json()> attributes; ///< Called for each heartbeat; returns an object
     std::function<void(const HttpResponse &, Clock::time_point sentAt)> responded;
 };
+
+/// Gets the result of each check, and returns an upper limit for the time until the next one.
+using CheckObserver = std::function<Clock::duration(bool isHealthy)>;
 
 /// Returns an endpoint with the address if it has no host, such as "http://:8080/" or ":9100".
 std::string withAddress(const std::string &endpoint, const std::string &address);
@@ -49,7 +53,11 @@ public:
     /// Sets the attribute `using`: the versions of the applications that the program uses.
     void setVersions(Json versions);
 
+    /// Sets the attribute `refused`: the versions that the program does not use, and why.
+    void setRefusals(Json refusals);
+
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
+    void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }
 
     /// Makes the next check and its heartbeat now, unless the checks are stopped.
     void checkSoon();
@@ -78,7 +86,9 @@ private:
     std::string m_path; ///< "/srv/SERVICE/HOST"
     std::chrono::milliseconds m_interval; ///< Between two checks
     Json m_versions;
+    Json m_refusals = Json::object();
     std::optional<HeartbeatObserver> m_observer;
+    CheckObserver m_checkObserver;
     HttpTransfer m_check;
     NodeRequest m_request; ///< The heartbeat or the deletion
     Timer m_checkTimer;

@@ -136,6 +136,11 @@ Problem writeProblem(const std::string &path, int error)
             + (error == ENOENT ? " Create its folder." : "")};
 }
 
+void imitatePermissions(const std::filesystem::path &from, int to)
+{
+    copyPermissions(from, to, Ownership::MayChange);
+}
+
 Result<std::string, Problem> writeRegularFile(const std::filesystem::path &path, std::string_view bytes)
 {
     FileStatus old{};

@@ -21,6 +21,9 @@ bool writeToDescriptor(int file, std::string_view bytes);
 /// Returns the problem for a value of errno.
 Problem writeProblem(const std::string &path, int error);
 
+/// Gives a new file the owner and the permissions of a regular file as far as possible, and never wider ones.
+void imitatePermissions(const std::filesystem::path &from, int to);
+
 /// Gives a regular file new content. It keeps its owner, permissions, extended attributes and hard links. Only this
 /// user can read a new file. path: absolute, and no symbolic link.
 ///

@@ -2,21 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "run.h"
-#include "applicationwatch.h"
+#include "applicationset.h"
 #include "changesignal.h"
-#include "environment.h"
 #include "jobcontrol.h"
 #include "masterelection.h"
 #include "output.h"
 #include "processtree.h"
+#include "trialcheck.h"
 
 #include <sys/signalfd.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <csignal>
 #include <functional>
-#include <list>
 #include <random>
 #include <tuple>
 #include <utility>
@@ -67,22 +65,23 @@ private:
     void processChange();
     void applyChange();
     void restartProgram();
+    void processFailedTrial();
     void publishVersions();
+    void publishRefusals();
     void signalRole();
     void startProgram();
     void stopProgram();
     void exitWith(int code);
     void removeHost(std::function<void()> done);
     [[nodiscard]] bool writeFiles(bool isStart);
-    [[nodiscard]] std::vector<std::string> variables() const;
-    [[nodiscard]] Json versions() const;
 
     Nodes m_nodes;
     RunOptions m_options;
     EventLoop m_loop;
-    std::list<ApplicationWatch> m_applications;
+    ApplicationSet m_applications;
     std::optional<Registration> m_registration;
     std::optional<MasterElection> m_election;
+    std::optional<TrialCheck> m_trialCheck;
     ProcessTree m_tree;
     Timer m_splay;
     ChangeSignal m_changeSignal;
@@ -91,6 +90,7 @@ private:
     State m_state = State::Waiting;
     bool m_restarts = false; ///< Whether the program starts again when it has ended
     bool m_isTerminating = false; ///< SIGTERM has come.
+    bool m_isAskedToEnd = false; ///< The program has got a signal such as SIGINT since its last change.
     bool m_hasPendingChange = false; ///< A configuration was applied, and --on-change has not happened yet.
     int m_programExitCode = 0;
     std::optional<int> m_exitCode;
@@ -99,6 +99,7 @@ private:
 Supervisor::Supervisor(Nodes nodes, RunOptions options)
     : m_nodes(std::move(nodes))
     , m_options(std::move(options))
+    , m_applications(m_loop, m_nodes, m_options, [this] { processChange(); })
     , m_tree(
           m_loop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); })
     , m_splay(m_loop, [this] { applyChange(); })
@@ -106,11 +107,11 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
     , m_roleSignal(m_loop, m_tree, m_options.roleSignal, "role", [] {})
     , m_drain(m_loop, [this] { m_tree.terminate(); })
 {
-    for (const RunOptions::Application &application : m_options.applications)
-        m_applications.emplace_back(m_loop, m_nodes, application, m_options, [this] { processChange(); });
     if (!m_options.host)
         return;
     Registration &registration = m_registration.emplace(m_loop, m_nodes, *m_options.host);
+    m_trialCheck.emplace(m_loop, m_options.host->ttl, [this] { processFailedTrial(); });
+    registration.setCheckObserver([this](bool isHealthy) { return m_trialCheck->processCheck(isHealthy); });
     if (m_options.elects)
         m_election.emplace(m_loop, m_nodes, registration, *m_options.host, m_options.roleFile,
                            [this] { signalRole(); });
@@ -130,11 +131,11 @@ int Supervisor::exec()
         log(problem->text);
         return 1;
     }
-    for (ApplicationWatch &application : m_applications)
-        application.start();
+    m_applications.start();
     processChange();
     while (!m_exitCode)
         m_loop.processEvents();
+    m_applications.finish();
     return *m_exitCode;
 }
 
@@ -144,6 +145,7 @@ void Supervisor::handleSignal(const signalfd_siginfo &info)
     const auto sender = static_cast<pid_t>(info.ssi_pid);
     if (signal == SIGCHLD) {
         m_tree.collectEndedChildren();
+        m_applications.collectVerifications();
         return;
     }
     // SIGXFSZ comes from this process. A script with `trap 'kill 0' EXIT` returns the SIGTERM that it has received.
@@ -152,6 +154,7 @@ void Supervisor::handleSignal(const signalfd_siginfo &info)
     const bool isHangUp = signal == SIGHUP && (m_state == State::Waiting || info.ssi_code == SI_KERNEL);
     const bool asksToEnd = signal == SIGINT || signal == SIGQUIT || (isHangUp && !isSignalIgnored(SIGHUP));
     if (asksToEnd) {
+        m_isAskedToEnd = true;
         m_restarts = false;
         m_changeSignal.forgetLast();
         m_roleSignal.forgetLast();
@@ -209,6 +212,9 @@ void Supervisor::processEndOfProgram(int code)
     } else if (m_state == State::Running && m_roleSignal.mayHaveCaused(code)) {
         log("The signal for the role has ended the program, so it is restarted. Handle it, or omit --on-role.");
         m_restarts = true;
+    } else if (m_state == State::Running && !m_isAskedToEnd) {
+        m_restarts = m_applications.refuseTriedCandidates(
+            {"exit", "The program has ended with exit code " + std::to_string(code) + '.'});
     }
     m_programExitCode = code;
     m_state = State::Stopping;
@@ -226,12 +232,14 @@ void Supervisor::restartOrExit()
     });
 }
 
-/// A file can be written.
+/// A file can be written, or a version was refused.
 void Supervisor::processChange()
 {
-    const bool isComplete = std::ranges::all_of(m_applications, &ApplicationWatch::isAvailable);
-    if (m_state == State::Waiting && isComplete) {
+    publishRefusals();
+    if (m_state == State::Waiting && m_applications.isAvailable()) {
         startProgram();
+    } else if (m_state == State::Running && !m_applications.hasChanged()) {
+        applyChange(); // Only versions change, as at the promotion of a candidate.
     } else if (m_state == State::Running && !m_splay.isActive()) {
         std::uniform_real_distribution<double> delay(0, m_options.splay);
         std::random_device device;
@@ -244,6 +252,7 @@ void Supervisor::applyChange()
     if (m_state != State::Running || !writeFiles(false))
         return;
     const bool hasChanged = std::exchange(m_hasPendingChange, false);
+    m_isAskedToEnd &= !hasChanged;
     if (hasChanged && m_options.onChange == RunOptions::OnChange::Restart)
         restartProgram();
     else if (hasChanged && m_options.onChange == RunOptions::OnChange::Signal)
@@ -260,10 +269,27 @@ void Supervisor::restartProgram()
     stopProgram();
 }
 
+void Supervisor::processFailedTrial()
+{
+    m_trialCheck->setCandidate(nullptr);
+    if (m_state == State::Running && !m_isAskedToEnd
+        && m_applications.refuseTriedCandidates({"check", "The check fails since the change."}))
+        applyChange();
+}
+
+/// The program has got the current versions.
 void Supervisor::publishVersions()
 {
+    if (!m_registration)
+        return;
+    m_trialCheck->setCandidate(m_applications.triedCandidate());
+    m_registration->setVersions(m_applications.versions());
+}
+
+void Supervisor::publishRefusals()
+{
     if (m_registration)
-        m_registration->setVersions(versions());
+        m_registration->setRefusals(m_applications.refusals());
 }
 
 void Supervisor::signalRole()
@@ -282,22 +308,30 @@ void Supervisor::startProgram()
         exitWith(1);
         return;
     }
-    ProgramStart start{.command = m_options.command, .variables = variables(), .defaultSignals = {SIGTERM}};
+    ProgramStart start{
+        .command = m_options.command, .variables = m_applications.variables(), .defaultSignals = {SIGTERM}};
     if (m_options.onChange == RunOptions::OnChange::Signal)
         start.defaultSignals.push_back(m_options.signal);
     if (m_options.roleSignal != 0)
         start.defaultSignals.push_back(m_options.roleSignal);
     if (const std::optional<StartFailure> failure = m_tree.start(std::move(start))) {
-        exitWith(*failure);
+        if (m_applications.refuseTriedCandidates({"exit", "The program cannot be started."}))
+            startProgram();
+        else
+            exitWith(*failure);
         return;
     }
     m_state = State::Running;
     m_restarts = false;
+    m_isAskedToEnd = false;
     m_hasPendingChange = false;
     m_changeSignal.forgetLast();
     m_roleSignal.forgetLast();
-    if (m_registration)
-        m_registration->start(versions());
+    if (m_registration) {
+        m_trialCheck->programStarted();
+        m_trialCheck->setCandidate(m_applications.triedCandidate());
+        m_registration->start(m_applications.versions());
+    }
     if (m_election)
         m_election->start();
 }
@@ -330,38 +364,12 @@ void Supervisor::removeHost(std::function<void()> done)
 /// Returns false if a file cannot be written. It is then tried again later.
 bool Supervisor::writeFiles(bool isStart)
 {
-    bool isWritten = true;
-    for (ApplicationWatch &application : m_applications) {
-        const bool hasChanged = application.hasChanged();
-        if (const std::optional<Problem> problem = application.apply(isStart)) {
-            log(problem->text);
-            m_splay.start(10s);
-            isWritten = false;
-        } else {
-            m_hasPendingChange |= hasChanged;
-        }
-    }
-    return isWritten;
-}
-
-std::vector<std::string> Supervisor::variables() const
-{
-    if (!m_options.environmentPrefix)
-        return {};
-    Environment environment(*m_options.environmentPrefix);
-    for (const ApplicationWatch &application : m_applications)
-        environment.add(application.path(), application.current());
-    return environment.variablesFor(m_options.command);
-}
-
-Json Supervisor::versions() const
-{
-    Json versions = Json::object();
-    for (const ApplicationWatch &application : m_applications) {
-        if (!application.current().version.empty())
-            versions[application.path()] = application.current().version;
-    }
-    return versions;
+    const ApplicationSet::Applied applied = m_applications.apply(isStart);
+    m_hasPendingChange |= applied.hasChanged;
+    if (!applied.isWritten)
+        m_splay.start(10s);
+    publishRefusals();
+    return applied.isWritten;
 }
 
 } // namespace

@@ -18,6 +18,7 @@ struct RunOptions {
     struct Application {
         std::string name;
         std::string file; ///< Empty if there is none
+        std::vector<std::string> verifyCommand{}; ///< Empty if there is none
     };
     enum class OnChange { Nothing, Signal, Restart };
 
@@ -27,12 +28,19 @@ struct RunOptions {
     OnChange onChange = OnChange::Nothing;
     int signal = 0; ///< For OnChange::Signal
     double splay = 0; ///< In seconds
+    double verifyTimeout = 30; ///< In seconds
     double drain = 0; ///< In seconds
     std::optional<HostOptions> host; ///< Set if the program is registered as a host
     bool elects = false; ///< Whether the host takes part in the election of a master
     std::string roleFile; ///< Empty if there is none
     int roleSignal = 0; ///< 0 if there is none
     std::vector<std::string> command;
+
+    /// Returns whether a change of this application can reach the program while `nesoi run` runs.
+    [[nodiscard]] bool deliversChanges(const Application &application) const
+    {
+        return !application.file.empty() || (environmentPrefix && onChange == OnChange::Restart);
+    }
 };
 
 /// Runs a program with its configuration and registers it as a host. Returns its exit code.

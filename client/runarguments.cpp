@@ -3,6 +3,7 @@
 
 #include "runarguments.h"
 #include "proxy.h"
+#include "verifycommand.h"
 
 #include <CLI/CLI.hpp>
 
@@ -100,6 +101,58 @@ std::optional<Problem> readApplications(const std::vector<std::string> &texts, R
     return std::nullopt;
 }
 
+/// Returns the command of --verify for each application that it names. One without a name has the empty key.
+Result<std::map<std::string, std::vector<std::string>>, Problem> parseVerifyCommands(const RunArguments &arguments)
+{
+    std::map<std::string, std::vector<std::string>> commands;
+    for (const std::string &text : arguments.verifyCommands) {
+        const std::size_t sign = text.find('=');
+        const std::string name = sign != std::string::npos && isName(text.substr(0, sign)) ? text.substr(0, sign) : "";
+        if (!name.empty() && std::ranges::count(arguments.run.applications, name, &RunOptions::Application::name) == 0)
+            return Problem{"--verify names \"" + name + "\", but no --app does. To set a variable, use env."};
+        Result<std::vector<std::string>, Problem> words = parseVerifyCommand(text.substr(name.empty() ? 0 : sign + 1));
+        if (!words)
+            return words.error();
+        if (!commands.emplace(name, *std::move(words)).second)
+            return Problem{"An application can have only one --verify. Name each: --verify 'shop=COMMAND'."};
+    }
+    return commands;
+}
+
+std::optional<Problem> readVerifyCommands(RunArguments &arguments)
+{
+    const auto commands = parseVerifyCommands(arguments);
+    if (!commands)
+        return commands.error();
+    if (!commands->empty() && arguments.run.applications.empty())
+        return Problem{"--verify needs an application: add --app NAME=FILE."};
+    for (RunOptions::Application &application : arguments.run.applications) {
+        const auto command = commands->find(commands->contains(application.name) ? application.name : "");
+        if (command == commands->end())
+            continue;
+        const bool needsFile
+            = !arguments.run.environmentPrefix || std::ranges::any_of(command->second, isPathPlaceholder);
+        if (needsFile && application.file.empty())
+            return Problem{"--verify needs a file: use --app " + application.name
+                           + "=FILE, or name another application: --verify 'NAME=COMMAND'."};
+        application.verifyCommand = command->second;
+    }
+    return std::nullopt;
+}
+
+void addVerifyOptions(CLI::App *run, RunArguments &arguments)
+{
+    CLI::Option *verify
+        = addList(run, "--verify", arguments.verifyCommands, "[NAME=]COMMAND",
+                  "Uses a new file only if this command accepts it, such\nas 'nginx -t -c'. Its path is "
+                  "appended, or replaces {}");
+    run->add_option("--verify-timeout", arguments.run.verifyTimeout,
+                    "Refuses the new file if the command of --verify has\nnot ended after this time. Default: 30")
+        ->option_text("SECONDS")
+        ->check(CLI::Range(0.1, 86400.0))
+        ->needs(verify);
+}
+
 std::string machineName()
 {
     std::array<char, 256> name{};
@@ -170,12 +223,13 @@ void addRunOptions(CLI::App *run, RunArguments &arguments)
            "--on-change", arguments.onChange,
            "What happens to the program after a change: HUP,\nUSR1 or USR2 sends a signal, restart restarts it")
         ->option_text("ACTION");
+    addVerifyOptions(run, arguments);
     run->add_option("--splay", arguments.run.splay,
                     "Waits a random time of up to this before a change,\nso that not all instances restart at once")
         ->option_text("SECONDS")
         ->check(CLI::Range(0.0, 86400.0));
     addList(run, "--label", arguments.labels, "LABEL",
-            "Gets the configuration for instances with this\nlabel; see \"Gradual rollout\" in the documentation");
+            "Gets the configuration for instances with this\nlabel; see \"Labels and patches\" in the documentation");
 
     CLI::Option *service
         = run->add_option(
@@ -229,6 +283,8 @@ std::optional<Problem> readRunOptions(RunArguments &arguments, const std::vector
     if (!problem)
         problem = readApplications(arguments.applications, arguments.run);
     if (!problem)
+        problem = readVerifyCommands(arguments);
+    if (!problem)
         problem = readService(arguments);
     if (!problem)
         problem = readEndpoints(arguments.endpoints, arguments.registration.endpoints);
@@ -240,6 +296,9 @@ std::optional<Problem> readRunOptions(RunArguments &arguments, const std::vector
         return problem;
     arguments.registration.labels = arguments.labels;
     arguments.registration.usesApplications = !arguments.applications.empty();
+    arguments.registration.triesCandidates
+        = std::ranges::any_of(arguments.run.applications,
+                              [&](const auto &application) { return arguments.run.deliversChanges(application); });
     if (!arguments.service.empty())
         arguments.run.host = arguments.registration;
     arguments.run.command = command;

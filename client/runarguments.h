@@ -22,6 +22,7 @@ namespace nesoi
 struct RunArguments {
     std::vector<std::string> applications; ///< "NAME" or "NAME=FILE"
     std::vector<std::string> labels;
+    std::vector<std::string> verifyCommands; ///< "COMMAND" or "NAME=COMMAND"
     std::string onChange;
     std::string onRole;
     std::string service; ///< "SERVICE" or "SERVICE/HOST"
