@@ -10,7 +10,9 @@
 #include "schema/schemaindex.h"
 
 #include <algorithm>
+#include <set>
 #include <span>
+#include <utility>
 
 namespace nesoi::draft7
 {
@@ -103,15 +105,19 @@ private:
 
     bool checkForm(const Place &place)
     {
-        if (!m_metaSchema)
-            return true;
+        if (!m_metaSchema || m_malformed.contains(place.value))
+            return !m_metaSchema;
         const SchemaReport report = evaluate(*m_metaSchema, *place.value, m_budget);
+        if (report.isValid())
+            return true;
+        m_malformed.insert(place.value);
+        const std::string prefix = place.pointer();
         for (const SchemaFinding &finding : report.violations)
-            addError({place.pointer() + finding.pointer, finding.keyword, finding.reason});
+            addError({prefix + finding.pointer, finding.keyword, finding.reason});
         m_errors.hasMore = m_errors.hasMore || report.hasMore;
         if (report.unfinished)
-            refuseSize(place.pointer() + report.unfinished->pointer, report.unfinished->reason);
-        return report.isValid();
+            refuseSize(prefix + report.unfinished->pointer, report.unfinished->reason);
+        return false;
     }
 
     /// Returns the subschema for a place. Its keywords are read later, so that nothing here is recursive.
@@ -214,7 +220,7 @@ private:
         std::string list;
         for (const ConfigValue &choice : isEnum ? std::span(value.children) : std::span(&value, 1)) {
             if (!m_budget.spend(40) || !appendEqualityKey(rule.keys.emplace_back(), choice, m_budget))
-                return refuseSize(place.pointer(), "has too many values, or a number whose exponent is too long");
+                return fail(place, value.key, "has too many values, or a number whose exponent is too long");
             rule.types |= 1U << static_cast<unsigned>(choice.type);
             if (list.size() < 1000)
                 list += (list.empty() ? "" : ", ") + printCompact(choice);
@@ -425,6 +431,7 @@ private:
     SchemaBudget m_budget;
     std::shared_ptr<CompiledSchema> m_compiled = std::make_shared<CompiledSchema>();
     std::map<const ConfigValue *, Subschema *> m_bySource;
+    std::set<const ConfigValue *> m_malformed; ///< Their errors are already listed.
     std::deque<Entry> m_pending; ///< Subschemas whose keywords are not read yet.
     std::vector<Entry> m_references; ///< With the place of `$ref`.
     std::size_t m_patternBytes = 0;

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <bit>
 #include <set>
+#include <utility>
 
 namespace nesoi::draft7
 {
@@ -58,6 +59,8 @@ bool satisfies(const Decimal &number, const NumberRule &rule)
 }
 
 /// Runs one check. Its functions return whether to go on: false after a limit, or if no more violations are wanted.
+///
+/// Some are not inlined, so that their variables stay out of the frames of the recursion.
 class Evaluator
 {
 public:
@@ -105,7 +108,7 @@ private:
         return isValid;
     }
 
-    bool checkType(const Subschema &schema, const Place &place)
+    [[gnu::noinline]] bool checkType(const Subschema &schema, const Place &place)
     {
         const Type type = place.value->type;
         if ((schema.types & typeBit(type)) != 0)
@@ -122,7 +125,7 @@ private:
         });
     }
 
-    bool checkChoices(const Subschema &schema, const Place &place)
+    [[gnu::noinline]] bool checkChoices(const Subschema &schema, const Place &place)
     {
         for (const ChoiceRule &rule : schema.choices) {
             std::string key; // No value has the empty key.
@@ -137,7 +140,7 @@ private:
         return true;
     }
 
-    bool checkContent(const Subschema &schema, const Place &place)
+    [[gnu::noinline]] bool checkContent(const Subschema &schema, const Place &place)
     {
         const std::size_t size = place.value->children.size();
         switch (place.value->type) {
@@ -158,7 +161,7 @@ private:
         }
     }
 
-    bool checkNumber(const Subschema &schema, const Place &place)
+    [[gnu::noinline]] bool checkNumber(const Subschema &schema, const Place &place)
     {
         const auto number = parseNumber(place);
         return number && std::ranges::all_of(schema.numberRules, [&](const NumberRule &rule) {
@@ -178,7 +181,7 @@ private:
             && (size <= range.max || violateLimit(maxKeyword, "must have at most ", range.max));
     }
 
-    bool checkLength(const SizeRange &range, const Place &place)
+    [[gnu::noinline]] bool checkLength(const SizeRange &range, const Place &place)
     {
         const std::string &text = place.value->text;
         if (text.size() / 4 >= range.min && text.size() <= range.max)
@@ -217,7 +220,7 @@ private:
         return violate(place, "contains", [] { return "must have an item that matches the schema of \"contains\""; });
     }
 
-    bool checkUniqueItems(const Place &place)
+    [[gnu::noinline]] bool checkUniqueItems(const Place &place)
     {
         std::map<std::string, std::size_t> firstIndexes;
         const auto &items = place.value->children;
@@ -268,7 +271,7 @@ private:
         return isCovered || !object.otherMembers || apply(*object.otherMembers, member);
     }
 
-    bool checkName(const Subschema &schema, const Place &member)
+    [[gnu::noinline]] bool checkName(const Subschema &schema, const Place &member)
     {
         if (!spend(4 + member.value->key.size() / 8, member))
             return false;
@@ -278,7 +281,7 @@ private:
             || violate(member, "propertyNames", [&] { return "has a name that " + m_explanation.reason; });
     }
 
-    bool reportMissingMembers(const Subschema &schema, const Place &place)
+    [[gnu::noinline]] bool reportMissingMembers(const Subschema &schema, const Place &place)
     {
         if (m_mode == Mode::Test)
             return false;
@@ -381,7 +384,7 @@ private:
                 break;
             reason += (index == 0 ? ": (" : "; (") + std::to_string(index + 1) + ") ";
             if (m_explanation.pointer.size() > prefix)
-                reason += abbreviate(std::string_view(m_explanation.pointer).substr(prefix + 1)) + ' ';
+                reason += abbreviate(std::string_view(m_explanation.pointer).substr(prefix)) + ' ';
             reason += m_explanation.reason;
         }
         return alternatives.size() > maxExplainedAlternatives ? reason + "; …" : reason;
@@ -392,9 +395,11 @@ private:
         const auto isMatch = m_matcher.search(rule.pattern, text, m_budget);
         if (isMatch)
             return *isMatch;
-        return giveUp(place, keyword,
-                      m_budget.steps == 0 ? "the pattern takes too many steps; avoid nested repetitions such as (a+)+"
-                                          : "the pattern needs too much memory; repeat a class instead of a group");
+        return giveUp(
+            place, keyword,
+            m_budget.steps == 0
+                ? "the pattern takes too many steps; begin it with ^, and avoid nested repetitions such as (a+)+"
+                : "the pattern needs too much memory; repeat a class instead of a group");
     }
 
     std::optional<Decimal> parseNumber(const Place &place)
@@ -425,7 +430,7 @@ private:
             && (m_budget.spend(steps) || giveUp(place, {}, "the check takes too many steps; simplify the schema"));
     }
 
-    bool giveUp(const Place &place, std::string_view keyword, const char *cause)
+    [[gnu::noinline]] bool giveUp(const Place &place, std::string_view keyword, const char *cause)
     {
         if (!m_report.unfinished)
             m_report.unfinished
@@ -433,7 +438,7 @@ private:
         return false;
     }
 
-    /// Builds the reason only if it is wanted. It is not inlined, so that its strings stay out of recursive frames.
+    /// Builds the reason only if it is wanted.
     template <typename MakeReason>
     [[gnu::noinline]] bool violate(const Place &place, std::string_view keyword, MakeReason makeReason)
     {

@@ -33,7 +33,8 @@ constexpr std::string_view keywordForms = R"({
         }
     },
     "patternProperties": {
-        "^(\\$(id|schema|ref|comment)|title|description|pattern|format|content(MediaType|Encoding))$": {"type": "string"},
+        "^(\\$(id|schema|ref|comment)|title|description|pattern|format|content(MediaType|Encoding))$":
+            {"type": "string"},
         "^(readOnly|writeOnly|uniqueItems)$": {"type": "boolean"},
         "^(enum|examples)$": {"type": "array"},
         "^(m|exclusiveM)(in|ax)imum$": {"type": "number"},
@@ -68,6 +69,26 @@ Result<JsonSchema, SchemaReport> JsonSchema::compile(const ConfigValue &schema)
 SchemaReport JsonSchema::check(const ConfigValue &value, SchemaBudget &budget) const
 {
     return draft7::evaluate(m_compiled->subschemas.front(), value, budget);
+}
+
+std::size_t JsonSchema::memory() const
+{
+    constexpr std::size_t overhead = 400; // A rule with its reason, or an entry of a map.
+    std::size_t bytes = 0;
+    for (const auto &[source, rule] : m_compiled->patterns)
+        bytes += overhead + source.size() + rule.pattern.compiledBytes();
+    for (const draft7::Subschema &schema : m_compiled->subschemas) {
+        bytes += sizeof(schema) + overhead * schema.choices.size();
+        for (const draft7::NumberRule &rule : schema.numberRules)
+            bytes += overhead + rule.operand.digits.capacity();
+        for (const auto &[name, rule] : schema.members)
+            bytes += overhead / 2 + name.size();
+        for (const draft7::ChoiceRule &rule : schema.choices) {
+            for (const std::string &key : rule.keys)
+                bytes += 2 * sizeof(std::string) + key.capacity();
+        }
+    }
+    return bytes;
 }
 
 } // namespace nesoi

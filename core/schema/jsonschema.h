@@ -65,8 +65,11 @@ public:
     /// never `unfinished`. The result does not refer to the argument.
     [[nodiscard]] static Result<JsonSchema, SchemaReport> compile(const ConfigValue &schema);
 
-    /// Checks a value, and subtracts the work from the budget.
+    /// Checks a value, and subtracts the work from the budget. The deepest recursion needs less than 2 MiB of stack.
     [[nodiscard]] SchemaReport check(const ConfigValue &value, SchemaBudget &budget) const;
+
+    /// Returns a rough estimate of the bytes that the compiled schema occupies.
+    [[nodiscard]] std::size_t memory() const;
 
 private:
     explicit JsonSchema(std::shared_ptr<const draft7::CompiledSchema> compiled);

@@ -22,8 +22,7 @@ constexpr std::uint32_t maxMatchKibibytes = 32 * 1024;
 
 struct MatchMeter {
     SchemaBudget *budget = nullptr;
-    std::size_t weight = 1;
-    std::size_t maxRepeat = 0;
+    PatternCosts costs;
     std::size_t position = 0;
 };
 
@@ -34,9 +33,10 @@ int payForItem(pcre2_callout_block *block, void *data)
     MatchMeter &meter = *static_cast<MatchMeter *>(data);
     const std::size_t position = block->current_position;
     const std::size_t behind = std::max(position, meter.position) - std::min(position, meter.position);
-    const std::size_t ahead = std::min(meter.maxRepeat, block->subject_length - position);
+    const std::size_t ahead = std::min(meter.costs.maxRepeat, block->subject_length - position);
     meter.position = position;
-    return meter.budget->spend(meter.weight * (2 + (behind + ahead) / 2)) ? 0 : PCRE2_ERROR_CALLOUT;
+    const std::size_t steps = meter.costs.perItem + meter.costs.classWeight * (2 + (behind + ahead) / 2);
+    return meter.budget->spend(steps) ? 0 : PCRE2_ERROR_CALLOUT;
 }
 
 PCRE2_SPTR codeUnits(std::string_view text)
@@ -72,8 +72,9 @@ Result<Pattern, std::string> Pattern::compile(std::string_view source)
     }
     std::uint32_t lookbehind = 0;
     pcre2_pattern_info(pattern.m_code.get(), PCRE2_INFO_MAXLOOKBEHIND, &lookbehind);
-    pattern.m_weight = 1 + translated->maxClassItems / 4 + translated->alternatives * (1 + lookbehind) / 16;
-    pattern.m_maxRepeat = translated->maxRepeat;
+    pattern.m_costs = {.perItem = translated->alternatives * (1 + lookbehind) / 6,
+                       .classWeight = 1 + translated->maxClassItems / 3,
+                       .maxRepeat = translated->maxRepeat};
     return pattern;
 }
 
@@ -88,12 +89,17 @@ std::optional<bool> PatternMatcher::search(const Pattern &pattern, std::string_v
 {
     if (!budget.spend(8 + text.size() / 4)) // PCRE2 validates the text, and looks for a place to start.
         return std::nullopt;
+    // One item can read the whole text before it pays.
+    if (pattern.m_costs.classWeight * text.size() / 2 > budget.steps) {
+        budget.steps = 0;
+        return std::nullopt;
+    }
     if (!m_context) {
         m_context.reset(pcre2_match_context_create(nullptr), pcre2_match_context_free);
         m_data.reset(pcre2_match_data_create(1, nullptr), pcre2_match_data_free);
         pcre2_set_heap_limit(m_context.get(), maxMatchKibibytes);
     }
-    MatchMeter meter{&budget, pattern.m_weight, pattern.m_maxRepeat};
+    MatchMeter meter{&budget, pattern.m_costs};
     pcre2_set_callout(m_context.get(), payForItem, &meter);
     const int result
         = pcre2_match(pattern.m_code.get(), codeUnits(text), text.size(), 0, 0, m_data.get(), m_context.get());

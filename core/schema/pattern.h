@@ -20,6 +20,13 @@ struct pcre2_real_match_data_8;
 namespace nesoi::draft7
 {
 
+/// The factors for the steps that one item of a pattern costs.
+struct PatternCosts {
+    std::size_t perItem = 0; ///< For skipping alternatives and looking behind.
+    std::size_t classWeight = 1; ///< For reading a character. PCRE2 searches a class beyond ASCII linearly.
+    std::size_t maxRepeat = 0; ///< Most characters that one item can read before it fails.
+};
+
 /// A regular expression of ECMA-262, compiled by PCRE2. It never changes, so threads can share it.
 class Pattern
 {
@@ -33,8 +40,7 @@ private:
     friend class PatternMatcher;
 
     std::shared_ptr<pcre2_real_code_8> m_code;
-    std::size_t m_weight = 1; ///< Factor for all work, for long classes and many alternatives.
-    std::size_t m_maxRepeat = 0; ///< Most characters that one item can read before it fails.
+    PatternCosts m_costs;
 };
 
 /// Runs patterns with limited memory, and counts their work. It keeps its buffers, and belongs to one thread.

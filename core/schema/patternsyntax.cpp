@@ -124,7 +124,8 @@ private:
         while (!m_rest.empty() && m_rest.front() != ']' && m_error.empty()) {
             const char next = m_rest.front();
             const bool touchesSet = std::exchange(followsSet, startsWithSet(m_rest)) || startsWithSet(m_rest.substr(1));
-            items += next == '\\' || static_cast<unsigned char>(next) >= 0xC0 ? 1 : 0;
+            if (next == '\\' || static_cast<unsigned char>(next) >= 0xC0)
+                items += m_rest.starts_with("\\s") || m_rest.starts_with("\\S") ? 5 : 1;
             if (m_rest.starts_with("[:") && startsWithOneOf(m_rest.substr(2), wordCharacters)
                 && skipAll(m_rest.substr(2), wordCharacters).starts_with(":]"))
                 m_error = "ECMA-262 has no classes such as [:alpha:]; write ranges such as A-Za-z";
