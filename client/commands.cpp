@@ -233,13 +233,21 @@ int Commands::printCollection(const std::string &path)
 
 int Commands::printHosts(const std::string &path)
 {
-    std::vector<std::vector<std::string>> rows{{"HOST", "STATE", "ENDPOINTS", "LABELS", "USING"}};
+    std::vector<std::vector<std::string>> rows{{"HOST", "STATE", "ENDPOINTS", "LABELS", "USING", "REFUSED"}};
     const auto addRow = [&](const ConfigValue &host) {
         std::string versions;
         for (const auto &[application, version] : usedApplications(host))
             versions += (versions.empty() ? "" : ", ") + application + " of " + shortTime(version);
-        rows.push_back(
-            {host.key, {}, joined(memberOf(host, "endpoints")), joinedArray(memberOf(host, "labels")), versions});
+        std::string refusals;
+        for (const auto &[application, refusal] : refusedApplications(host))
+            refusals += (refusals.empty() ? "" : " ") + application + " of " + shortTime(refusal.version) + ": "
+                + refusal.detail;
+        rows.push_back({host.key,
+                        {},
+                        joined(memberOf(host, "endpoints")),
+                        joinedArray(memberOf(host, "labels")),
+                        versions,
+                        refusals});
     };
     if (const std::optional<int> exitCode = forEachMember(path, addRow))
         return *exitCode;
@@ -249,7 +257,7 @@ int Commands::printHosts(const std::string &path)
         return *exitCode;
     for (auto row = rows.begin() + 1; row != rows.end(); ++row)
         (*row)[1] = alive.contains(row->front()) ? "alive" : "expired";
-    for (const std::size_t column : {4U, 3U}) { // Most services do not have them.
+    for (const std::size_t column : {5U, 4U, 3U}) { // Most services do not have them.
         if (std::all_of(rows.begin() + 1, rows.end(), [&](const auto &row) { return row[column].empty(); })) {
             for (std::vector<std::string> &row : rows)
                 row.erase(row.begin() + static_cast<std::ptrdiff_t>(column));

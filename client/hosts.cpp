@@ -40,16 +40,34 @@ std::set<std::string> findServices(EventLoop &loop, Nodes &nodes, const std::str
     }
 }
 
+bool isVersionOfApplication(const std::string &path, const std::string &version)
+{
+    return matchesPath(path, {"/app/*"}) && fnmatch("[0-9]*-*-* *:*:*", version.c_str(), 0) == 0;
+}
+
 } // namespace
 
 std::map<std::string, std::string> usedApplications(const ConfigValue &host)
 {
     std::map<std::string, std::string> versions;
     for (const ConfigValue &used : memberOf(host, "using").children) {
-        if (matchesPath(used.key, {"/app/*"}) && fnmatch("[0-9]*-*-* *:*:*", used.text.c_str(), 0) == 0)
+        if (isVersionOfApplication(used.key, used.text))
             versions[used.key] = used.text;
     }
     return versions;
+}
+
+std::map<std::string, RefusedVersion> refusedApplications(const ConfigValue &host)
+{
+    constexpr std::size_t maxDetail = 200;
+    std::map<std::string, RefusedVersion> refusals;
+    for (const ConfigValue &refused : memberOf(host, "refused").children) {
+        const std::string &version = memberOf(refused, "version").text;
+        if (isVersionOfApplication(refused.key, version))
+            refusals[refused.key]
+                = {memberOf(refused, "cause").text, memberOf(refused, "detail").text.substr(0, maxDetail), version};
+    }
+    return refusals;
 }
 
 void warnOfOldHosts(EventLoop &loop, Nodes &nodes, const std::string &application)

@@ -5,6 +5,7 @@
 
 #include "config/value.h"
 #include "nodes.h"
+#include "offer.h"
 
 #include <map>
 #include <string>
@@ -15,6 +16,10 @@ namespace nesoi
 /// Returns the paths and the `updated_at` of the applications that `nesoi run` has noted in a host. A member `using` of
 /// another form is the user's.
 std::map<std::string, std::string> usedApplications(const ConfigValue &host);
+
+/// Returns the versions that `nesoi run` has refused, with the reasons. A member `refused` of another form is the
+/// user's.
+std::map<std::string, RefusedVersion> refusedApplications(const ConfigValue &host);
 
 /// Logs a warning if live hosts use this application with a `nesoi run` that cannot deliver files. Sees only the hosts
 /// that the token may read.
