@@ -180,7 +180,7 @@ Result<JsonSchema, Problem> SchemaChecker::compile(QByteArrayView text, Effort e
     auto schema = compileSchemaText(text);
     lock.lock();
     if (schema)
-        m_cache.insert(text.toByteArray(), new JsonSchema(*schema), 32 * text.size());
+        m_cache.insert(text.toByteArray(), new JsonSchema(*schema), text.size() + qsizetype(schema->memory()));
     return schema;
 }
 
