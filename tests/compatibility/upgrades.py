@@ -102,6 +102,25 @@ class Upgrades(ReleaseTest):
             self.restart(release, empty_old)
             moment.check(empty_old)
 
+    @for_each_release(lambda release: release.can_join_present_nodes)
+    def test_no_schema_is_stored_beside_an_old_member(self, release: Build):
+        with self.cluster(self.present, 1) as cluster:
+            [new] = cluster.nodes
+            new.put("/app/shop/schema", {"type": "object"})
+            export, backup = new.get("/export"), cluster.folder / "backup.db"
+            self.assertEqual(new.stop(), 0)
+            new.copy_data_file(backup)
+            self.restart(self.present, new)
+            new.delete("/app/shop/schema")
+
+            old = cluster.add()
+            self.restart(release, old)
+            cluster.await_meeting()
+            for request in (("PUT", "/app/shop/schema", b"true"), ("POST", "/import", export),
+                            ("POST", "/restore", backup.read_bytes())):
+                self.assertIn(b"problem:old-member", new.ask(*request).body)
+            self.assertIn(b"problem:bad-export", old.ask("POST", "/import", export).body)
+
     @for_each_release(lambda release: not release.can_join_present_nodes)
     def test_a_node_says_that_it_meets_an_old_wire_format(self, release: Build):
         with self.cluster(release, 2) as cluster:

@@ -180,6 +180,8 @@ std::map<QByteArray, Expectation> expectations()
         {"/app", resource("/app", 405, 405, 405)},
         {"/app/{name}", resource("/app/there", 200, 405, 204, 200)},
         {"/app/{name}/config", resource("/app/there/config", 200, 405, 405)},
+        {"/app/{name}/schema", resource("/app/there/schema", 200, 405, 204)},
+        {"/app/{name}/check", fixed("/app/there/check", readers(405), readers(405), readers(200))},
         {"/srv", resource("/srv", 405, 405, 405)},
         {"/srv/{name}", resource("/srv/there", 405, 405, 405)},
         {"/srv/{name}/{host}", resource("/srv/there/host", 200, 405, 204, 200)},
@@ -295,6 +297,7 @@ void TestAccess::prepare() const
 {
     RestClient client = m_node->client();
     client.put("/app/there", applicationBody("there"), bearer(admin));
+    client.put("/app/there/schema", "true", bearer(admin));
     client.put("/srv/there/host", hostBody("host"), bearer(admin));
     client.put("/app/there/web-hooks/hook", hookBody("hook", "http://127.0.0.1:1/"), bearer(admin));
     client.put("/tokens/there", tokenBody("there", "{}"), bearer(admin));

@@ -232,6 +232,28 @@ private Q_SLOTS:
         QCOMPARE(client.get("/app/a").field("ETag"), tag);
     }
 
+    void aSchemaOfALaterReleaseLetsNoWritePassAndNotifiesNoWebHook()
+    {
+        HookReceiver receiver;
+        QVERIFY(receiver.start());
+        NodeProcess node;
+        QVERIFY(node.start());
+        RestClient client(node.port());
+        QCOMPARE(client.put("/app/a/web-hooks/h", hookBody("h", receiver.url("/ok?a"))).status, 201);
+        QCOMPARE(client.put("/app/z/web-hooks/h", hookBody("h", receiver.url("/ok?z"))).status, 201);
+        QCOMPARE(client.get("/web-hooks").status, 200);
+        FuturePeer peer;
+        QVERIFY(peer.send(node, {record("/app/a/schema", R"("prefixItems": [true],)")}));
+        QTRY_COMPARE(client.get("/app/a/schema").status, 200);
+
+        const RawResponse refusal = client.put("/app/a", applicationBody("a"));
+        QCOMPARE(problemType(refusal), "unusable-schema");
+        QVERIFY2(refusal.body.contains("prefixItems"), refusal.body);
+        QCOMPARE(client.put("/app/z", applicationBody("z")).status, 201);
+        QVERIFY(receiver.waitFor(1));
+        QCOMPARE(receiver.received().front().target, "/ok?z");
+    }
+
     void aHostWhoseFieldsCameBackStillExpires()
     {
         NodeProcess node;
