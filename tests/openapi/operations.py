@@ -198,6 +198,24 @@ class OpenNode(ApiTest):
         file = {"nesoi_export": 1, "resources": {"/app/shop": document | {"config": 3}}}
         self.assertIn("Nesoi-Warning", self.send(200, "POST", "/import?copies=1", file, REASON).fields)
 
+    def test_schemas(self) -> None:
+        self.write_and_read("/app/shop/schema", True, {"required": ["currency"]})
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        self.send(422, "PUT", "/app/shop", APPLICATION | {"for": {"web1": {"currency": None}}})
+        self.send(422, "PUT", "/app/shop/config", {})
+        self.send(422, "PATCH", "/app/shop", {"config": {"currency": None}})
+        self.send(422, "PUT", "/app/shop/schema", False)
+        self.send(400, "PUT", "/app/shop/schema", {"type": 1})
+        self.send(200, "POST", "/app/shop/check?restore=true", APPLICATION, {"If-None-Match": OTHER_TAG})
+        self.send(200, "POST", "/app/shop/check", APPLICATION, {"If-Match": "*"})
+        self.send(200, "POST", "/app/shop/check?format=yaml", b"currency: SEK")
+        self.send(200, "POST", "/app/shop/check?part=schema", True)
+        self.send(412, "POST", "/app/shop/check", APPLICATION, {"If-Match": OTHER_TAG})
+        self.send(422, "POST", "/app/shop/check?format=json", {})
+        self.assertIn("/app/shop/schema", self.send(200, "GET", "/export").json()["resources"])
+        self.delete("/app/shop/schema")
+        self.assert_both_refuse("PUT", "/app/shop/schema", [], None)
+
     def test_services(self) -> None:
         self.write_and_read("/srv/shop/web1", HOST | {"master": False}, HOST)
         self.send(201, "PUT", "/srv/shop/web2", {"name": "web2", "endpoints": {}})
