@@ -20,7 +20,7 @@ namespace
 
 using Type = ConfigValue::Type;
 
-constexpr std::size_t maxAppliedSchemas = 4000; ///< Within each other. This limits the stack.
+constexpr std::size_t maxAppliedSchemas = 3200; ///< Within each other. This limits the stack.
 constexpr std::size_t maxReportBytes = std::size_t{256} * 1024;
 constexpr std::size_t maxExplainedAlternatives = 5;
 
