@@ -44,6 +44,7 @@ foreach(scenario
     members_with_a_full_disk_confirm_no_copies
     dead_members_count_for_the_majority_and_those_that_left_do_not
     the_setting_copies_is_the_default_for_all_but_heartbeats
+    only_the_majority_promotes_and_a_late_abort_undoes_nothing
     a_key_is_rotated_under_load
     nodes_with_other_keys_exchange_nothing
     recorded_and_altered_messages_change_nothing
