@@ -168,6 +168,11 @@ std::map<QByteArray, Expectation> expectations()
     hookTest.methods["GET"] = readers(405);
     Expectation noVersion = resource("/app/there/history/none", 405, 405, 405);
     noVersion.methods["GET"] = readers(404);
+    const auto ofRollout = [](const char *path, int get) { // Neither it nor its application exists.
+        Expectation expectation = resource(path, 405, 404, 405);
+        expectation.methods["GET"] = readers(get);
+        return expectation;
+    };
     // The administrator's request is left out (0), because it would end the node.
     const Expectation leave = fixed("/cluster/leave", administrators(405), administrators(405), administrators(0));
     Expectation member = fixed("/cluster/members/x", administrators(405), administrators(405), administrators(405));
@@ -182,6 +187,9 @@ std::map<QByteArray, Expectation> expectations()
         {"/app/{name}/config", resource("/app/there/config", 200, 405, 405)},
         {"/app/{name}/schema", resource("/app/there/schema", 200, 405, 204)},
         {"/app/{name}/check", fixed("/app/there/check", readers(405), readers(405), readers(200))},
+        {"/app/{name}/rollout", ofRollout("/app/missing/rollout", 404)},
+        {"/app/{name}/rollout/promote", ofRollout("/app/missing/rollout/promote", 405)},
+        {"/app/{name}/rollout/abort", ofRollout("/app/missing/rollout/abort", 405)},
         {"/srv", resource("/srv", 405, 405, 405)},
         {"/srv/{name}", resource("/srv/there", 405, 405, 405)},
         {"/srv/{name}/{host}", resource("/srv/there/host", 200, 405, 204, 200)},

@@ -216,6 +216,32 @@ class OpenNode(ApiTest):
         self.delete("/app/shop/schema")
         self.assert_both_refuse("PUT", "/app/shop/schema", [], None)
 
+    def test_rollouts(self) -> None:
+        path, file = "/app/shop/rollout", b"currency: SEK\n"
+        self.send(404, "GET", path)
+        for action in ("", "/promote", "/abort"):
+            self.send(404, "POST", path + action, b"" if action else file)
+        tag = self.send(201, "PUT", "/app/shop", APPLICATION).fields["ETag"]
+        start = f"{path}?format=yaml&steps=1,50%25&label=canary&bake=600&timeout=600&copies=1"
+        self.send(409, "POST", start, file)
+        instance = {"using": {"/app/shop": "2026-11-24 21:13:33.123456"}, "labels": ["canary"]}
+        self.node.put("/srv/shop/old1", {"endpoints": {}} | instance)
+        self.node.put("/srv/shop/web1", {"endpoints": {}, "nesoi_rollout": 1} | instance)
+        self.send(412, "POST", start, file, {"If-Match": OTHER_TAG})
+        for action, status, other in ("abort", 200, "promote"), ("promote", 202, "abort"):
+            started = self.send(201, "POST", start, file, REASON | {"If-Match": tag, "If-None-Match": OTHER_TAG})
+            first = started.fields["ETag"].strip('"')
+            self.read_conditionally(f"{path}?seen={first}")
+            version = started.json()["version"].replace(" ", "%20")
+            self.send(status, "POST", f"{path}/{action}?version={version}&copies=1", fields=REASON)
+            eventually("it has ended", lambda: "ended_at" in self.send(200, "GET", path).json())
+            self.send(409, "POST", f"{path}/{other}")
+        self.assertEqual(len(self.send(200, "GET", f"{path}/history?before={first}&limit=1").json()), 1)
+        self.send(200, "GET", f"{path}/history/{first}")
+        self.send(404, "GET", f"{path}/history/" + OTHER_TAG.strip('"'))
+        self.send(201, "POST", f"{path}?timeout=1", b"currency: NOK\n")
+        eventually("it is taken back", lambda: "failure" in self.send(200, "GET", path).json())
+
     def test_services(self) -> None:
         self.write_and_read("/srv/shop/web1", HOST | {"master": False}, HOST)
         self.send(201, "PUT", "/srv/shop/web2", {"name": "web2", "endpoints": {}})
