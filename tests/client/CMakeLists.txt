@@ -15,9 +15,11 @@ foreach(case
     Writes
 
     # nesoi run
+    Candidates
     Configuration
     Delivery
     Election
+    FailingCandidates
     Failover
     FileKinds
     Following
@@ -25,6 +27,7 @@ foreach(case
     Registration
     Supervision
     Terminal
+    Verifying
 )
     string(TOLOWER client_${case} name)
     add_test(NAME ${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run

@@ -1,0 +1,268 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""nesoi run tries the candidate of a rollout."""
+
+import collections
+import contextlib
+import http.client
+import http.server
+import json
+import os
+import signal
+import threading
+
+from patience import eventually
+from processes import LIMIT, MEMORY, Node, free_port
+from running import SHOP, RunTest, put_file
+
+HOST = "/srv/shop/web1"
+ROLLOUT = f"{SHOP}/rollout"
+UNCHANGED = (304, b"")
+
+
+class Relay(http.server.ThreadingHTTPServer):
+    """Passes requests to a node, without waiting for changes. It can delay a path by responding itself."""
+
+    daemon_threads = True
+
+    def __init__(self, node: Node):
+        super().__init__(("127.0.0.1", 0), RelayHandler)
+        self.node = node
+        self.responses: dict[str, tuple[int, bytes]] = {}
+        self.counts: collections.Counter[str] = collections.Counter()
+
+    def handle_error(self, *_):
+        pass  # The test has killed the client or the node.
+
+    def await_request(self, path: str, count: int = 1) -> None:
+        total = self.counts[path] + count
+        eventually(f"nesoi asks for {path}", lambda: self.counts[path] >= total, LIMIT)
+
+
+class RelayHandler(http.server.BaseHTTPRequestHandler):
+    def relay(self):
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        if self.command == "PUT":  # The leader never sees the host expire, however slow this machine is.
+            body = json.dumps(json.loads(body) | {"ttl": 600}).encode()
+        status, text = self.server.responses.get(self.path, (None, b""))
+        self.server.counts[self.path] += 1
+        tag = None
+        if status is None:
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.node.port, timeout=LIMIT)) as node:
+                node.request(self.command, self.path, body, {k: v for k, v in self.headers.items() if k.startswith("If-")})
+                response = node.getresponse()
+                status, text, tag = response.status, response.read(), response.getheader("ETag")
+        self.send_response(status)
+        if tag:
+            self.send_header("ETag", tag)
+        self.end_headers()
+        self.wfile.write(text)
+
+    do_GET = do_PUT = do_DELETE = relay
+
+    def log_message(self, *_):
+        pass
+
+
+class CandidateTest(RunTest):
+    parent_folder = MEMORY
+
+    def setUp(self):
+        super().setUp()
+        self.file = self.folder / "shop.json"
+        self.base = self.node.get(SHOP)["updated_at"]
+
+    def use_relay(self) -> Relay:
+        relay = Relay(self.node)
+        threading.Thread(target=relay.serve_forever, args=(0.02,), daemon=True).start()
+        self.addCleanup(relay.server_close)
+        self.addCleanup(relay.shutdown)
+        self.environment["NESOI_NODE"] = f"http://127.0.0.1:{relay.server_port}"
+        return relay
+
+    def run_shop(self, options: str, before: str = "", program: str = "--config shop.json", app: str = "shop=shop.json"):
+        """Starts web1, and waits until it uses the application. before: commands of its start script."""
+        (self.folder / "start").write_text(f"{before}\nexec {self.server} {program}\n")
+        starts = len(self.all_events("started"))
+        ttl = "" if "--ttl" in options else "--ttl 600"
+        client = self.start(f"nesoi run --app {app} --srv shop/web1 {ttl} {options} -- sh start")
+        self.await_event("started", starts + 1)
+        self.await_using(self.node.get(SHOP)["updated_at"])
+        return client
+
+    def roll_out(self, content: bytes, query: str = "bake=600&timeout=600") -> str:
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=LIMIT)) as connection:
+            connection.request("POST", f"{ROLLOUT}?{query}", content)
+            response = connection.getresponse()
+            body = response.read()
+            self.assertEqual(response.status, 201, body)
+        return json.loads(body)["version"]
+
+    def end_rollout(self, action: str) -> None:
+        self.assertIn(self.node.request("POST", f"{ROLLOUT}/{action}")[0], (200, 202))
+        self.await_state("promoted" if action == "promote" else "aborted")
+
+    def await_state(self, state: str) -> dict:
+        eventually(f"the rollout is {state}", lambda: self.node.get(ROLLOUT)["state"] == state, LIMIT)
+        return self.node.get(ROLLOUT)
+
+    def host(self) -> dict:
+        status, body = self.node.request("GET", HOST)
+        return json.loads(body) if status == 200 else {}
+
+    def await_using(self, version: str) -> None:
+        eventually(f"the host uses {version}", lambda: self.host().get("using") == {SHOP: version}, LIMIT)
+
+    def await_refusal(self, version: str, cause: str) -> None:
+        eventually("the host refuses", lambda: self.host().get("refused", {}).get(SHOP, {}).get("version") == version, LIMIT)
+        self.assertEqual(self.host()["refused"][SHOP]["cause"], cause)
+
+    def configs(self, event: str) -> list:
+        return [one["config"] for one in self.all_events(event)]
+
+
+class Candidates(CandidateTest):
+    def test_a_good_candidate_restarts_the_program_once_and_then_nesoi_ends_with_it(self):
+        self.node.put(SHOP, {"config": {"a": 1}, "for": {"canary": {"b": 5}}})
+        client = self.run_shop("--on-change restart --label canary --verify cat --elect")
+        self.assertEqual(self.host()["nesoi_rollout"], 1)
+        self.roll_out(b'{"a": 2}', "bake=0&timeout=600")
+        self.await_state("promoted")
+        self.await_using(self.node.get(SHOP)["updated_at"])
+        self.assertEqual(self.configs("started"), [{"a": 1, "b": 5}, {"a": 2, "b": 5}])
+        self.assertEqual(client.output().count('"a": 2'), 1)
+        self.assertEqual(list(self.folder.glob(".*")), [])
+        os.kill(self.started_pid(2), signal.SIGKILL)
+        self.assertEqual(client.exit_code(), 128 + signal.SIGKILL)
+
+    def test_the_order_of_arrival_at_a_promotion_does_not_matter(self):
+        relay = self.use_relay()
+        self.run_shop("--on-change HUP")
+        self.await_using(self.roll_out(b"2"))
+        self.await_event("reloaded")
+        relay.responses[SHOP] = UNCHANGED
+        self.end_rollout("promote")
+        third = self.roll_out(b"3")  # Even the next rollout comes before the application.
+        relay.await_request(ROLLOUT, 2)
+        self.assertEqual(self.file.read_text(), "2")
+        del relay.responses[SHOP]
+        self.await_using(third)
+        relay.responses[ROLLOUT] = UNCHANGED
+        self.end_rollout("promote")
+        self.await_using(self.node.get(SHOP)["updated_at"])
+        self.await_event("reloaded", 2)
+        self.assertEqual(self.configs("reloaded"), [2, 3])
+
+    def test_an_older_state_does_not_bring_a_candidate_back(self):
+        relay = self.use_relay()
+        client = self.run_shop("--on-change HUP")
+        self.await_using(self.roll_out(b"2"))
+        running = self.node.request("GET", ROLLOUT)
+        self.end_rollout("abort")
+        self.await_using(self.base)
+        relay.responses[ROLLOUT] = running
+        relay.await_request(ROLLOUT, 2)
+        self.assertEqual(client.output().count("tries"), 1)
+        client.stop()
+        client = self.run_shop("--on-change HUP")
+        relay.await_request(ROLLOUT)
+        self.assertNotIn("tries", client.output())
+
+    def test_an_old_node_and_a_refused_token_cause_few_requests_and_no_message(self):
+        relay = self.use_relay()
+        for status in (404, 403):
+            relay.responses[ROLLOUT] = (status, b'{"detail": "Nothing is here."}')
+            relay.counts.clear()
+            client = self.run_shop("")
+            relay.await_request(SHOP)
+            client.stop()
+            self.assertNotIn("rollout", client.output())
+            self.assertLess(relay.counts[ROLLOUT], relay.counts[SHOP])
+
+    def test_the_host_says_whether_its_program_gets_changes(self):
+        for options, level in (("--env X_ --on-change HUP", 0), ("--on-change restart", 0), ("--attribute nesoi_rollout=7", 7)):
+            client = self.run_shop(options, program="", app="shop")
+            self.assertEqual(self.host()["nesoi_rollout"], level)
+            client.stop()
+            self.node.request("DELETE", HOST)
+
+    def test_a_killed_nesoi_does_not_keep_the_candidate(self):
+        client = self.run_shop("--on-change HUP")
+        self.await_using(self.roll_out(b"2"))
+        client.kill()
+        self.node.kill()
+        self.assertEqual(self.file.read_text(), "2")
+        self.assertEqual(self.shell("XDG_CACHE_HOME=/dev/null nesoi run --app shop=shop.json -- cat shop.json").stdout, "1\n")
+        self.assertEqual(list(self.folder.glob(".*")), [])
+
+
+class FailingCandidates(CandidateTest):
+    def test_a_program_that_ends_gets_the_good_variables_again(self):
+        put_file(self.node, b"PORT=80\n", "env")
+        self.run_shop("--env SHOP_ --on-change restart", 'test "$SHOP_PORT" = 80 || exit 0', program="", app="shop")
+        self.await_refusal(self.roll_out(b"PORT=0\n"), "exit")
+        self.assertEqual(self.await_state("taken-back")["failure"]["detail"], "The program has ended with exit code 0.")
+        self.assertEqual(self.await_event("started", 2)["variables"], {"SHOP_PORT": "80"})
+
+    def test_going_back_needs_no_node_and_happens_once(self):
+        client = self.run_shop("--on-change HUP --splay 0.1")
+        self.await_using(self.roll_out(b"2"))
+        self.node.kill()
+        os.kill(self.started_pid(), signal.SIGKILL)
+        self.assertEqual(self.await_event("started", 2)["config"], 1)
+        os.kill(self.started_pid(2), signal.SIGKILL)
+        self.assertEqual(client.exit_code(), 128 + signal.SIGKILL)
+
+    def test_a_program_that_ends_just_after_the_take_back_is_started_again(self):
+        self.run_shop("--on-change HUP")
+        self.await_using(self.roll_out(b"2"))
+        self.end_rollout("abort")
+        self.await_using(self.base)
+        os.kill(self.started_pid(), signal.SIGKILL)
+        self.assertEqual(self.await_event("started", 2)["config"], 1)
+
+    def test_a_program_that_is_asked_to_end_is_not_started_again(self):
+        self.server = f"env --default-signal=INT {self.server}"
+        client = self.run_shop("--on-change HUP")
+        self.await_using(self.roll_out(b"2"))
+        client.process.send_signal(signal.SIGINT)
+        self.assertEqual(client.exit_code(), 128 + signal.SIGINT)
+        self.assertEqual((self.file.read_text(), list(self.folder.glob(".*"))), ("1\n", []))
+
+    def test_a_check_that_fails_after_a_reload_or_a_restart_brings_the_good_version_back(self):
+        self.use_relay()
+        port = free_port()
+        health = f"--config shop.json --port {port} --health good"
+        (self.folder / "good").touch()
+        client = self.run_shop(f"--on-change HUP --ttl 1 --check http://127.0.0.1:{port}/", program=health)
+        version = self.roll_out(b"2")
+        client.await_output("tries")
+        (self.folder / "good").unlink()
+        eventually("the program has the good version", lambda: self.configs("reloaded")[-1:] == [1], LIMIT)
+        client.await_output("The check fails since the change.")
+        (self.folder / "good").touch()
+        self.await_refusal(version, "check")
+        self.await_state("taken-back")
+        client.stop()
+
+        self.run_shop(f"--on-change restart --ttl 1 --check http://127.0.0.1:{port}/",
+                      "rm -f good; grep -q 1 shop.json && touch good", health)
+        self.await_refusal(self.roll_out(b"3", "bake=600"), "check")
+        self.assertEqual((self.host()["using"], self.file.read_text()), ({SHOP: self.base}, "1\n"))
+
+    def test_a_candidate_that_is_refused_or_cannot_be_written_never_reaches_the_program(self):
+        self.run_shop("--on-change HUP --verify 'grep -v 2'")
+        self.await_refusal(self.roll_out(b"2"), "verify")
+        self.await_state("taken-back")
+        self.file.unlink()
+        self.file.mkdir()
+        self.await_refusal(self.roll_out(b"3"), "write")
+        self.assertEqual(self.await_state("taken-back")["failure"]["cause"], "write")
+        self.assertEqual((self.host()["using"], self.all_events("reloaded")), ({SHOP: self.base}, []))
+
+    def test_the_reader_of_a_fifo_gets_the_candidate_and_then_the_good_version(self):
+        os.mkfifo(self.folder / "fifo")
+        self.run_shop("--on-change restart", "cat fifo > shop.json; grep -q 1 shop.json || exit 3", app="shop=fifo")
+        self.await_refusal(self.roll_out(b"2"), "exit")
+        self.assertEqual(self.await_event("started", 2)["config"], 1)
