@@ -8,20 +8,25 @@
 #include "output.h"
 
 #include <string>
+#include <vector>
 
 namespace nesoi
 {
 
 int logRefusal(const HttpResponse &response, std::string_view advice)
 {
-    log(problemOf(response) + (advice.empty() ? "" : " ") + std::string(advice));
+    const std::string cause = problemOf(response);
+    log(cause + (advice.empty() ? "" : " ") + std::string(advice));
     const ConfigValue problem = parseResponse(response.body);
-    for (const ConfigValue &error : memberOf(problem, "errors").children) {
+    const std::vector<ConfigValue> &errors = memberOf(problem, "errors").children;
+    for (const ConfigValue &error : errors) {
         const std::string &pointer = memberOf(error, "pointer").text;
         const std::string &patch = memberOf(error, "for").text;
+        const std::string &detail = memberOf(error, "detail").text;
+        if (errors.size() == 1 && cause.find(pointer + ' ' + detail) != std::string::npos && patch.empty())
+            break; // The first line has said all.
         log("  " + (pointer.empty() ? "the whole text" : pointer.substr(0, 1000))
-            + (patch.empty() ? "" : " (for " + patch.substr(0, 200) + ')') + ": "
-            + memberOf(error, "detail").text.substr(0, 1000));
+            + (patch.empty() ? "" : " (for " + patch.substr(0, 200) + ')') + ": " + detail.substr(0, 1000));
     }
     return response.status == 0 ? NoNode : Failure;
 }

@@ -95,7 +95,10 @@ int RolloutFollower::show(RolloutState state)
 {
     m_state = std::move(state);
     printPassedSteps();
-    const int code = finish({});
+    Recovery recovery; // The present health of the hosts says nothing about an old rollout.
+    if (m_state.phase == RolloutState::Phase::TakenBack)
+        recovery.refusal = inspectHosts().refusal;
+    const int code = finish(recovery);
     if (!m_state.hasEnded())
         logHowToGoOn();
     return code;

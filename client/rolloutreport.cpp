@@ -17,15 +17,19 @@ namespace
 std::string describeFailure(const RolloutState::HostCause &failure)
 {
     static const std::map<std::string, std::string> phrases{
-        {"verify", "its --verify command refuses the change."},
-        {"exit", "its program has ended since the change."},
-        {"check", "its check fails since the change."},
-        {"write", "it cannot write the new file."},
-        {"expired", "it has expired since the change."},
-        {"silent", "it has not reported in time that it is healthy with the change."},
+        {"verify", "its --verify command refuses the change"},
+        {"exit", "its program has ended since the change"},
+        {"check", "its check fails since the change"},
+        {"write", "it cannot write the new file"},
+        {"expired", "it has expired since the change"},
+        {"silent", "it has not reported in time that it is healthy with the change"},
     };
     const auto found = phrases.find(failure.cause);
-    return found != phrases.end() ? found->second : failure.detail.substr(0, 1000);
+    if (found == phrases.end())
+        return failure.detail.substr(0, 1000);
+    const std::size_t exitCode = failure.detail.find("with exit code");
+    return exitCode == std::string::npos ? found->second + '.'
+                                         : found->second + ", " + failure.detail.substr(exitCode, 30);
 }
 
 std::string describeSkipping(const std::string &cause)

@@ -54,9 +54,7 @@ int setValues(Nodes &nodes, const SetOptions &options)
     request.body = printCompact(*patch);
     const HttpResponse response = sendAndWait(loop, nodes, std::move(request));
     if (response.status != 200)
-        return reportRefusal(response, options.printsJson,
-                             hasProblemType(response, "config-is-file") ? "With nesoi: nesoi edit " + options.path
-                                                                        : "");
+        return reportRefusal(response, options.printsJson);
     if (options.printsJson) {
         printBody(response.body);
     } else {
