@@ -9,8 +9,13 @@ foreach(case
     Editing
     NodeChoice
     Restoring
+    RollingOut
+    RolloutFailures
+    Setting
     Transfers
+    Undoing
     Versions
+    Violations
     Watching
     Writes
 
