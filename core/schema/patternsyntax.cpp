@@ -118,6 +118,8 @@ private:
 
     void translateClass()
     {
+        if (m_rest.starts_with("[]")) // PCRE2 10.42 ignores a quantifier after an empty class.
+            return replace(2, R"([^\x00-\u{10FFFF}])");
         copy(m_rest.starts_with("[^") ? 2 : 1);
         std::size_t items = 0;
         bool followsSet = false;

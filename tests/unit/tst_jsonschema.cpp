@@ -222,7 +222,7 @@ void JsonSchemaTest::patternsHaveTheMeaningOfEcmaScript()
     QVERIFY(matches(R"(^\v$)", "\v") && !matches(R"(\v)", "\n"));
     QVERIFY(matches(R"(^\u00e9\uD83D\uDE00\u{1F600}\p{Lu}[\p{L}-]$)", "é😀😀Ä-"));
     QVERIFY(matches(R"(^[\w-.]+$)", "a-b.c") && !matches(R"(^[+-\d]$)", ","));
-    QVERIFY(matches("^[^][[][.a.]$", "\n[.") && !matches("[]", "a"));
+    QVERIFY(matches("^[^][[][.a.]$", "\n[.") && !matches("[]", "a") && matches("^[]*$", ""));
     QVERIFY(matches("^a{,2}b{2}$", "a{,2}bb"));
     QVERIFY(matches("^(?!-)(?<name>[a-z-]+)(?<!-)$", "a-b") && !matches("^(?!-)", "-"));
     QVERIFY(matches(R"(^\(*[(*]$)", "((*"));
