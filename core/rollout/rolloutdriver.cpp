@@ -158,8 +158,8 @@ RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer 
     const bool hasEnded = !rollout || rollout->hasEnded();
     if (hasEnded && (!application || application->isTombstone()))
         return Finding::Delete;
-    if (!application || application->version() != rollout->base)
-        return hasEnded ? Finding::None : Finding::Replaced;
+    if (!hasEnded && (!application || application->version() != rollout->base))
+        return Finding::Replaced;
     if (!watch.step)
         return now >= m_leadsSince + catchUp ? Finding::Promote : Finding::None;
     StepWatch::Verdict verdict = watch.step->update(m_store, m_isAlive, now);

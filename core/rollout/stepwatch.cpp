@@ -42,17 +42,17 @@ StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAl
         if (!failure)
             failure = failureOf(host, hasNotExpired, now);
     }
-    if (!hasAllHosts) {
+    if (!hasAllHosts || failure) {
         m_bakingSince.reset();
-    } else if (!m_bakingSince) {
-        m_bakingSince = now;
-        for (Host &host : m_hosts) {
-            host.bakedAt = host.record->time.toMicroseconds() + m_bake;
-            host.lateHeartbeats = 0;
-        }
+        return {.failure = failure};
     }
-    return {.hasSucceeded = !failure && isBaked(now) && std::ranges::all_of(m_hosts, hasOutlivedBake),
-            .failure = failure};
+    if (!m_bakingSince) {
+        m_bakingSince = now;
+        for (Host &host : m_hosts)
+            host.bakedAt = host.record->time.toMicroseconds() + m_bake;
+    }
+    const auto isProven = [end = *m_bakingSince + m_bake](const Host &host) { return hasOutlivedBake(host, end); };
+    return {.hasSucceeded = now >= *m_bakingSince + m_bake && std::ranges::all_of(m_hosts, isProven)};
 }
 
 void StepWatch::read(Host &host, const RecordPointer &record, qint64 now)
@@ -65,7 +65,7 @@ void StepWatch::read(Host &host, const RecordPointer &record, qint64 now)
     }
     if (before && before->version() == record->version())
         return;
-    host.lateHeartbeats += isBaked(now) ? 1 : 0;
+    host.heardAt = now;
     if (before && before->changedAt == record->changedAt)
         return;
     host.report = HostReport::parse(*record, m_application);
@@ -90,10 +90,12 @@ std::optional<RolloutHost> StepWatch::failureOf(const Host &host, bool isAlive, 
 }
 
 /// Returns whether the host was still healthy after the bake. A failing one would seem alive until its ttl ends.
-bool StepWatch::hasOutlivedBake(const Host &host)
+bool StepWatch::hasOutlivedBake(const Host &host, qint64 bakeEnd)
 {
-    // One heartbeat may be an old one that has arrived late. Two suffice even if a clock was set back.
-    return !host.ttl || host.lateHeartbeats >= (host.record->time.toMicroseconds() >= host.bakedAt ? 1 : 2);
+    if (!host.ttl)
+        return true;
+    // A heartbeat may be an old one that has arrived late. Or its time is early because a clock was set back.
+    return host.heardAt > bakeEnd + (host.record->time.toMicroseconds() >= host.bakedAt ? 0 : *host.ttl);
 }
 
 } // namespace nesoi

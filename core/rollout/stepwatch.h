@@ -44,13 +44,12 @@ private:
         std::optional<qint64> ttl{};
         int restarts = 0;
         qint64 bakedAt = 0; ///< The end of the bake, by the times of its records.
-        int lateHeartbeats = 0; ///< Those that have arrived after the bake.
+        qint64 heardAt = 0; ///< When its record has arrived.
     };
 
     void read(Host &host, const RecordPointer &record, qint64 now);
     [[nodiscard]] std::optional<RolloutHost> failureOf(const Host &host, bool isAlive, qint64 now) const;
-    [[nodiscard]] bool isBaked(qint64 now) const { return m_bakingSince && now >= *m_bakingSince + m_bake; }
-    [[nodiscard]] static bool hasOutlivedBake(const Host &host);
+    [[nodiscard]] static bool hasOutlivedBake(const Host &host, qint64 bakeEnd);
 
     ResourcePath m_application;
     QByteArray m_version;
