@@ -17,10 +17,13 @@ add_library(nesoi-simulation STATIC
     mutant.cpp
     racingclients.cpp
     receivers.cpp
+    rolloutchecker.cpp
     simulatedhooks.cpp
+    simulatedinstance.cpp
     simulatedlive.cpp
     simulatednetwork.cpp
     simulatednode.cpp
+    simulatedrollouts.cpp
     simulatedwrites.cpp
     simulation.cpp
     timeline.cpp

@@ -40,9 +40,11 @@ int report(const Scenario &scenario, const Verdict &verdict)
               + "\nreplay: " + replayCommand(scenario) + '\n');
         return Violated;
     }
+    const QByteArray work = scenario.hasRollouts ? QByteArray::number(verdict.promoted) + " rollouts promoted, "
+            + QByteArray::number(verdict.takenBack) + " taken back"
+                                                 : QByteArray::number(verdict.notifications) + " notifications";
     print("seed " + QByteArray::number(scenario.seed) + ": all promises kept; " + QByteArray::number(verdict.writes)
-          + " writes, healed in " + seconds(verdict.healing) + "; " + QByteArray::number(verdict.notifications)
-          + " notifications\n");
+          + " writes, healed in " + seconds(verdict.healing) + "; " + work + '\n');
     return Fine;
 }
 
@@ -141,6 +143,7 @@ int main(int argc, char *argv[])
          u"LIST"_s, u"all"_s},
         {u"mutant"_s, u"Breaks the algorithm on purpose."_s, u"NAME"_s, u"none"_s},
         {u"mixed"_s, u"Mixes old, current and future versions."_s},
+        {u"rollouts"_s, u"Rolls out good and bad changes, instead of other work. Not with --mixed."_s},
         {u"trace"_s, u"Prints what happens."_s},
         {u"curve"_s, u"Measures convergence and traffic for clusters of these sizes."_s, u"SIZES"_s},
         {u"svg"_s, u"Where to draw the curve."_s, u"FILE"_s},
@@ -164,6 +167,11 @@ int main(int argc, char *argv[])
     scenario.faults = *faults;
     scenario.mutant = *mutant;
     scenario.isMixed = parser.isSet(u"mixed"_s);
+    scenario.hasRollouts = parser.isSet(u"rollouts"_s);
+    if (scenario.isMixed && scenario.hasRollouts) {
+        print("Leave out --mixed: a cluster with old members starts no rollout.\n");
+        return BadUsage;
+    }
     if (parser.isSet(u"curve"_s))
         return drawCurve(parser.value(u"curve"_s), scenario.seed, parser.value(u"svg"_s));
     if (parser.isSet(u"detect"_s))

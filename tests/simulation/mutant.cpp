@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 24> mutantNames{{
+const std::array<MutantName, 26> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -33,6 +33,8 @@ const std::array<MutantName, 24> mutantNames{{
     {"leader-agrees", Mutant::LeaderAgrees},
     {"forget-verdicts", Mutant::ForgetVerdicts},
     {"confirm-without-copy", Mutant::ConfirmWithoutCopy},
+    {"roll-out-cut-off", Mutant::RollOutCutOff},
+    {"abort-by-clock", Mutant::AbortByClock},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

@@ -38,13 +38,15 @@ enum class Mutant : quint8 {
     LeaderAgrees, ///< The leader accepts a conditional write although it has a later version.
     ForgetVerdicts, ///< The leader decides a repeated call again.
     ConfirmWithoutCopy, ///< A member confirms a copy that it has not stored.
+    RollOutCutOff, ///< A leader without a majority moves rollouts on.
+    AbortByClock, ///< The abort of a rollout has the time of its request, not a rank.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 24> mutantNames;
+extern const std::array<MutantName, 26> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

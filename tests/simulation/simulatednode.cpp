@@ -378,6 +378,8 @@ void SimulatedNode::commit(Batch &batch)
             m_appliedListener(*row.written);
     }
     m_live->committed(commit);
+    if (m_world.committed)
+        m_world.committed(*this, commit);
     std::vector<RecordPointer> written = m_withFields;
     written.insert(written.end(), batch.derived().begin(), batch.derived().end());
     for (const WriteReply &reply : batch.takeReplies()) {

@@ -56,6 +56,7 @@ struct World {
     std::function<void(const SimulatedNode &node)> started = [](const SimulatedNode &) {};
     std::function<void(const SimulatedNode &node)> gotData = [](const SimulatedNode &) {};
     std::function<void(const SimulatedNode &node, const Record &record, bool isSynced)> racerStored{};
+    std::function<void(const SimulatedNode &node, const Commit &commit)> committed{};
 };
 
 /// A row of a simulated data file. Only one of its members is set.

@@ -9,6 +9,7 @@
 #include "joinchecker.h"
 #include "liveclients.h"
 #include "racingclients.h"
+#include "simulatedrollouts.h"
 #include "tokenclients.h"
 #include "workload.h"
 
@@ -29,6 +30,7 @@ constexpr VirtualTime joiningTime = 20 * second; // Until all nodes serve. It ma
 constexpr VirtualTime healingTime = 10 * second; // Until all nodes hold the same records.
 constexpr VirtualTime electionTime = 30 * second;
 constexpr VirtualTime notificationTime = 30 * second;
+constexpr VirtualTime rolloutEndTime = 3 * minute; // A leader waits a minute for an application that was lost.
 
 /// The seed also chooses the settings, so that no path through the protocol is left out.
 ClusterSettings settingsOf(const Scenario &scenario, const TraceLog::Listener &trace)
@@ -48,6 +50,14 @@ ClusterSettings settingsOf(const Scenario &scenario, const TraceLog::Listener &t
         settings.upgradeChance = random.chance(0.5) ? 0 : 0.3;
     }
     return settings;
+}
+
+ExpiryChecker::Clocks clocksOf(const Scenario &scenario)
+{
+    if (!(scenario.faults & (Faults(Fault::Skew) | Fault::Jump | Fault::WrongClock)))
+        return ExpiryChecker::Clocks::Right;
+    const bool isOneWrong = scenario.faults == Fault::WrongClock && scenario.nodes >= 3;
+    return isOneWrong ? ExpiryChecker::Clocks::OneWrong : ExpiryChecker::Clocks::ManyWrong;
 }
 
 class Run
@@ -76,7 +86,7 @@ public:
         m_cluster.receivers().beginOutages();
         if (!m_scenario.faults)
             m_cluster.receivers().setBehavior(Receivers::Behavior::Honest);
-        m_cluster.deaths().setClocks(clocks());
+        m_cluster.deaths().setClocks(clocksOf(m_scenario));
         m_cluster.deaths().setFlawless(!m_scenario.faults);
         m_cluster.deaths().cutOffs().start([this] { return m_cluster.live(); });
         watch();
@@ -100,14 +110,6 @@ public:
     }
 
 private:
-    [[nodiscard]] ExpiryChecker::Clocks clocks() const
-    {
-        if (!(m_scenario.faults & (Faults(Fault::Skew) | Fault::Jump | Fault::WrongClock)))
-            return ExpiryChecker::Clocks::Right;
-        const bool isOneWrong = m_scenario.faults == Fault::WrongClock && m_scenario.nodes >= 3;
-        return isOneWrong ? ExpiryChecker::Clocks::OneWrong : ExpiryChecker::Clocks::ManyWrong;
-    }
-
     /// Checks what must be true at any time.
     void watch()
     {
@@ -253,11 +255,40 @@ private:
     VirtualTime m_healing = 0;
 };
 
+Verdict runRollouts(const Scenario &scenario, const TraceLog::Listener &trace)
+{
+    Cluster cluster(settingsOf(scenario, trace));
+    FaultInjector faults(cluster, scenario.faults);
+    SimulatedRollouts rollouts(cluster, !scenario.faults);
+    WriteChecker &checker = cluster.writeChecker();
+    cluster.deaths().setClocks(clocksOf(scenario));
+    rollouts.startClients();
+    faults.start();
+    const VirtualTime end = scenario.minutes * minute;
+    while (!checker.violation() && cluster.timeline().now() < end)
+        cluster.runFor(second);
+
+    faults.heal();
+    rollouts.heal();
+    for (int fine = 0; fine < 3 && !checker.violation();) { // Requests may still be in flight.
+        cluster.runFor(second);
+        const std::optional<QByteArray> trouble = rollouts.trouble();
+        fine = trouble ? 0 : fine + 1;
+        if (trouble && cluster.timeline().now() >= end + rolloutEndTime)
+            checker.violated(QByteArray::number(rolloutEndTime / second) + " s later: " + *trouble);
+    }
+    return {.violation = checker.violation(),
+            .writes = checker.acknowledgedCount(),
+            .healing = cluster.timeline().now() - end,
+            .promoted = rollouts.checker().count(RolloutState::Promoted),
+            .takenBack = rollouts.checker().count(RolloutState::TakenBack)};
+}
+
 } // namespace
 
 Verdict run(const Scenario &scenario, const TraceLog::Listener &trace)
 {
-    return Run(scenario, trace).toTheEnd();
+    return scenario.hasRollouts ? runRollouts(scenario, trace) : Run(scenario, trace).toTheEnd();
 }
 
 QByteArray replayCommand(const Scenario &scenario)
@@ -267,7 +298,7 @@ QByteArray replayCommand(const Scenario &scenario)
         + toText(scenario.faults);
     if (scenario.mutant != Mutant::None)
         command += " --mutant " + toText(scenario.mutant).toByteArray();
-    return command + (scenario.isMixed ? " --mixed" : "") + " --trace";
+    return command + (scenario.isMixed ? " --mixed" : "") + (scenario.hasRollouts ? " --rollouts" : "") + " --trace";
 }
 
 } // namespace nesoi::simulation

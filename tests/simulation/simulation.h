@@ -22,6 +22,7 @@ struct Scenario {
     Faults faults{};
     Mutant mutant = Mutant::None;
     bool isMixed = false; ///< There are future, old and current nodes. Old ones may be upgraded when they restart.
+    bool hasRollouts = false; ///< Clients roll out changes instead of their other work. No node is old.
 };
 
 struct Verdict {
@@ -29,6 +30,8 @@ struct Verdict {
     qsizetype writes = 0; ///< Acknowledged writes.
     VirtualTime healing = 0; ///< From the end of the faults until all nodes agreed.
     qsizetype notifications = 0; ///< Notifications that arrived.
+    qsizetype promoted = 0; ///< Rollouts.
+    qsizetype takenBack = 0; ///< The same.
 };
 
 /// Runs a scenario to its end, or to the first violation.

@@ -1,0 +1,209 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rolloutchecker.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi::simulation
+{
+
+namespace
+{
+
+constexpr VirtualTime networkWatchInterval = 100 * millisecond;
+constexpr VirtualTime maxDatagramAge = 2500 * millisecond; // The faults Delay and Reorder together.
+constexpr VirtualTime spreadingTime = 15 * second; // On a bad network, comparisons may fail for nearly this time.
+
+} // namespace
+
+RolloutChecker::RolloutChecker(Cluster &cluster, bool isHealthy)
+    : m_cluster(cluster)
+    , m_isHealthy(isHealthy)
+{
+    watchNetwork();
+}
+
+ResourcePath RolloutChecker::application()
+{
+    return ResourcePath::restore(ResourceKind::Application, "/app/shop");
+}
+
+int RolloutChecker::numberIn(QByteArrayView applicationText)
+{
+    return topLevelMember(applicationText, "config").toInt();
+}
+
+Document RolloutChecker::documentOf(int number)
+{
+    return *parseDocument(application(), R"({"name": "shop", "config": )" + QByteArray::number(number) + '}', {});
+}
+
+int RolloutChecker::add(const SimulatedConfig &config)
+{
+    m_trials.push_back({config});
+    return int(m_trials.size()) - 1;
+}
+
+const Rollout &RolloutChecker::rolloutIn(const Record &record)
+{
+    const auto known = m_parsed.find(record.version());
+    if (known != m_parsed.end())
+        return known->second;
+    std::optional<Rollout> rollout = Rollout::parse(record);
+    if (!rollout)
+        qFatal("A node has written an unreadable rollout: %s", record.body().toByteArray().constData());
+    return m_parsed.emplace(record.version(), *std::move(rollout)).first->second;
+}
+
+RolloutChecker::Trial &RolloutChecker::trialOf(const Rollout &rollout)
+{
+    return m_trials.at(size_t(numberIn(rollout.candidate.text)));
+}
+
+void RolloutChecker::watchNetwork()
+{
+    const std::vector<SimulatedNode *> nodes = m_cluster.live();
+    for (const SimulatedNode *from : nodes) {
+        for (int to = 0; to < m_cluster.size(); ++to) {
+            if (from->number() != to && m_cluster.network().reaches(from->number(), to))
+                m_reachedAt[{from->number(), to}] = m_cluster.timeline().now() + maxDatagramAge;
+        }
+    }
+    m_cluster.timeline().after(networkWatchInterval, [this] { watchNetwork(); });
+}
+
+void RolloutChecker::committed(const SimulatedNode &node, const Commit &commit)
+{
+    for (const Change &change : commit.changes) {
+        if (change.isVisible() && !change.after->isTombstone() && change.after->pathKind() == ResourceKind::Rollout)
+            stored(node, change);
+    }
+    for (const Change &change : commit.changes) {
+        if (!change.isVisible() || change.after->isTombstone() || change.after->path() != application())
+            continue;
+        const int number = numberIn(change.after->body());
+        const Trial &trial = m_trials.at(size_t(number));
+        if (!trial.config.isForced && !trial.hasReachedPromoting)
+            m_cluster.writeChecker().violated(node.name() + " has the candidate " + QByteArray::number(number)
+                                              + " as its application, which has not passed its steps");
+    }
+}
+
+void RolloutChecker::stored(const SimulatedNode &node, const Change &change)
+{
+    const Rollout &rollout = rolloutIn(*change.after);
+    Trial &trial = trialOf(rollout);
+    trial.state = std::max(trial.state.value_or(rollout.state), rollout.state);
+    trial.changedAt[node.number()] = m_cluster.timeline().now();
+    if (rollout.state == RolloutState::TakenBack || rollout.state == RolloutState::Aborted)
+        trial.stoppedAt.emplace(node.number(), m_cluster.timeline().now());
+    if (change.before && !change.before->isTombstone()) {
+        const Rollout &before = rolloutIn(*change.before);
+        const auto progress = [](const Rollout &one) { return std::pair(one.state, one.hasEnded() ? 0 : one.step); };
+        const bool isSame = before.candidate.text == rollout.candidate.text && before.startedAt == rollout.startedAt;
+        const bool areBothPromoting = before.state == RolloutState::Promoting && before.state == rollout.state;
+        if (isSame && progress(rollout) < progress(before) && !areBothPromoting)
+            violated(rollout,
+                     "goes back on " + node.name() + " from " + rolloutStateName(before.state).toByteArray() + " to "
+                         + rolloutStateName(rollout.state).toByteArray());
+    }
+    checkReach(rollout, trial.config);
+    if (m_isHealthy && rollout.state == RolloutState::TakenBack && trial.config.flaw == SimulatedConfig::Flaw::None)
+        violated(rollout, "is good, and was taken back in a healthy cluster");
+}
+
+/// Checks that a bad candidate has not passed a step with a host that it hits.
+void RolloutChecker::checkReach(const Rollout &rollout, const SimulatedConfig &config)
+{
+    const bool hasPassedAll = rollout.state == RolloutState::Promoting || rollout.state == RolloutState::Promoted;
+    const int passed = rollout.step - (hasPassedAll && !config.isForced ? 0 : 1);
+    if (hasPassedAll && !config.isForced && rollout.step != std::ssize(rollout.steps))
+        violated(rollout, "is promoted before its last step");
+    for (int step = 0; step < passed && !config.hasMetWrongClock; ++step) {
+        for (const ResourcePath &host : rollout.steps.at(size_t(step))) {
+            if (std::ranges::count(config.hits, host) > 0)
+                violated(rollout, "has passed step " + QByteArray::number(step + 1) + ", and breaks " + host.text());
+        }
+    }
+}
+
+/// The move is in a batch, which may still fail or be lost.
+void RolloutChecker::moved(const SimulatedNode &leader, const RolloutMove &move)
+{
+    const Rollout &from = rolloutIn(*move.from);
+    Trial &trial = trialOf(from);
+    const VirtualTime since = trial.changedAt[leader.number()];
+    const auto others = std::ranges::count_if(m_reachedAt, [&](const auto &reached) {
+        return reached.first.second == leader.number() && reached.second >= since;
+    });
+    if (others + 1 < leader.gossip().majority())
+        violated(from, "is moved on by " + leader.name() + ", which no majority has reached since the last move");
+    if (!move.to)
+        return;
+    if (move.to->state == RolloutState::Promoting) {
+        checkReach(*move.to, trial.config);
+        trial.hasReachedPromoting = true;
+    }
+    if (move.writes.front().document.path == application())
+        checkPromotion(leader, from);
+}
+
+void RolloutChecker::checkPromotion(const SimulatedNode &leader, const Rollout &rollout)
+{
+    const RecordPointer replaced = leader.store().findIncludingTombstone(application());
+    if (replaced && replaced->version() > rollout.base)
+        violated(rollout, "overwrites " + WriteChecker::toText(*replaced) + ", which " + leader.name() + " knows");
+    if (rollout.state == RolloutState::Promoted) // It only completes a promotion.
+        return;
+    const Trial &trial = trialOf(rollout);
+    if (m_isHealthy && (trial.isAbortConfirmed || !trial.stoppedAt.empty()))
+        violated(rollout, "is promoted after it was stopped in a healthy cluster");
+    // No majority without one of these nodes can exist, and the leader has had the time to compare with it.
+    const VirtualTime longAgo = m_cluster.timeline().now() - spreadingTime;
+    const auto knowing = std::ranges::count_if(trial.stoppedAt, [&](const auto &stopped) {
+        const SimulatedNode &node = m_cluster.node(stopped.first);
+        return stopped.second < longAgo && node.fileReplacedAt() < stopped.second;
+    });
+    if (knowing * 2 > m_cluster.size() && leader.gossip().majority() * 2 > m_cluster.size())
+        violated(rollout, "is promoted by " + leader.name() + " long after a majority has stored that it was stopped");
+}
+
+void RolloutChecker::aborted(const Record &record, DecidedBy decidedBy)
+{
+    Trial &trial = trialOf(rolloutIn(record));
+    trial.isAbortConfirmed = trial.isAbortConfirmed || decidedBy == DecidedBy::Leader;
+    if (m_isHealthy && trial.state == RolloutState::Promoted)
+        violated(rolloutIn(record), "is promoted, and a client was told that it is aborted");
+}
+
+std::optional<QByteArray> RolloutChecker::trouble()
+{
+    const Store &store = m_cluster.live().front()->store();
+    const RecordPointer record = store.find(application().part(ResourceKind::Rollout));
+    const RecordPointer current = store.find(application());
+    if (!record)
+        return {};
+    if (!current)
+        return QByteArray("the rollout of a deleted application is still there");
+    const Rollout &rollout = rolloutIn(*record);
+    if (!rollout.hasEnded())
+        return "the rollout " + rollout.version() + " has not ended";
+    if (rollout.state == RolloutState::Promoted && current->version() <= rollout.base)
+        return "the rollout " + rollout.version() + " is promoted, but its application is unchanged";
+    return {};
+}
+
+qsizetype RolloutChecker::count(RolloutState state) const
+{
+    return std::ranges::count(m_trials, std::optional(state), &Trial::state);
+}
+
+void RolloutChecker::violated(const Rollout &rollout, const QByteArray &what)
+{
+    m_cluster.writeChecker().violated("the candidate " + QByteArray::number(numberIn(rollout.candidate.text)) + ' '
+                                      + what);
+}
+
+} // namespace nesoi::simulation

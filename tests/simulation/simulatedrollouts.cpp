@@ -1,0 +1,223 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "simulatedrollouts.h"
+
+#include "rollout/rolloutrequests.h"
+
+#include <utility>
+
+namespace nesoi::simulation
+{
+
+namespace
+{
+
+constexpr double meanActionPause = 1500 * millisecond;
+
+IsHostAlive livenessOf(const SimulatedNode &node)
+{
+    return [&node](const ResourcePath &host) { return node.live().liveness().isAlive(host); };
+}
+
+RolloutCaller callerAt(const SimulatedNode &node)
+{
+    return {.client = racerPrefix, .reason = "a reason", .now = node.clusterMicroseconds()};
+}
+
+QByteArray describeMove(const RolloutMove &move)
+{
+    if (!move.to)
+        return "deletes the rollout";
+    const QByteArray failure = move.to->failure ? ": " + move.to->failure->path + ' ' + move.to->failure->cause : "";
+    return "moves the candidate " + QByteArray::number(RolloutChecker::numberIn(move.to->candidate.text)) + " to "
+        + rolloutStateName(move.to->state).toByteArray() + ", step " + QByteArray::number(move.to->step) + failure;
+}
+
+} // namespace
+
+SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy)
+    : m_cluster(cluster)
+    , m_random(cluster.random().split())
+    , m_checker(cluster, isHealthy)
+{
+    for (const char *host : {"/srv/web/w1", "/srv/web/w2", "/srv/web/w3", "/srv/jobs/j1", "/srv/jobs/j2"})
+        m_instances.emplace_back(cluster, m_checker, *ResourcePath::parse(host));
+    cluster.world().racerStored = [](const SimulatedNode &, const Record &, bool) {};
+    cluster.world().committed = [this](const SimulatedNode &node, const Commit &commit) {
+        m_checker.committed(node, commit);
+        for (const ResourcePath &rollout : rolloutsChangedBy(commit))
+            driverOf(node).notice(rollout);
+    };
+    drive();
+}
+
+// ---- The nodes
+
+RolloutDriver &SimulatedRollouts::driverOf(const SimulatedNode &node)
+{
+    Driver &driver = m_drivers[node.number()];
+    if (std::exchange(driver.life, node.life()) != node.life())
+        driver.driver = std::make_unique<RolloutDriver>(node.store(), livenessOf(node));
+    return *driver.driver;
+}
+
+void SimulatedRollouts::drive()
+{
+    const bool ignoresMajority = m_cluster.world().mutant == Mutant::RollOutCutOff;
+    for (SimulatedNode *node : m_cluster.live()) {
+        const GossipNode &gossip = node->gossip();
+        const bool isRecovering = m_cluster.timeline().now() - Liveness::recoveryUs < node->healthySince()
+            && node->healthySince() > node->startedAt();
+        const bool leads = gossip.leader() == node->id() && gossip.isReady() && !isRecovering;
+        RolloutDriver::Progress progress
+            = driverOf(*node).advance({.leads = leads && (ignoresMajority || !gossip.isCutOff()),
+                                       .horizon = leads && !ignoresMajority ? gossip.expiryHorizon() : ExpiryHorizon(),
+                                       .steadyNow = node->steadyMicroseconds(),
+                                       .clusterNow = node->clusterMicroseconds()});
+        if (progress.needsHorizon)
+            node->advanceHorizon();
+        for (RolloutMove &move : progress.moves)
+            apply(*node, std::move(move));
+    }
+    m_cluster.timeline().after(RolloutDriver::interval, [this] { drive(); });
+}
+
+void SimulatedRollouts::apply(SimulatedNode &node, RolloutMove &&move)
+{
+    const auto records = std::make_shared<std::vector<RecordPointer>>();
+    const auto job = [this, &node, records, pending = std::move(move)](Batch &batch) mutable {
+        *records = pending.apply(batch);
+        if (records->empty())
+            return;
+        m_cluster.trace().add(node.number(), [&] { return describeMove(pending); });
+        m_checker.moved(node, pending);
+    };
+    node.submit(job, [&node, records](bool isOnDisk) {
+        for (const RecordPointer &record : isOnDisk ? *records : std::vector<RecordPointer>())
+            node.push(record);
+    });
+}
+
+// ---- The clients
+
+void SimulatedRollouts::startClients()
+{
+    m_cluster.timeline().after(5 * second, [this] { act(); });
+}
+
+void SimulatedRollouts::act()
+{
+    if (m_isHealed)
+        return;
+    m_cluster.timeline().after(static_cast<VirtualTime>(m_random.exponential(meanActionPause)), [this] { act(); });
+    SimulatedNode *node = m_cluster.anyLive();
+    if (!node || node->isLeaving())
+        return;
+    const ResourcePath application = RolloutChecker::application();
+    const RecordPointer record = node->store().find(application.part(ResourceKind::Rollout));
+    const Rollout *rollout = record ? &m_checker.rolloutIn(*record) : nullptr;
+    if (!node->store().find(application))
+        write(*node, m_checker.add({}));
+    else if (m_random.chance(0.01))
+        node->write(application, std::nullopt);
+    else if (rollout && m_random.chance(rollout->state == RolloutState::Promoting ? 0.8 : 0.15))
+        interfere(*node, *rollout);
+    else
+        start(*node, m_checker.add(randomConfig()));
+}
+
+void SimulatedRollouts::interfere(SimulatedNode &node, const Rollout &rollout)
+{
+    const int config = RolloutChecker::numberIn(rollout.candidate.text);
+    const QByteArray number = QByteArray::number(config);
+    const double choice = m_random.unit();
+    if (choice < 0.4) {
+        WriteRequest abort = abortRollout(node.store(), rollout.path(), rollout.version(), callerAt(node));
+        if (m_cluster.world().mutant == Mutant::AbortByClock)
+            abort.document.ticks = 0;
+        request(node, std::move(abort), "abort " + number);
+    } else if (choice < 0.7) {
+        m_checker.config(config).isForced = true;
+        request(node, promoteRollout(node.store(), rollout.path(), rollout.version(), callerAt(node)),
+                "promote " + number);
+    } else {
+        write(node, choice < 0.8 ? config : m_checker.add({}));
+    }
+}
+
+void SimulatedRollouts::write(SimulatedNode &node, int config)
+{
+    m_checker.config(config).isForced = true;
+    node.submit({.document = RolloutChecker::documentOf(config)});
+}
+
+void SimulatedRollouts::start(SimulatedNode &node, int config)
+{
+    const char *steps = m_random.chance(0.5) ? "1,50%" : "2";
+    const RolloutStart start{.base = node.store().find(RolloutChecker::application()),
+                             .candidate = RolloutChecker::documentOf(config),
+                             .options = *RolloutOptions::parse({.steps = steps, .bake = "2", .timeout = "10"})};
+    static_assert(SimulatedInstance::maxFlawDelay < 2 * second);
+    if (auto write = startRollout(node.store(), livenessOf(node), start, callerAt(node)))
+        request(node, *std::move(write), "start " + QByteArray::number(config));
+}
+
+void SimulatedRollouts::request(SimulatedNode &node, WriteRequest &&request, const QByteArray &what)
+{
+    node.writes().write(std::move(request), [this, &node, what](WriteOutcome &&outcome) {
+        m_cluster.trace().add(node.number(), [&] {
+            return "responds to " + what + ": " + (outcome.problem ? outcome.problem->type : QByteArray("done"))
+                + (outcome.decidedBy == DecidedBy::Node ? ", decided alone" : "");
+        });
+        if (outcome.record && rolloutStateOf(outcome.record->body()) == RolloutState::Aborted)
+            m_checker.aborted(*outcome.record, outcome.decidedBy);
+    });
+}
+
+SimulatedConfig SimulatedRollouts::randomConfig()
+{
+    if (m_random.chance(0.5))
+        return {};
+    SimulatedConfig config{.flaw = SimulatedConfig::Flaw(m_random.between(1, qint64(SimulatedConfig::Flaw::Deaf)))};
+    const double share = m_random.chance(0.5) ? 1 : 0.3;
+    for (const SimulatedInstance &instance : m_instances) {
+        if (m_random.chance(share))
+            config.hits.push_back(instance.host());
+    }
+    return config.hits.empty() ? SimulatedConfig() : config;
+}
+
+// ---- The end
+
+void SimulatedRollouts::heal()
+{
+    m_isHealed = true;
+    for (SimulatedInstance &instance : m_instances)
+        instance.heal();
+}
+
+std::optional<QByteArray> SimulatedRollouts::trouble()
+{
+    const std::vector<SimulatedNode *> nodes = m_cluster.live();
+    if (nodes.empty())
+        return QByteArray("no node is up");
+    const ResourcePath application = RolloutChecker::application();
+    for (const ResourcePath &path : {application, application.part(ResourceKind::Rollout)}) {
+        const RecordPointer first = nodes.front()->store().find(path);
+        for (const SimulatedNode *node : nodes) {
+            const RecordPointer other = node->store().find(path);
+            if (first && other ? first->version() != other->version() || first->body() != other->body()
+                               : first != other)
+                return nodes.front()->name() + " and " + node->name() + " differ in " + path.text();
+        }
+    }
+    const RecordPointer current = nodes.front()->store().find(application);
+    for (const SimulatedInstance &instance : m_instances) {
+        if (current && instance.version() != current->time.toUpdatedAt())
+            return m_checker.trouble().value_or(instance.host().text() + " does not use the application");
+    }
+    return m_checker.trouble();
+}
+
+} // namespace nesoi::simulation
