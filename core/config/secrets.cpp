@@ -61,12 +61,30 @@ bool isSecretNameOfText(std::string_view name)
     return isSecretName(name) || (!words.empty() && words.back() == "auth");
 }
 
+/// Returns the first word of a line with the blank after it. If the word ends within the password of a URL, it goes on
+/// to the @. line: has an @.
+std::string_view firstWordWithUserInfo(std::string_view line)
+{
+    const auto wordUpTo = [line](std::size_t from) {
+        return line.substr(0, std::min(line.find_first_of(" \t", from), line.size() - 1) + 1);
+    };
+    const std::string_view word = wordUpTo(0);
+    const std::size_t slashes = word.find("://");
+    const std::size_t colon = slashes == std::string_view::npos ? slashes : word.find_first_of(":/[", slashes + 3);
+    if (colon == std::string_view::npos || word[colon] != ':' || hasPart(word, "@"))
+        return word;
+    const std::size_t afterPort = word.find_first_not_of("0123456789", colon + 1);
+    const bool isPort = afterPort > colon + 1 && hasPart("/;,\"' \t", word.substr(std::min(afterPort, word.size()), 1));
+    return isPort ? word : wordUpTo(line.find('@'));
+}
+
 /// Masks the password of "scheme://user:password@host" and "user:password@host", and a token in place of both.
 std::string maskUserInfo(std::string_view line)
 {
+    const std::size_t tail = line.size() - (line.rfind('@') + 1); // Bytes after the last @, or all
     std::string masked;
-    while (!line.empty()) {
-        const std::string_view word = line.substr(0, std::min(line.find_first_of(" \t"), line.size() - 1) + 1);
+    while (line.size() > tail) {
+        const std::string_view word = firstWordWithUserInfo(line);
         line.remove_prefix(word.size());
         const std::size_t at = word.rfind('@'); // People do not escape the @ and / of a password.
         const std::size_t slashes = word.substr(0, at).find("://");
@@ -77,7 +95,7 @@ std::string maskUserInfo(std::string_view line)
         else
             masked += word;
     }
-    return masked;
+    return masked.append(line);
 }
 
 /// Returns the position after the first secret name of a line, or npos. A folder or a host is no such name.
@@ -160,7 +178,8 @@ private:
         }
         m_continues = text.ends_with('\\') || (value == text.size() && (text.ends_with('=') || text.ends_with('>')));
         m_mayHaveValue = true;
-        return value;
+        const std::size_t earlier = text.substr(0, end).find("value"); // As in <add value="…" name="password"/>
+        return earlier == std::string_view::npos || !hasPart("=\":", text.substr(earlier + 5, 1)) ? value : earlier + 6;
     }
 
     /// Returns the text that ends a value on a later line. Returns nothing if the value ends on this one.
@@ -207,11 +226,12 @@ bool isSecretName(std::string_view name)
     if (words.empty() || isListed(words.back(), {"count", "file", "length", "limit", "size", "timeout", "ttl"}))
         return false;
     std::string letters;
-    for (std::size_t i = 0; i < words.size(); ++i) {
-        const bool isAmount = words[i].ends_with('s') && i > 0 && isListed(words[0], {"max", "min", "num"});
-        if (!isAmount && isSecretWord(words[i]))
+    bool isAmount = false; // As in max_tokens
+    for (const std::string &word : words) {
+        if (!(isAmount && word.ends_with("tokens")) && isSecretWord(word))
             return true;
-        letters += words[i];
+        isAmount = isAmount || isListed(word, {"max", "min", "num"});
+        letters += word;
     }
     const WordList parts = {"password", "passwd", "passphrase", "passcode", "secret", "credential", "apikey"};
     return std::ranges::any_of(parts, [&letters](std::string_view part) { return hasPart(letters, part); });
