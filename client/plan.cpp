@@ -237,6 +237,8 @@ private:
             = describeDifferences(application.stored.value, application.document,
                                   {m_options.showsSecrets, {application.storedSchema.value, application.schema}});
         const std::optional<EffectiveFile> before = effectiveFile(application.stored.value);
+        if (file.bytes.empty() && before)
+            change.differences.emplace_back("Warning: the file is empty.");
         change.leavesJson = before && before->file.format == ConfigFormat::Json && file.format != ConfigFormat::Json;
         return change;
     }

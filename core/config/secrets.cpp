@@ -113,6 +113,14 @@ std::size_t endOfSecretName(std::string_view line)
     }
 }
 
+/// Returns whether a text is a full line of PEM. If a key is split into members or elements, its heading is elsewhere.
+bool isLineOfPem(std::string_view text)
+{
+    constexpr std::string_view base64 = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+/";
+    return (text.size() == 64 || text.size() == 70) && text.find_first_not_of(base64) == std::string_view::npos
+        && text.find_first_not_of("0123456789abcdefABCDEF") != std::string_view::npos;
+}
+
 /// Masks the lines of a text in turn. It knows no syntax, only how most formats continue a value on further lines.
 class LineMasker
 {
@@ -128,7 +136,7 @@ public:
         m_continues = isContinued && text.ends_with('\\');
         m_mayHaveValue = false;
         const std::size_t shown = isInBlock ? 0 : scan(text, indentation);
-        if (isContinued)
+        if (isContinued || isLineOfPem(text))
             return std::string(line.substr(0, indentation)).append(secretMask);
         if (shown >= text.size())
             return maskUserInfo(line);
@@ -246,6 +254,18 @@ std::string maskSecretsInText(std::string_view text)
         text.remove_prefix(end + 1);
     }
     return masked + masker.mask(text);
+}
+
+void Secrets::add(const ConfigValue &value)
+{
+    m_values.insert(&value);
+    if (value.text.size() >= 8) // Shorter ones are often equal by chance.
+        m_texts.insert(value.text);
+}
+
+bool Secrets::contains(const ConfigValue &value) const
+{
+    return m_values.contains(&value) || m_texts.contains(value.text);
 }
 
 void Secrets::findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas)

@@ -31,10 +31,10 @@ public:
     void findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas = {});
     /// Finds the values, such as `default`, that a JSON Schema has for secrets.
     void findInSchema(const ConfigValue &schema);
-    void add(const ConfigValue &value) { m_values.insert(&value); }
+    void add(const ConfigValue &value);
 
     /// Returns whether this value is a secret as a whole. The values below a secret are not listed.
-    [[nodiscard]] bool contains(const ConfigValue &value) const { return m_values.contains(&value); }
+    [[nodiscard]] bool contains(const ConfigValue &value) const;
     /// Returns a copy in which all secrets are masked, also those inside of strings and keys.
     [[nodiscard]] ConfigValue masked(const ConfigValue &value) const;
 
@@ -43,6 +43,7 @@ private:
     void findValuesInSchema(const ConfigValue &schema, bool describesSecret);
 
     std::unordered_set<const ConfigValue *> m_values;
+    std::unordered_set<std::string_view> m_texts; ///< Of these values. They are secret under other names, too.
 };
 
 } // namespace nesoi

@@ -115,6 +115,9 @@ private slots:
         QCOMPARE(differences("[{name: DB_PASSWORD, value: x}]", "[{name: DB_HOST, value: y}]"),
                  "[0].name: 'DB_PASSWORD' > 'DB_HOST'; [0].value: *** > ***");
         QCOMPARE(differences("[--password, x, -v]", "[--password, y, -w]"), "[1]: *** > ***; [2]: '-v' > '-w'");
+        QCOMPARE(differences("pwd: 12345678", "pdw: 12345678"), "pdw: - > ***; pwd: *** > -");
+        QCOMPARE(differences("{key: &a abcdefgh}", "{key: &a abcdefgh, b: [*a]}"), "b: - > ['***']");
+        QCOMPARE(differences("{}", std::string(64, 'x') + ':'), "***: - > null");
         QCOMPARE(differences("[A=1]", "[A=1, TOKEN=x]"), "[1]: - > 'TOKEN=***'");
         QCOMPARE(differences("{}", "'db://u:x@h': 1"), "'db://u:***@h': - > 1");
     }
