@@ -38,7 +38,7 @@ install(CODE "
 
 nesoi_command(nesoi nesoi-client 1 "client of Nesoi, the coordination and configuration manager" --help-option=--help-all)
 install(FILES copyright ${PROJECT_SOURCE_DIR}/docs/client.md ${PROJECT_SOURCE_DIR}/docs/run.md
-    ${PROJECT_SOURCE_DIR}/docs/files.md
+    ${PROJECT_SOURCE_DIR}/docs/files.md ${PROJECT_SOURCE_DIR}/docs/apply.md
     DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoi-client
     COMPONENT nesoi-client)
 

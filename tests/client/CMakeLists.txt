@@ -3,6 +3,8 @@
 
 # The client nesoi with real nodes.
 foreach(case
+    Applying
+    ApplyingRollouts
     BareFiles
     Commands
     Connections
