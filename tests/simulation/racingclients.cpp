@@ -4,6 +4,9 @@
 #include "racingclients.h"
 
 #include "resource/canonicaljson.h"
+#include "resource/mergepatch.h"
+
+#include <memory>
 
 namespace nesoi::simulation
 {
@@ -13,8 +16,21 @@ namespace
 
 constexpr double meanRacePause = 2 * second;
 constexpr VirtualTime responseLimit = 5 * second;
+constexpr double meanPatchPause = 60 * second;
+constexpr int patchesInARow = 4;
+constexpr VirtualTime patchResponseLimit = 15 * second; // Each member that has failed may hold a turn for a second.
 constexpr VirtualTime firstElectionTime = 10 * second;
 constexpr VirtualTime shortestMemory = 30 * second; // Later, a node may have dropped the tombstone of a winner.
+
+ResourcePath patchedPath()
+{
+    return *ResourcePath::fromRecordText("/app/patched");
+}
+
+QByteArray memberOfPatcher(size_t patcher)
+{
+    return "patcher" + QByteArray::number(qulonglong(patcher));
+}
 
 } // namespace
 
@@ -31,6 +47,7 @@ void RacingClients::start()
 {
     m_isRunning = true;
     race();
+    m_cluster.timeline().after(firstElectionTime + second, [this] { beginPatches(); });
 }
 
 /// Some clients have read the same version, on any node, and write at about the same time.
@@ -54,13 +71,76 @@ void RacingClients::race()
     m_cluster.timeline().after(static_cast<VirtualTime>(m_random.exponential(meanRacePause)), [this] { race(); });
 }
 
-void RacingClients::write(const ResourcePath &path, const Precondition &condition)
+SimulatedNode *RacingClients::anyWritable()
 {
     SimulatedNode *node = m_cluster.anyLive();
-    if (!m_isRunning || !node || node->level() == oldLevel || node->isLeaving() || !node->gossip().hasData())
+    return m_isRunning && node && node->level() != oldLevel && !node->isLeaving() && node->gossip().hasData() ? node
+                                                                                                              : nullptr;
+}
+
+/// Creates the application unless it exists. The patches follow at once, also through nodes that do not have it yet.
+void RacingClients::beginPatches()
+{
+    if (!m_isRunning)
         return;
-    const QByteArray client = racerPrefix + QByteArray::number(qulonglong(m_writes.size()));
-    WriteRequest request{.document = {path, QByteArray()}, .precondition = condition, .client = client};
+    m_cluster.timeline().after(static_cast<VirtualTime>(m_random.exponential(meanPatchPause)),
+                               [this] { beginPatches(); });
+    SimulatedNode *node = anyWritable();
+    if (!node || (m_isHealthy && m_patchersAtWork > 0))
+        return;
+    const QByteArray body
+        = R"({"name": "patched", "config": ")" + QByteArray(m_random.chance(0.5) ? 2000 : 10, 'x') + "\"}";
+    WriteRequest request{.document = *parseDocument(patchedPath(), body, {}),
+                         .precondition = {.ifNoneMatch = EntityTagList::parse("*")}};
+    m_patchersAtWork = int(m_patched.size());
+    submit(*node, std::move(request), [this](const WriteOutcome &) {
+        for (size_t patcher = 0; patcher < m_patched.size(); ++patcher)
+            m_cluster.timeline().after(0, [=, this] { patch(patcher, patchesInARow); });
+    });
+}
+
+void RacingClients::patch(size_t patcher, int remaining)
+{
+    SimulatedNode *node = remaining > 0 ? anyWritable() : nullptr;
+    if (!node) {
+        --m_patchersAtWork;
+        return;
+    }
+    Counts expected = m_patched;
+    const QByteArray text
+        = '{' + jsonString(memberOfPatcher(patcher)) + ':' + QByteArray::number(++expected[patcher]) + '}';
+    const auto derive = [text](const RecordPointer &base) -> Result<Document, Problem> {
+        if (!base)
+            return Problem{404, "not-found", "It is not there."};
+        return patchDocument(patchedPath(), base->body(), text, {});
+    };
+    WriteRequest request{.document = {patchedPath(), QByteArray()},
+                         .derivation = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{{}, derive}),
+                         .buildsOnLatest = true};
+    submit(*node, std::move(request), [=, this](const WriteOutcome &outcome) {
+        m_patched[patcher] = expected[patcher];
+        if (m_isHealthy)
+            checkPatch(expected, outcome);
+        m_cluster.timeline().after(0, [=, this] { patch(patcher, remaining - 1); });
+    });
+}
+
+void RacingClients::checkPatch(const Counts &expected, const WriteOutcome &outcome)
+{
+    if (outcome.problem)
+        return m_cluster.writeChecker().violated("a patch has got " + outcome.problem->type + " in a healthy cluster");
+    for (size_t patcher = 0; patcher < expected.size(); ++patcher) {
+        if (topLevelMember(outcome.record->body(), memberOfPatcher(patcher)).toInt() < expected[patcher])
+            violated(outcome.record->client().toByteArray(), "has lost a patch of " + memberOfPatcher(patcher));
+    }
+}
+
+void RacingClients::write(const ResourcePath &path, const Precondition &condition)
+{
+    SimulatedNode *node = anyWritable();
+    if (!node)
+        return;
+    WriteRequest request{.document = {path, QByteArray()}, .precondition = condition};
     if (m_random.chance(0.2)) {
         request.operation = WriteRequest::Operation::Delete;
     } else {
@@ -74,14 +154,26 @@ void RacingClients::write(const ResourcePath &path, const Precondition &conditio
             return;
         request.copies = *required;
     }
+    submit(*node, std::move(request));
+}
+
+void RacingClients::submit(SimulatedNode &node, WriteRequest &&request,
+                           const std::function<void(const WriteOutcome &)> &next)
+{
+    const QByteArray client = racerPrefix + QByteArray::number(qulonglong(m_writes.size()));
+    request.client = client;
     m_writes[client]
         = {.begun = m_cluster.timeline().now(), .isConditional = request.isConditional(), .required = request.copies};
-    m_cluster.timeline().after(responseLimit, node->whileAlive([this, client] {
-        if (!m_writes.at(client).isFinished)
-            violated(client, "has got no response in five seconds");
-    }));
-    node->writes().write(std::move(request),
-                         [this, node, client](WriteOutcome &&outcome) { finished(*node, client, outcome); });
+    m_cluster.timeline().after(request.document.path == patchedPath() ? patchResponseLimit : responseLimit,
+                               node.whileAlive([this, client] {
+                                   if (!m_writes.at(client).isFinished)
+                                       violated(client, "has got no response in time");
+                               }));
+    node.writes().write(std::move(request), [this, &node, client, next](WriteOutcome &&outcome) {
+        finished(node, client, outcome);
+        if (next)
+            next(outcome);
+    });
 }
 
 void RacingClients::finished(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome)

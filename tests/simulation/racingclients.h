@@ -5,6 +5,8 @@
 
 #include "cluster.h"
 
+#include <array>
+#include <functional>
 #include <map>
 #include <tuple>
 #include <vector>
@@ -17,6 +19,9 @@ namespace nesoi::simulation
 ///  - No disk ever has a write that was refused.
 ///  - At its response, a write is on as many disks as the response says. So it survives the loss of all but one.
 ///  - Each write gets a response within five seconds. Without faults, the leader decides each condition.
+///
+/// Others patch one application as fast as they can, each a member of its own. Without faults, each patch succeeds and
+/// keeps all patches that were acknowledged before it began.
 class RacingClients
 {
 public:
@@ -38,6 +43,15 @@ private:
             firstStoredBy{}; ///< The author of the process. If the leader has accepted the write, that is the leader.
     };
 
+    using Counts = std::array<int, 6>; ///< For each patching client, the value of its member.
+
+    [[nodiscard]] SimulatedNode *anyWritable();
+    /// next: called after the checks of the response.
+    void submit(SimulatedNode &node, WriteRequest &&request,
+                const std::function<void(const WriteOutcome &)> &next = {});
+    void beginPatches();
+    void patch(size_t patcher, int remaining);
+    void checkPatch(const Counts &expected, const WriteOutcome &outcome);
     void race();
     void write(const ResourcePath &path, const Precondition &condition);
     void finished(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome);
@@ -50,6 +64,8 @@ private:
     Random m_random;
     const bool m_isHealthy;
     bool m_isRunning = false;
+    Counts m_patched{}; ///< As acknowledged.
+    int m_patchersAtWork = 0; ///< Right only without faults.
     std::map<QByteArray, Write> m_writes; ///< By Record::client.
     /// Which write has replaced a version of a path, by the process that has accepted or acknowledged it.
     std::map<std::tuple<NodeId, QByteArray, RecordVersion>, QByteArray> m_replacedBy;
