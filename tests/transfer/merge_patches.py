@@ -23,7 +23,8 @@ class MergePatches(TransferTest):
         body = patch if isinstance(patch, bytes) else json.dumps(patch).encode()
         response = self.send(status, self.node, "PATCH", path, body,
                              {"Content-Type": "application/x-www-form-urlencoded"} | (fields or {}), **named)
-        self.assertEqual(self.node.request("GET", path.partition("?")[0]), (200, response.body) if status == 200 else before)
+        after = self.node.request("GET", path.partition("?")[0])
+        self.assertEqual(after, (200, response.body) if status == 200 else before)
         return response
 
     def problem(self, *arguments, **named) -> str:
@@ -42,7 +43,8 @@ class MergePatches(TransferTest):
             self.assertEqual(self.patch(200, {"config": patch}).json()["config"], result)
 
     def test_keeps_order_and_spelling(self) -> None:
-        self.send(200, self.node, "PUT", SHOP, b'{"name": "shop", "config": {"z": 1.50, "m": 1, "a": 18446744073709551615}}')
+        self.send(200, self.node, "PUT", SHOP,
+                  b'{"name": "shop", "config": {"z": 1.50, "m": 1, "a": 18446744073709551615}}')
         body = self.patch(200, '{"config": {"y": 1E3, "b": "é", "m": -0.0}}'.encode("utf-16")).body
         self.assertIn('{"z":1.50,"m":-0.0,"a":18446744073709551615,"y":1E3,"b":"é"}', "".join(body.decode().split()))
 
@@ -67,7 +69,8 @@ class MergePatches(TransferTest):
         self.patch(403, {"config": 1}, token=token)
         self.patch(503, {"config": 1}, f"{SHOP}?copies=2")
         tag = self.patch(200, {"config": 1}).fields["ETag"]
-        self.assertEqual(self.patch(200, {"config": 2}, f"{SHOP}?copies=1", {"If-Match": tag}).fields["Nesoi-Copies"], "1")
+        response = self.patch(200, {"config": 2}, f"{SHOP}?copies=1", {"If-Match": tag})
+        self.assertEqual(response.fields["Nesoi-Copies"], "1")
         self.patch(412, {"config": 3}, fields={"If-Match": tag})
 
     def test_refuses_other_formats(self) -> None:
