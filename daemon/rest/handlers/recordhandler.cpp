@@ -259,6 +259,8 @@ Response responseTo(const WriteOutcome &outcome)
 
 Response notFound(const ResourcePath &path)
 {
+    if (path.kind() == Kind::Rollout)
+        return Response::of({404, "not-found", path.subject().text() + " has no rollout: start one with POST."});
     return Response::of({404, "not-found",
                          "There is nothing at " + path.text() + ": create it with PUT, or see what there is at "
                              + path.collection().text() + '.'});
