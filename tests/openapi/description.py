@@ -159,7 +159,7 @@ class Description:
         """Validates the values of a parameter or a header field."""
         kind = self._resolve(schema).get("type")
         for value in [texts] if kind == "array" else texts:
-            self._validate(schema, json.loads(value) if kind in ("integer", "boolean") else value)
+            self._validate(schema, json.loads(value) if kind in ("integer", "number", "boolean") else value)
 
     def _validate(self, schema: dict, value: object) -> None:
         validator = Validator(schema | {"components": self.document["components"]})
