@@ -10,7 +10,7 @@ from patience import eventually
 from scenario import Scenario
 
 FAST_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "200"}  # milliseconds
-ROLLOUT = "/app/shop/rollout"
+ABORTED, WRITTEN = APPLICATIONS = "/app/aborted", "/app/written"  # What happens to them on the side without a majority.
 
 
 class Rollouts(Scenario):
@@ -18,39 +18,41 @@ class Rollouts(Scenario):
         with self.cluster(3, FAST_GOSSIP) as cluster:
             alone = cluster.await_leader()
             majority = [node for node in cluster.nodes if node is not alone]
-            _report(alone, json.loads(alone.put("/app/shop/config", b'"old"'))["updated_at"])
-            started = alone.ask("POST", f"{ROLLOUT}?bake=0&timeout=600", b'"candidate"')
-            self.assertEqual(started.status, 201, started.body)
-            version = json.loads(started.body)["version"]
+            _report(alone, {path: json.loads(alone.put(f"{path}/config", b"1"))["updated_at"] for path in APPLICATIONS})
+            versions = {}
+            for path in APPLICATIONS:
+                started = alone.ask("POST", f"{path}/rollout?bake=0&timeout=600", b"2")
+                self.assertEqual(started.status, 201, started.body)
+                versions[path] = json.loads(started.body)["version"]
+                eventually("all nodes have it", lambda: all(node.get(f"{path}/rollout") for node in cluster.nodes))
             cluster.await_equality()
-            eventually("all nodes have the rollout", lambda: all(node.get(ROLLOUT) for node in cluster.nodes))
 
             cluster.split([alone], majority)
             eventually("the leader is cut off", lambda: alone.view()["cut_off"])
-            for _ in range(5):
-                _report(alone, version)
+            for _ in range(15):  # Longer than a leader waits before its first promotion.
+                _report(alone, versions)
                 cluster.await_rounds(1)
-            self.assertEqual((_state(alone), alone.get("/app/shop/config")), ("running", b'"old"'))
-            alone.put("/app/shop/config", b'"ordinary"')
+            self.assertTrue(_is_in_state(alone, "running", b"1"))
+            alone.put(f"{WRITTEN}/config", b"3")
 
-            eventually("the majority promotes", lambda: _report(majority[0], version) or _state(majority[0]) == "promoted")
-            aborted = alone.ask("POST", f"{ROLLOUT}/abort")
+            eventually("the majority promotes",
+                       lambda: _report(majority[0], versions) or _is_in_state(majority[0], "promoted", b"2"))
+            aborted = alone.ask("POST", f"{ABORTED}/rollout/abort")
             self.assertEqual((aborted.status, aborted.fields["Nesoi-Decided-By"]), (200, "node"))
 
             cluster.network.heal()
             cluster.await_meeting()
-            for node in cluster.nodes:
-                eventually("the promotion has won",
-                           lambda: (_state(node), node.get("/app/shop/config")) == ("promoted", b'"candidate"'))
+            eventually("the promotions have won",
+                       lambda: all(_is_in_state(node, "promoted", b"2") for node in cluster.nodes))
             eventually("the ordinary write is marked", lambda: [False, True, False] == [
-                "overwritten" in one for one in json.loads(alone.get("/app/shop/history"))])
+                "overwritten" in version for version in json.loads(alone.get(f"{WRITTEN}/history"))])
 
 
-def _report(node: Node, version: str) -> None:
-    """Sends a heartbeat of an instance that uses this version."""
-    node.put("/srv/shop/web1", {"name": "web1", "endpoints": {}, "ttl": 600, "nesoi_rollout": 1,
-                                "using": {"/app/shop": version}})
+def _report(node: Node, versions: dict[str, str]) -> None:
+    """Sends a heartbeat of an instance that uses these versions."""
+    node.put("/srv/shop/web1", {"name": "web1", "endpoints": {}, "ttl": 600, "nesoi_rollout": 1, "using": versions})
 
 
-def _state(node: Node) -> str:
-    return json.loads(node.get(ROLLOUT))["state"]
+def _is_in_state(node: Node, state: str, file: bytes) -> bool:
+    return all((json.loads(node.get(f"{path}/rollout"))["state"], node.get(f"{path}/config")) == (state, file)
+               for path in APPLICATIONS)

@@ -57,7 +57,7 @@ backend shop
     option redispatch 1
     retry-on all-retryable-errors
     server-template web 20 _http._tcp.shop.srv.nesoi.internal check inter 1s fastinter 100ms downinter 100ms \
-resolvers nesoi init-addr none
+resolvers nesoi resolve-opts allow-dup-ip init-addr none
 """
 
 
@@ -104,6 +104,14 @@ class Load:
 
 class Fleet(RolloutTest):
     def test_bad_changes_reach_one_instance_and_a_good_one_all(self) -> None:
+        try:
+            self.roll_out_all_changes()
+        except Exception:
+            for log in sorted(self.folder.glob("*.log")):
+                print(f"--- {log.name}:", *log.read_text(errors="replace").splitlines()[-20:], sep="\n")
+            raise
+
+    def roll_out_all_changes(self) -> None:
         dns_ports = [free_port() for _ in range(3)]
         self.nodes = self.start_cluster(*(["--dns-port", port] for port in dns_ports))
         self.environment = {"NESOI_NODE": ",".join(node.url for node in self.nodes)}

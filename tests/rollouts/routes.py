@@ -114,7 +114,9 @@ class OneNode(RoutesTest):
         version = urllib.parse.quote(self.start(self.node)["version"])
         self.assertIn(b"\nnesoi_rollouts_running 1\n", self.node.request("GET", "/metrics")[1])
         self.assert_refused(self.node, 409, "rollout-running", ROLLOUT)
-        self.assert_refused(self.node, 409, "rollout-ended", f"{ROLLOUT}/abort?version=2020-01-01%2000:00:00.000000", None)
+        other = urllib.parse.quote(self.base)
+        self.assert_refused(self.node, 409, "rollout-ended", f"{ROLLOUT}/abort?version={other}", None)
+        self.assert_refused(self.node, 400, "bad-query", f"{ROLLOUT}/abort?version=", None)
         aborted = self.send(self.node, 200, "POST", f"{ROLLOUT}/abort?version={version}").json()
         self.assertEqual(aborted["state"], "aborted")
         self.assertEqual(self.send(self.node, 200, "POST", f"{ROLLOUT}/abort").json()["state"], "aborted")
@@ -141,7 +143,7 @@ class OneNode(RoutesTest):
         eventually("the candidate is deleted, too", lambda: self.node.request("GET", ROLLOUT)[0] == 404)
         self.send(self.node, 404, "GET", "/app/shop")
 
-    def test_a_silent_a_refusing_or_an_expired_instance_takes_the_change_back(self) -> None:
+    def test_a_silent_or_a_refusing_instance_takes_the_change_back(self) -> None:
         self.prepare(self.node)
 
         def assert_cause(cause: str) -> None:
@@ -153,19 +155,20 @@ class OneNode(RoutesTest):
         refusal = {"version": self.start(self.node)["version"], "cause": "verify", "detail": "It has refused the file."}
         self.register(self.node, "/srv/shop/web1", self.base, refused={"/app/shop": refusal})
         assert_cause("verify")
-        self.register(self.node, "/srv/shop/web1", self.start(self.node)["version"], ttl=0.2)
-        assert_cause("expired")
         self.assertEqual(self.file(self.node), OLD)
 
-    def test_old_instances_are_named_and_not_waited_for(self) -> None:
+    def test_old_and_dead_instances_are_named_and_not_waited_for(self) -> None:
         self.prepare(self.node, hosts=0)
         self.assert_refused(self.node, 409, "no-instances", ROLLOUT)
         self.register(self.node, "/srv/shop/old1", self.base, nesoi_rollout=None)
         self.assertIn("old1", self.assert_refused(self.node, 409, "no-instances", ROLLOUT))
         self.send(self.node, 404, "GET", ROLLOUT)
         self.register(self.node, "/srv/shop/web1", self.base)
+        self.register(self.node, "/srv/shop/web2", self.base, ttl=0.1)
+        eventually("web2 expires", lambda: "web2" not in self.node.alive_hosts())
         self.assertEqual(self.start(self.node, "?bake=0&timeout=600")["skipped"],
-                         [{"host": "/srv/shop/old1", "cause": "old-client"}])
+                         [{"host": "/srv/shop/old1", "cause": "old-client"},
+                          {"host": "/srv/shop/web2", "cause": "dead"}])
         self.await_end(self.node, "promoted", follows=True)
 
     def test_a_start_is_checked_like_a_write(self) -> None:
