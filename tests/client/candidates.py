@@ -21,6 +21,10 @@ ROLLOUT = f"{SHOP}/rollout"
 UNCHANGED = (304, b"")
 
 
+def connect(node: Node) -> contextlib.closing:
+    return contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port, timeout=LIMIT))
+
+
 class Relay(http.server.ThreadingHTTPServer):
     """Passes requests to a node, without waiting for changes. It can delay a path by responding itself."""
 
@@ -49,8 +53,9 @@ class RelayHandler(http.server.BaseHTTPRequestHandler):
         self.server.counts[self.path] += 1
         tag = None
         if status is None:
-            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.node.port, timeout=LIMIT)) as node:
-                node.request(self.command, self.path, body, {k: v for k, v in self.headers.items() if k.startswith("If-")})
+            conditions = {name: value for name, value in self.headers.items() if name.startswith("If-")}
+            with connect(self.server.node) as node:
+                node.request(self.command, self.path, body, conditions)
                 response = node.getresponse()
                 status, text, tag = response.status, response.read(), response.getheader("ETag")
         self.send_response(status)
@@ -81,7 +86,8 @@ class CandidateTest(RunTest):
         self.environment["NESOI_NODE"] = f"http://127.0.0.1:{relay.server_port}"
         return relay
 
-    def run_shop(self, options: str, before: str = "", program: str = "--config shop.json", app: str = "shop=shop.json"):
+    def run_shop(self, options: str, before: str = "", program: str = "--config shop.json",
+                 app: str = "shop=shop.json"):
         """Starts web1, and waits until it uses the application. before: commands of its start script."""
         (self.folder / "start").write_text(f"{before}\nexec {self.server} {program}\n")
         starts = len(self.all_events("started"))
@@ -92,7 +98,7 @@ class CandidateTest(RunTest):
         return client
 
     def roll_out(self, content: bytes, query: str = "bake=600&timeout=600") -> str:
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=LIMIT)) as connection:
+        with connect(self.node) as connection:
             connection.request("POST", f"{ROLLOUT}?{query}", content)
             response = connection.getresponse()
             body = response.read()
@@ -115,7 +121,7 @@ class CandidateTest(RunTest):
         eventually(f"the host uses {version}", lambda: self.host().get("using") == {SHOP: version}, LIMIT)
 
     def await_refusal(self, version: str, cause: str) -> None:
-        eventually("the host refuses", lambda: self.host().get("refused", {}).get(SHOP, {}).get("version") == version, LIMIT)
+        eventually("the host refuses", lambda: self.host().get("refused", {}).get(SHOP, {}).get("version") == version)
         self.assertEqual(self.host()["refused"][SHOP]["cause"], cause)
 
     def configs(self, event: str) -> list:
@@ -181,7 +187,8 @@ class Candidates(CandidateTest):
             self.assertLess(relay.counts[ROLLOUT], relay.counts[SHOP])
 
     def test_the_host_says_whether_its_program_gets_changes(self):
-        for options, level in (("--env X_ --on-change HUP", 0), ("--on-change restart", 0), ("--attribute nesoi_rollout=7", 7)):
+        for options, level in (("--env X_ --on-change HUP", 0), ("--on-change restart", 0),
+                               ("--attribute nesoi_rollout=7", 7)):
             client = self.run_shop(options, program="", app="shop")
             self.assertEqual(self.host()["nesoi_rollout"], level)
             client.stop()
@@ -193,8 +200,18 @@ class Candidates(CandidateTest):
         client.kill()
         self.node.kill()
         self.assertEqual(self.file.read_text(), "2")
-        self.assertEqual(self.shell("XDG_CACHE_HOME=/dev/null nesoi run --app shop=shop.json -- cat shop.json").stdout, "1\n")
+        self.environment["XDG_CACHE_HOME"] = "/dev/null"
+        self.assertEqual(self.shell("nesoi run --app shop=shop.json -- cat shop.json").stdout, "1\n")
         self.assertEqual(list(self.folder.glob(".*")), [])
+
+    def test_the_cache_has_the_good_file_if_it_cannot_be_kept_beside_the_file(self):
+        (self.folder / ".shop.json.nesoi-good").symlink_to("elsewhere")
+        client = self.run_shop("--on-change HUP")
+        self.await_using(self.roll_out(b"2"))
+        client.kill()
+        self.assertFalse((self.folder / "elsewhere").exists())
+        # The node responds, but its version is refused.
+        self.assertEqual(self.shell("nesoi run --app shop=shop.json --verify false -- cat shop.json").stdout, "1\n")
 
 
 class FailingCandidates(CandidateTest):

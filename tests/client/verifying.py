@@ -14,7 +14,8 @@ from running import SHOP, RunTest, await_end, needs, put_file
 
 HOST = "/srv/shop/web1"
 NGINX = "daemon off; pid nginx.pid; include events.conf; # {}\n"
-# Accepts all files without the word "bad", and prints the others. Hangs at the word "slow", with a process in another session.
+# Accepts all files without the word "bad", and prints the others.
+# Hangs at the word "slow", with a process in another session.
 VERIFY = """#!/bin/sh
 if grep -q slow "$1"; then setsid sleep 600 & echo $$ $! >> pids; wait; fi
 ! grep bad "$1"
@@ -39,7 +40,7 @@ class Verifying(RunTest):
         return json.loads(body) if status == 200 else {}
 
     def await_refusal(self, version: str) -> dict:
-        eventually("the host refuses", lambda: self.host().get("refused", {}).get(SHOP, {}).get("version") == version, LIMIT)
+        eventually("the host refuses", lambda: self.host().get("refused", {}).get(SHOP, {}).get("version") == version)
         return self.host()["refused"][SHOP]
 
     def await_slow_command(self, count: int = 1) -> list[int]:
@@ -55,8 +56,8 @@ class Verifying(RunTest):
         self.await_event("started")
         good = self.node.get(SHOP)["updated_at"]
         bad = self.node.put(SHOP, {"config": "bad secret"})["updated_at"]
-        self.assertEqual(self.await_refusal(bad),
-                         {"version": bad, "cause": "verify", "detail": "The command of --verify has ended with exit code 1."})
+        self.assertEqual(self.await_refusal(bad), {
+            "version": bad, "cause": "verify", "detail": "The command of --verify has ended with exit code 1."})
         self.assertEqual(self.host()["using"], {SHOP: good})
         self.assertEqual(json.loads(self.file.read_text()), 1)
         self.assertIn("bad secret", client.output())
@@ -81,7 +82,8 @@ class Verifying(RunTest):
         self.assertEqual(self.await_event("started", 2)["config"], 3)
 
     def test_refused_variables_do_not_reach_the_cache(self):
-        line = """nesoi run --app shop --env SHOP_ --verify 'sh -c "test \\$SHOP_PORT -lt 99 -a $# = 0"' -- printenv SHOP_PORT"""
+        self.environment["VERIFY"] = "sh -c 'test $SHOP_PORT -lt 99 -a $0 = sh'"
+        line = 'nesoi run --app shop --env SHOP_ --verify "$VERIFY" -- printenv SHOP_PORT'
         for port, used in ((80, "80\n"), (443, "80\n"), (444, "80\n"), (81, "81\n")):
             self.node.put(SHOP, {"config": {"port": port}})
             self.assertEqual(self.shell(line).stdout, used)
@@ -92,7 +94,8 @@ class Verifying(RunTest):
         (folder / "shop.conf.json").touch()
         (folder / "shop.conf.json").chmod(0o640)
         self.environment["FILE"] = str(folder / "shop.conf.json")
-        for verify in ("stat -c '%a %n'", "stat '{}' -c %a\\ %n", """sh -c 'stat -c "%a %n" "${1#*=}"' sh --config={}"""):
+        for verify in ("stat -c '%a %n'", "stat '{}' -c %a\\ %n",
+                       """sh -c 'stat -c "%a %n" "${1#*=}"' sh --config={}"""):
             self.environment["VERIFY"] = verify
             result = self.shell('nesoi run --app "shop=$FILE" --verify "$VERIFY" -- true')
             mode, _, path = result.stderr.strip().partition(" ")
@@ -123,7 +126,8 @@ class Verifying(RunTest):
     def test_a_command_that_does_not_end_or_start_refuses_the_file(self):
         self.file.write_text("0")
         slow = self.node.put(SHOP, {"config": "slow"})["updated_at"]
-        for verify, detail in (("./verify --verify-timeout 0.1", "has not ended in time"), ("./missing", "cannot be started")):
+        for verify, detail in (("./verify --verify-timeout 0.1", "has not ended in time"),
+                               ("./missing", "cannot be started")):
             client = self.run_shop(verify=verify)
             eventually(detail, lambda: detail in str(self.host().get("refused")), LIMIT)
             self.assertEqual(self.await_refusal(slow)["cause"], "verify")
@@ -152,7 +156,8 @@ class Verifying(RunTest):
         self.node.put(SHOP, {"config": {"a": 1}})
         self.node.put("/app/db", {"config": {"b": 2}})
         self.environment["OWN"] = "db=sh -c 'echo own $X_A $X_B'"
-        result = self.shell('nesoi run --app shop=shop.json --app db=db.json --env X_ --verify "$OWN" --verify cat -- true')
+        result = self.shell('nesoi run --app shop=shop.json --app db=db.json --env X_ --verify "$OWN" --verify cat '
+                            '-- true')
         self.assertIn("own 1 2\n", result.stderr)
         self.assertIn('"a": 1', result.stderr)
         self.assertNotIn('"b"', result.stderr)
@@ -175,7 +180,8 @@ class Verifying(RunTest):
     def test_nginx_keeps_its_file_if_the_new_one_is_wrong(self):
         (self.folder / "conf").mkdir()
         (self.folder / "conf/events.conf").write_text("events {}\n")
-        line = f"nesoi run --app shop=conf/nginx.conf --verify 'nginx -e stderr -p {self.folder} -t -c' -- cat conf/nginx.conf"
+        verify = f"nginx -e stderr -p {self.folder} -t -c"
+        line = f"nesoi run --app shop=conf/nginx.conf --verify '{verify}' -- cat conf/nginx.conf"
         put_file(self.node, NGINX.encode(), "text")
         self.assertEqual(self.shell(line).stdout, NGINX)
         put_file(self.node, b"deamon off;\n", "text")
