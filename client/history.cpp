@@ -118,7 +118,7 @@ std::optional<HistoryCommand::Texts> HistoryCommand::fetchTexts(const ConfigValu
 std::string HistoryCommand::summarize(const ConfigValue &entry)
 {
     constexpr std::size_t maxLength = 40;
-    const std::string event = entryText(entry, "event");
+    const std::string &event = memberOf(entry, "event").text;
     const std::optional<Texts> texts = event == "replaced" ? fetchTexts(entry) : std::nullopt;
     if (!texts)
         return event;

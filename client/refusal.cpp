@@ -23,7 +23,7 @@ int logRefusal(const HttpResponse &response, std::string_view advice)
         const std::string &pointer = memberOf(error, "pointer").text;
         const std::string &patch = memberOf(error, "for").text;
         const std::string &detail = memberOf(error, "detail").text;
-        if (errors.size() == 1 && cause.find(pointer + ' ' + detail) != std::string::npos && patch.empty())
+        if (errors.size() == 1 && cause.find((pointer + ' ').append(detail)) != std::string::npos && patch.empty())
             break; // The first line has said all.
         log("  " + (pointer.empty() ? "the whole text" : pointer.substr(0, 1000))
             + (patch.empty() ? "" : " (for " + patch.substr(0, 200) + ')') + ": " + detail.substr(0, 1000));
