@@ -51,26 +51,26 @@ ConfigValue json(const std::string &text)
 }
 
 /// Returns one line for each finding.
-QString print(const SchemaReport &report)
+QByteArray print(const SchemaReport &report)
 {
     std::vector<SchemaFinding> findings = report.violations;
     if (report.unfinished)
         findings.push_back(*report.unfinished);
-    QStringList lines;
+    QByteArrayList lines;
     for (const SchemaFinding &finding : findings)
-        lines << QString::fromStdString(finding.pointer + " [" + finding.keyword + "] " + finding.reason).trimmed();
-    return lines.join(u'\n');
+        lines << QByteArray::fromStdString(finding.pointer + " [" + finding.keyword + "] " + finding.reason).trimmed();
+    return lines.join('\n');
 }
 
 SchemaReport report(const std::string &schema, const std::string &value, SchemaBudget budget = {})
 {
     const auto compiled = JsonSchema::compile(json(schema));
     if (!compiled)
-        qFatal("Refused: %s", qPrintable(print(compiled.error())));
+        qFatal("Refused: %s", print(compiled.error()).constData());
     return compiled->check(json(value), budget);
 }
 
-QString check(const std::string &schema, const std::string &value, SchemaBudget budget = {})
+QByteArray check(const std::string &schema, const std::string &value, SchemaBudget budget = {})
 {
     return print(report(schema, value, budget));
 }
@@ -80,15 +80,15 @@ bool isValid(const std::string &schema, const std::string &value)
     return report(schema, value).isValid();
 }
 
-QString errors(const std::string &schema)
+QByteArray errors(const std::string &schema)
 {
     const auto compiled = JsonSchema::compile(json(schema));
-    return compiled ? QString() : print(compiled.error());
+    return compiled ? QByteArray() : print(compiled.error());
 }
 
-bool has(const QString &text, const char *part)
+bool has(const QByteArray &text, const char *part)
 {
-    return text.contains(QString::fromUtf8(part));
+    return text.contains(part);
 }
 
 std::string asJson(const std::string &text)
@@ -173,8 +173,8 @@ void JsonSchemaTest::reasonsQuoteNoValue()
     const char *schema = R"({"uniqueItems": true, "contains": false, "items": {"type": "null", "enum": [1], "const": 2,
         "maxLength": 1, "pattern": "^x", "format": "uri", "maximum": 1, "multipleOf": 2, "not": true,
         "anyOf": [{"const": 1}, {"const": 2}]}})";
-    const QString text = check(schema, R"(["hunter2", "hunter2", 987653])");
-    QCOMPARE(text.count(u'\n') + 1, 25);
+    const QByteArray text = check(schema, R"(["hunter2", "hunter2", 987653])");
+    QCOMPARE(text.count('\n') + 1, 25);
     QVERIFY(!has(text, "hunter") && !has(text, "987653"));
 }
 
