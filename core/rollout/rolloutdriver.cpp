@@ -99,15 +99,14 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
     const bool isWaiting = situation.horizon.isHeld || now < m_recoversAt;
     const bool hasLed = std::exchange(m_leads, situation.leads && !isWaiting);
     if (!m_leads) {
-        m_watches.clear();
+        // After a pause, the parsed rollouts stay. Otherwise a large one could cause the next pause, and so on.
+        if (!situation.leads)
+            m_watches.clear();
         m_noticed.clear();
         return {.isBusy = situation.leads && m_store.size().rollouts > 0};
     }
-    if (!hasLed) {
-        m_leadsSince = now;
-        for (const RecordPointer &record : m_store.liveRecords(ResourceKind::Rollout))
-            m_noticed.insert(record->path());
-    }
+    if (!hasLed)
+        beginToLead(now);
     for (const ResourcePath &path : std::exchange(m_noticed, {}))
         m_watches.try_emplace(path, Watch{.since = now});
 
@@ -118,6 +117,15 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
     return progress;
 }
 
+void RolloutDriver::beginToLead(qint64 now)
+{
+    m_leadsSince = now;
+    for (auto &[path, watch] : m_watches)
+        watch = {.since = now, .record = watch.record, .rollout = std::move(watch.rollout)};
+    for (const RecordPointer &record : m_store.liveRecords(ResourceKind::Rollout))
+        m_noticed.insert(record->path());
+}
+
 /// Returns whether the rollout must be watched further.
 bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situation &situation, Progress &progress)
 {
@@ -126,11 +134,10 @@ bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situati
     const RecordPointer application = m_store.findIncludingTombstone(path.subject());
     if (!record || isSettled(*record, application))
         return false;
-    if (!haveSameVersion(record, watch.record)) {
+    if (!haveSameVersion(record, watch.record))
         watch = {.since = watch.since, .record = record, .rollout = Rollout::parse(*record)};
-        if (watch.rollout && watch.rollout->state == RolloutState::Running)
-            watch.step.emplace(*watch.rollout, watch.since, now);
-    }
+    if (!watch.step && watch.rollout && watch.rollout->state == RolloutState::Running)
+        watch.step.emplace(*watch.rollout, watch.since, now);
     if (!watch.rollout && application && !application->isTombstone())
         return false;
 

@@ -23,8 +23,8 @@ struct RolloutMove {
     std::optional<Rollout> to; ///< Nothing: the record is deleted.
     std::vector<WriteRequest> writes{};
 
-    /// Adds all writes to a batch, or none if one of the two records has changed. Returns the new records: push them to
-    /// the other nodes when the batch is on disk. Call it once, on the thread that writes.
+    /// Adds all writes to a batch, or none if one of the two records has changed. Returns the new records.
+    /// Call it once, on the thread that writes.
     [[nodiscard]] std::vector<RecordPointer> apply(Batch &batch);
 };
 
@@ -60,7 +60,7 @@ public:
 
     /// Makes the next advance() read this rollout.
     void notice(const ResourcePath &rollout);
-    /// Call it after notice(), while it isBusy, and when Situation::leads may have changed, or else each second. It
+    /// Call it after notice(), while it isBusy, and when Situation::leads may have changed. It
     /// reads all rollouts when the node begins to lead, and from then on only those that run or were noticed.
     [[nodiscard]] Progress advance(const Situation &situation);
 
@@ -77,6 +77,7 @@ private:
         qint64 nextMoveAt = 0;
     };
 
+    void beginToLead(qint64 now);
     [[nodiscard]] bool follow(const ResourcePath &path, Watch &watch, const Situation &situation, Progress &progress);
     [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, qint64 now) const;
     [[nodiscard]] RolloutMove decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const;

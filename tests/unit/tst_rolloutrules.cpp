@@ -652,6 +652,20 @@ private Q_SLOTS:
         QCOMPARE(node.state(), "superseded");
     }
 
+    void aPauseBeginsBakeAndTimeoutAgain()
+    {
+        Started node;
+        node.run(50);
+        node.steady += 30 * second;
+        node.run(50);
+        node.run(8, {"a"});
+        node.steady += 30 * second;
+        node.run(14, {"a"});
+        QCOMPARE(node.state(), "running 1");
+        node.run(3, {"a"});
+        QCOMPARE(node.state(), "running 2");
+    }
+
     void aWriteJustBeforeThePromotionWins()
     {
         Started node;
