@@ -22,7 +22,7 @@ bool haveSameVersion(const RecordPointer &a, const RecordPointer &b)
 }
 
 /// Returns whether a rollout needs nothing from the leader. It parses nothing, because most rollouts have ended.
-bool isSettled(const Record &rollout, const RecordPointer &application)
+bool isRolloutSettled(const Record &rollout, const RecordPointer &application)
 {
     if (!application || application->isTombstone())
         return false;
@@ -132,7 +132,7 @@ bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situati
     const qint64 now = situation.steadyNow;
     const RecordPointer record = m_store.find(path);
     const RecordPointer application = m_store.findIncludingTombstone(path.subject());
-    if (!record || isSettled(*record, application))
+    if (!record || isRolloutSettled(*record, application))
         return false;
     if (!haveSameVersion(record, watch.record))
         watch = {.since = watch.since, .record = record, .rollout = Rollout::parse(*record)};

@@ -43,7 +43,8 @@ public:
         std::erase_if(keys, [this](const QByteArray &key) { return !m_patches.contains(key); });
         if (const auto known = m_results.find(keys); known != m_results.end())
             return known->second;
-        if (keys.empty() || (m_budget -= m_cost * std::ssize(keys)) < 0)
+        m_budget -= m_cost * std::ssize(keys);
+        if (keys.empty() || m_budget < 0)
             return true;
         return m_results[keys] = patched(m_before, keys) != patched(m_after, keys);
     }

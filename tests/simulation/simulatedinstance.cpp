@@ -68,7 +68,7 @@ void SimulatedInstance::read()
 
 SimulatedInstance::Program SimulatedInstance::wanted()
 {
-    const Program ordinary{m_application->time.toUpdatedAt(), RolloutChecker::numberIn(m_application->body())};
+    Program ordinary{m_application->time.toUpdatedAt(), RolloutChecker::numberIn(m_application->body())};
     if (!m_rollout || m_rollout->isTombstone())
         return ordinary;
     const Rollout &rollout = m_checker.rolloutIn(*m_rollout);
