@@ -62,13 +62,12 @@ void CheckQueue::stop()
 void CheckQueue::runNext(const QByteArray &name)
 {
     std::unique_lock lock(m_mutex);
-    if (m_isStopped)
-        return;
     Lane &lane = m_lanes.at(name);
     const Entry entry = std::move(lane.entries.front());
     lane.entries.pop_front();
+    const bool isRefused = m_isStopped || entry.deadline.hasExpired();
     lock.unlock();
-    entry.task(entry.deadline.hasExpired() ? std::optional(tooManyChecks()) : std::nullopt);
+    entry.task(isRefused ? std::optional(tooManyChecks()) : std::nullopt);
     lock.lock();
     lane.bytes -= entry.bytes;
     m_bytes -= entry.bytes;

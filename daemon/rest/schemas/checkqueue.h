@@ -34,7 +34,7 @@ public:
 
     /// Adds a task, or returns why there is no room for it. bytes: the memory that it keeps.
     [[nodiscard]] std::optional<Problem> add(const QByteArray &lane, qint64 bytes, Task &&task);
-    /// Waits for the running tasks. No others are called any more.
+    /// Waits for the running tasks, and refuses all others.
     void stop();
 
 private:

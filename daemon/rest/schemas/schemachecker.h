@@ -54,7 +54,7 @@ public:
     }
     /// Runs a check with full effort on another thread, which calls `done`. Returns why it cannot.
     [[nodiscard]] std::optional<Problem> runLater(const QByteArray &lane, const SchemaCheck &check, Done done);
-    /// Waits for the running checks. Afterwards it calls no `done` and no WriteListener any more.
+    /// Ends all checks. Afterwards it calls no `done` and no WriteListener any more.
     void stop() { m_queue.stop(); }
 
 private:
