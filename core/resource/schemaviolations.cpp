@@ -77,6 +77,14 @@ private:
     bool m_hasMore = false;
 };
 
+size_t stepsToCopy(const ConfigValue &value)
+{
+    size_t steps = 4 + (value.key.size() + value.text.size()) / 32;
+    for (const ConfigValue &child : value.children)
+        steps += stepsToCopy(child);
+    return steps;
+}
+
 /// The check of one application.
 struct ApplicationCheck {
     const JsonSchema &schema;
@@ -91,7 +99,7 @@ struct ApplicationCheck {
         note(base, {}, nullptr);
         if (!patches || patches->type != ConfigValue::Type::Object || patches->children.empty())
             return;
-        const size_t stepsOfCopy = printCompact(config).size() / 4;
+        const size_t stepsOfCopy = stepsToCopy(config);
         for (const ConfigValue &patch : patches->children) {
             if (violations.hasMore() || !unfinished.isEmpty())
                 return;

@@ -136,6 +136,11 @@ class Writes(SchemaTest):
         self.assertEqual(len(problem["errors"]), 100)
         self.assertIn("may be more", problem["detail"])
 
+    def test_patches_share_one_budget(self) -> None:
+        document = shop(1, config={"pool": 1, "list": [0] * 10_000}, **{"for": {f"h{i}": {} for i in range(1000)}})
+        [error] = self.refused("check-unfinished", 422, "PUT", SHOP, document).json()["errors"]
+        self.assertIn("for", error)
+
     def test_format_without_numbers_is_explained(self) -> None:
         self.assertIn("only strings", self.violates("PUT", f"{SHOP}/config?format=env", b"pool=1").json()["detail"])
 
