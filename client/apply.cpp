@@ -22,9 +22,9 @@ namespace nesoi
 namespace
 {
 
-using Action = PlannedChange::Action;
+using PlannedAction = PlannedChange::Action;
 
-std::string verbOf(Action action)
+std::string verbOf(PlannedAction action)
 {
     return std::array{"create", "replace", "delete"}[static_cast<std::size_t>(action)];
 }
@@ -70,7 +70,7 @@ void printPlan(const Plan &plan)
             std::printf("  %s\n", line.c_str());
     }
     std::string summary;
-    for (const Action action : {Action::Create, Action::Replace, Action::Delete}) {
+    for (const PlannedAction action : {PlannedAction::Create, PlannedAction::Replace, PlannedAction::Delete}) {
         if (const auto count = std::ranges::count(plan.changes, action, &PlannedChange::action); count > 0)
             summary += std::to_string(count) + " to " + verbOf(action) + ", ";
     }
@@ -155,7 +155,8 @@ public:
 private:
     bool writeOverBridge(PlannedChange &config, PlannedChange &schema)
     {
-        PlannedChange step{.action = Action::Replace, .path = schema.path, .etag = schema.etag, .body = schema.bridge};
+        PlannedChange step{
+            .action = PlannedAction::Replace, .path = schema.path, .etag = schema.etag, .body = schema.bridge};
         m_hasBridge = write(step);
         schema.etag = step.etag;
         if (!m_hasBridge) {
@@ -177,7 +178,7 @@ private:
 
     bool writeOrRollOut(PlannedChange &change)
     {
-        if (!m_options.rollout || !change.format || change.action != Action::Replace)
+        if (!m_options.rollout || !change.format || change.action != PlannedAction::Replace)
             return write(change);
         if (!m_options.printsJson)
             printPlanLine("Rollout of " + change.path + ':');
@@ -196,9 +197,10 @@ private:
         const std::string path = change.path + (change.format ? "/config" : "");
         const std::string target = change.format ? path + "?format=" + std::string(formatName(*change.format)) : path;
         HttpRequest request
-            = commandRequest(change.action == Action::Delete ? "DELETE" : "PUT", withCopies(target, m_nodes));
+            = commandRequest(change.action == PlannedAction::Delete ? "DELETE" : "PUT", withCopies(target, m_nodes));
         request.body = change.body;
-        request.fields.push_back(change.action == Action::Create ? "If-None-Match: *" : "If-Match: " + change.etag);
+        request.fields.push_back(change.action == PlannedAction::Create ? "If-None-Match: *"
+                                                                        : "If-Match: " + change.etag);
         const HttpResponse response = sendToNewNode(m_loop, m_nodes, request);
         if (response.status / 100 == 2) {
             change.etag = response.etag;
@@ -221,7 +223,7 @@ private:
     {
         const HttpResponse response = sendToNewNode(m_loop, m_nodes, commandRequest("GET", path));
         change.etag = response.etag;
-        if (change.action == Action::Delete)
+        if (change.action == PlannedAction::Delete)
             return response.status == 404 && !isUnknownRoute(response);
         return response.status == 200
             && (change.format ? response.body : printCompact(parseResponse(response.body))) == change.body;
