@@ -6,7 +6,7 @@
 import json
 
 from node import Node
-from patience import eventually
+from patience import PATIENCE, eventually
 from scenario import Scenario
 
 FAST_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "200"}  # milliseconds
@@ -36,7 +36,8 @@ class Rollouts(Scenario):
             alone.put(f"{WRITTEN}/config", b"3")
 
             eventually("the majority promotes",
-                       lambda: _report(majority[0], versions) or _is_in_state(majority[0], "promoted", b"2"))
+                       lambda: _report(majority[0], versions) or _is_in_state(majority[0], "promoted", b"2"),
+                       4 * PATIENCE)  # After each stall of the machine, the leader waits and begins the bake again.
             aborted = alone.ask("POST", f"{ABORTED}/rollout/abort")
             self.assertEqual((aborted.status, aborted.fields["Nesoi-Decided-By"]), (200, "node"))
 

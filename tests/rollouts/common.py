@@ -12,6 +12,7 @@ from patience import eventually
 from processes import LIMIT, MEMORY, ClientTest, Node
 
 ROLLOUT = "/app/shop/rollout"
+ROLLOUT_LIMIT = 4 * LIMIT  # After each stall of the machine, the leader waits and begins the bake again.
 
 
 @dataclass

@@ -11,7 +11,7 @@ import shutil
 import threading
 from collections.abc import Iterator
 
-from common import ROLLOUT, RolloutTest, ask
+from common import ROLLOUT, ROLLOUT_LIMIT, RolloutTest, ask
 from patience import eventually
 from processes import Client, Node, clean_environment, free_port
 
@@ -131,7 +131,7 @@ class Fleet(RolloutTest):
                 load.await_all("first")
 
         command = self.start_rollout(GOOD, bake=1)
-        self.assertEqual(command.exit_code(), 0, command.output())
+        self.assertEqual(command.process.wait(ROLLOUT_LIMIT), 0, command.output())
         load.await_all("good")
         watcher.await_output("good")
         load.stop()
@@ -154,7 +154,7 @@ class Fleet(RolloutTest):
             if kills_leader:
                 self.await_state(self.nodes, "running")
                 leader.kill()
-        self.assertEqual(command.exit_code(), 1, command.output())
+        self.assertEqual(command.process.wait(ROLLOUT_LIMIT), 1, command.output())
         self.assertIn("11 of 12 instances never got the change", command.output())
         if kills_leader:
             leader.start()

@@ -13,7 +13,7 @@ import subprocess
 import threading
 import urllib.parse
 
-from common import ROLLOUT, RolloutTest, ask
+from common import ROLLOUT, ROLLOUT_LIMIT, RolloutTest, ask
 from patience import eventually
 from processes import LIMIT, Node, clean_environment
 
@@ -55,7 +55,7 @@ class RoutesTest(RolloutTest):
                     self.register(node, host, rollout["version"])
             return "ended_at" in rollout
 
-        eventually("the rollout ends", has_ended)
+        eventually("the rollout ends", has_ended, ROLLOUT_LIMIT)
         rollout = node.get(ROLLOUT)
         self.assertEqual(rollout["state"], state, rollout)
         return rollout
