@@ -56,7 +56,7 @@ class DifferencesTest : public QObject
 {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void valuesAreComparedByKey()
     {
         QCOMPARE(differences("{a: 1.0, b: 2}", "{b: 2, a: 1}"), "");
