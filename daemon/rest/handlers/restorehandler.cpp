@@ -96,7 +96,7 @@ std::optional<ResourcePath> schemaCounterpartOf(const ResourcePath &path)
     return path.kind() == ResourceKind::Schema ? std::optional(path.subject()) : std::nullopt;
 }
 
-bool isIntact(const Record &record)
+bool hasIntactText(const Record &record)
 {
     if (record.pathKind() == ResourceKind::Schema)
         return parseDocument(record.path(), record.body(), storedLimits).ok();
@@ -200,7 +200,7 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     if (exists && haveSameContent(path, current->body(), record->body()))
         return supersedes(*record, *current) ? m_pass.merge(record) : std::nullopt;
 
-    if (!isIntact(*record))
+    if (!hasIntactText(*record))
         return Problem{400, "bad-backup",
                        "The text of " + path.text() + " in the backup is damaged: take another one."};
     if (const auto other = m_pass.isWriting() ? std::nullopt : schemaCounterpartOf(path);

@@ -78,7 +78,7 @@ std::optional<WriteOutcome> SchemaChecker::submitChecked(WriteRequest &&write, c
                                                          const std::optional<Problem> &problem, Writer::SubmitMode mode)
 {
     // A patch that violates the schema here may be right for a newer version of the application.
-    if (problem && !(write.buildsOnLatest && problem->status == 422))
+    if (problem && (!write.buildsOnLatest || problem->status != 422))
         return WriteOutcome{.token = write.token, .problem = problem};
     addGuard(write, check, problem);
     return m_writes.submit(std::move(write), mode);
