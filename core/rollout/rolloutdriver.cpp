@@ -196,7 +196,10 @@ RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &appli
         rollout.state = RolloutState::TakenBack;
         rollout.failure = watch.failure;
     } else if (watch.finding == Finding::Replaced) {
-        const bool isPromoted = application && rollout.isCandidate(*application);
+        // After a clock was set back, writes keep the updated_at of the base. Instances would take them for the base,
+        // and stay with a promoted candidate.
+        const bool isPromoted = application && rollout.isCandidate(*application)
+            && application->time.toMicroseconds() > rollout.base.time.toMicroseconds();
         rollout.state = isPromoted ? RolloutState::Promoted : RolloutState::Superseded;
     } else {
         rollout.state = RolloutState::Promoted;

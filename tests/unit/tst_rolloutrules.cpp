@@ -680,6 +680,18 @@ private Q_SLOTS:
         QCOMPARE(node.config(), "3");
     }
 
+    void aWriteOfTheCandidateIsAPromotionIfInstancesCanTellItFromTheBase()
+    {
+        for (const qint64 skew : {qint64(0), -3600 * second}) {
+            Started node;
+            node.run(2);
+            node.skew = skew;
+            node.write({.document = application("2")});
+            node.run(0.1);
+            QCOMPARE(node.state(), skew == 0 ? "promoted" : "superseded");
+        }
+    }
+
     void eitherHalfOfAPromotionIsCompleted()
     {
         Started leader;
