@@ -272,8 +272,9 @@ class ApplyingRollouts(FolderTest):
         self.write({"shop.json": {"a": 1}, "shop.schema.json": requiring("a"), "web.yaml": "a: 1"})
         self.expect(0, "apply", "--rollout")
         file = self.folder / "shop.json"
-        self.start_client(self.node, "run", "--app", f"shop={file}", "--srv", "shop/web1", "--ttl", "21",
+        self.start_client(self.node, "run", "--app", f"shop={file}", "--srv", "shop/web1", "--ttl", "600",
                           "--on-change", "HUP", "--verify", "grep -qv 666 {}", *self.program())
+        self.await_event("started")
         eventually("the instance is registered", lambda: "using" in self.node.get("/srv/shop").get("web1", {}), LIMIT)
         options = ["--rollout", "--bake", "0", "--timeout", "600"]
 

@@ -35,9 +35,15 @@ class Relay(http.server.ThreadingHTTPServer):
         self.node = node
         self.responses: dict[str, tuple[int, bytes]] = {}
         self.counts: collections.Counter[str] = collections.Counter()
+        self.lock = threading.Lock()  # Held from the choice of a response until the node has given it.
 
     def handle_error(self, *_):
         pass  # The test has killed the client or the node.
+
+    def respond_itself(self, path: str, response: tuple[int, bytes]) -> None:
+        """Afterwards no request for this path is on its way to the node."""
+        with self.lock:
+            self.responses[path] = response
 
     def await_request(self, path: str, count: int = 1) -> None:
         total = self.counts[path] + count
@@ -49,15 +55,16 @@ class RelayHandler(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         if self.command == "PUT":  # The leader never sees the host expire, however slow this machine is.
             body = json.dumps(json.loads(body) | {"ttl": 600}).encode()
-        status, text = self.server.responses.get(self.path, (None, b""))
-        self.server.counts[self.path] += 1
         tag = None
-        if status is None:
-            conditions = {name: value for name, value in self.headers.items() if name.startswith("If-")}
-            with connect(self.server.node) as node:
-                node.request(self.command, self.path, body, conditions)
-                response = node.getresponse()
-                status, text, tag = response.status, response.read(), response.getheader("ETag")
+        with self.server.lock:
+            self.server.counts[self.path] += 1
+            status, text = self.server.responses.get(self.path, (None, b""))
+            if status is None:
+                conditions = {name: value for name, value in self.headers.items() if name.startswith("If-")}
+                with connect(self.server.node) as node:
+                    node.request(self.command, self.path, body, conditions)
+                    response = node.getresponse()
+                    status, text, tag = response.status, response.read(), response.getheader("ETag")
         self.send_response(status)
         if tag:
             self.send_header("ETag", tag)
@@ -91,6 +98,7 @@ class CandidateTest(RunTest):
         """Starts web1, and waits until it uses the application. before: commands of its start script."""
         (self.folder / "start").write_text(f"{before}\nexec {self.server} {program}\n")
         starts = len(self.all_events("started"))
+        self.node.request("DELETE", HOST)  # An earlier nesoi may have had no time for it.
         ttl = "" if "--ttl" in options else "--ttl 600"
         client = self.start(f"nesoi run --app {app} --srv shop/web1 {ttl} {options} -- sh start")
         self.await_event("started", starts + 1)
@@ -136,6 +144,7 @@ class Candidates(CandidateTest):
         self.roll_out(b'{"a": 2}', "bake=0&timeout=600")
         self.await_state("promoted")
         self.await_using(self.node.get(SHOP)["updated_at"])
+        self.await_event("started", 2)  # Without a check, the promotion does not wait for the program.
         self.assertEqual(self.configs("started"), [{"a": 1, "b": 5}, {"a": 2, "b": 5}])
         self.assertEqual(client.output().count('"a": 2'), 1)
         self.assertEqual(list(self.folder.glob(".*")), [])
@@ -147,14 +156,14 @@ class Candidates(CandidateTest):
         self.run_shop("--on-change HUP")
         self.await_using(self.roll_out(b"2"))
         self.await_event("reloaded")
-        relay.responses[SHOP] = UNCHANGED
+        relay.respond_itself(SHOP, UNCHANGED)
         self.end_rollout("promote")
         third = self.roll_out(b"3")  # Even the next rollout comes before the application.
         relay.await_request(ROLLOUT, 2)
         self.assertEqual(self.file.read_text(), "2")
         del relay.responses[SHOP]
         self.await_using(third)
-        relay.responses[ROLLOUT] = UNCHANGED
+        relay.respond_itself(ROLLOUT, UNCHANGED)
         self.end_rollout("promote")
         self.await_using(self.node.get(SHOP)["updated_at"])
         self.await_event("reloaded", 2)
@@ -167,7 +176,7 @@ class Candidates(CandidateTest):
         running = self.node.request("GET", ROLLOUT)
         self.end_rollout("abort")
         self.await_using(self.base)
-        relay.responses[ROLLOUT] = running
+        relay.respond_itself(ROLLOUT, running)
         relay.await_request(ROLLOUT, 2)
         self.assertEqual(client.output().count("tries"), 1)
         client.stop()
@@ -178,13 +187,13 @@ class Candidates(CandidateTest):
     def test_an_old_node_and_a_refused_token_cause_few_requests_and_no_message(self):
         relay = self.use_relay()
         for status in (404, 403):
-            relay.responses[ROLLOUT] = (status, b'{"detail": "Nothing is here."}')
+            relay.respond_itself(ROLLOUT, (status, b'{"detail": "Nothing is here."}'))
             relay.counts.clear()
             client = self.run_shop("")
-            relay.await_request(SHOP)
+            relay.await_request(SHOP, 2)
             client.stop()
             self.assertNotIn("rollout", client.output())
-            self.assertLess(relay.counts[ROLLOUT], relay.counts[SHOP])
+            self.assertLess(relay.counts[ROLLOUT], relay.counts[SHOP] - 1)  # At the same pace, they differ by one.
 
     def test_the_host_says_whether_its_program_gets_changes(self):
         for options, level in (("--env X_ --on-change HUP", 0), ("--on-change restart", 0),
@@ -192,7 +201,6 @@ class Candidates(CandidateTest):
             client = self.run_shop(options, program="", app="shop")
             self.assertEqual(self.host()["nesoi_rollout"], level)
             client.stop()
-            self.node.request("DELETE", HOST)
 
     def test_a_killed_nesoi_does_not_keep_the_candidate(self):
         client = self.run_shop("--on-change HUP")

@@ -18,7 +18,7 @@ ROLLOUT = "/app/shop/rollout"
 OLD = b"pool:\n  max: 20\n"
 NEW = b"pool:\n  max: 2000  # larger\n"
 DIFFERENCE = "pool.max: 20 → 2000"
-NEVER = 3600  # A bake or a timeout that no test waits for
+NEVER = 3600  # A bake, a timeout or a ttl that no test waits for
 
 
 class RolloutTest(ChangeTest):
@@ -69,8 +69,8 @@ class RollingOut(RolloutTest):
         for host in ("web1", "web2"):
             file = self.folder / f"{host}.yml"
             script = f"! grep -q bad {file} && exec sleep 3600"
-            client = self.start_client(self.node, "run", "--app", f"shop={file}", "--srv", f"shop/{host}", "--ttl", 3,
-                                       "--on-change", "restart", "--", "sh", "-c", script)
+            client = self.start_client(self.node, "run", "--app", f"shop={file}", "--srv", f"shop/{host}",
+                                       "--ttl", NEVER, "--on-change", "restart", "--", "sh", "-c", script)
             self.addCleanup(client.stop)
         eventually("both hosts are alive", lambda: len(self.node.alive_hosts()) == 2, LIMIT)
         self.assertEqual(self.expect(1, "rollout", SHOP, "-", "--bake", NEVER, text="pool: {max: bad}").stdout,
@@ -226,6 +226,8 @@ class RolloutFailures(RolloutTest):
         eventually("all nodes have the same leader", lambda: all(map(agrees, [first, *others])), LIMIT)
         self.prepare(first)
         self.report("web1")
+        eventually("all nodes have the application and the host",
+                   lambda: all(node.get("/app") and node.get("/srv/shop") for node in others), LIMIT)
         client, version = self.start(*naming(first, *others), "--timeout", NEVER)
         for self.node in others:
             self.await_state("running")
