@@ -16,7 +16,8 @@ from patience import eventually
 from processes import Client, Node, clean_environment, free_port
 
 NAMES = [f"web{number:02}" for number in range(1, 13)]
-TTL = 6  # seconds
+TTL = 6  # seconds. That of the first instance, which needs this time to give up a change that fails its check.
+NEVER = 600  # A bake, a timeout or a ttl that the test does not wait for
 
 # The application's file is a part of the configuration of nginx.
 FIRST = 'return 200 "$name first";\n'
@@ -130,7 +131,7 @@ class Fleet(RolloutTest):
                 self.check_is_taken_back(text, cause, kills_leader)
                 load.await_all("first")
 
-        command = self.start_rollout(GOOD, bake=1)
+        command = self.start_rollout(GOOD, "--bake", 1, "--timeout", NEVER)
         self.assertEqual(command.process.wait(ROLLOUT_LIMIT), 0, command.output())
         load.await_all("good")
         watcher.await_output("good")
@@ -149,7 +150,8 @@ class Fleet(RolloutTest):
         leader = self.await_leader(self.nodes)
         before = self.count_starts(text)
         with self.gate():
-            command = self.start_rollout(text, bake=600)
+            # Without a timeout, the check fails after the ttl, also if the instance still waits at the gate.
+            command = self.start_rollout(text, "--bake", NEVER, *(["--timeout", NEVER] if cause == "exit" else []))
             eventually("an instance starts with the change", lambda: self.count_starts(text) != before)
             if kills_leader:
                 self.await_state(self.nodes, "running")
@@ -159,7 +161,10 @@ class Fleet(RolloutTest):
         if kills_leader:
             leader.start()
         failure = self.await_state(self.nodes, "taken-back")["failure"]
-        self.assertEqual((failure["host"], failure["cause"]), (f"/srv/shop/{NAMES[0]}", cause))
+        self.assertEqual(failure["host"], f"/srv/shop/{NAMES[0]}")
+        # At a restart, nesoi waits only two seconds for the deletion of its host, which otherwise expires.
+        may_expire = "could not be deleted" in self.instances[0].output()
+        self.assertIn(failure["cause"], (cause, "expired") if may_expire else (cause,))
         self.assertEqual(self.count_starts(text) - before, {NAMES[0]: 1})
         self.await_leader(self.nodes)
         self.await_registration()
@@ -171,7 +176,8 @@ class Fleet(RolloutTest):
         (folder / "nginx.conf").write_text(NGINX.format(port=port, name=name))
         url = f"http://127.0.0.1:{port}/"
         return self.start_client(None, "run", "--app", f"shop={folder}/shop.conf", "--on-change", "restart",
-                                 "--srv", f"shop/{name}", "--endpoint", f"http={url}", "--check", url, "--ttl", TTL,
+                                 "--srv", f"shop/{name}", "--endpoint", f"http={url}", "--check", url,
+                                 "--ttl", TTL if name == NAMES[0] else NEVER,
                                  "--", "sh", "-c", START, program("nginx"), folder, environment=self.environment)
 
     def start_haproxy(self, dns_ports: list[int]) -> int:
@@ -191,10 +197,10 @@ class Fleet(RolloutTest):
         eventually("HAProxy serves", serves)
         return port
 
-    def start_rollout(self, text: str, bake: int) -> Client:
+    def start_rollout(self, text: str, *options: object) -> Client:
         file = self.folder / "new.txt"
         file.write_text(text)
-        return self.start_client(None, "rollout", "/app/shop", file, "--bake", bake, environment=self.environment)
+        return self.start_client(None, "rollout", "/app/shop", file, *options, environment=self.environment)
 
     @contextlib.contextmanager
     def gate(self) -> Iterator[None]:

@@ -112,7 +112,7 @@ class OneNode(RoutesTest):
     def test_abort_leaves_the_application_as_it_was(self) -> None:
         self.prepare(self.node)
         version = urllib.parse.quote(self.start(self.node)["version"])
-        self.assertIn(b"\nnesoi_rollouts_running 1\n", self.node.request("GET", "/metrics")[1])
+        eventually("it is counted", lambda: b"\nnesoi_rollouts_running 1\n" in self.node.request("GET", "/metrics")[1])
         self.assert_refused(self.node, 409, "rollout-running", ROLLOUT)
         other = urllib.parse.quote(self.base)
         self.assert_refused(self.node, 409, "rollout-ended", f"{ROLLOUT}/abort?version={other}", None)
