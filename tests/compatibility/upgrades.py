@@ -103,7 +103,7 @@ class Upgrades(ReleaseTest):
             moment.check(empty_old)
 
     @for_each_release(lambda release: release.can_join_present_nodes)
-    def test_no_schema_is_stored_beside_an_old_member(self, release: Build):
+    def test_no_schema_or_rollout_is_stored_beside_an_old_member(self, release: Build):
         with self.cluster(self.present, 1) as cluster:
             [new] = cluster.nodes
             new.put("/app/shop/schema", {"type": "object"})
@@ -117,7 +117,7 @@ class Upgrades(ReleaseTest):
             self.restart(release, old)
             cluster.await_meeting()
             for request in (("PUT", "/app/shop/schema", b"true"), ("POST", "/import", export),
-                            ("POST", "/restore", backup.read_bytes())):
+                            ("POST", "/restore", backup.read_bytes()), ("POST", "/app/shop/rollout", b"{}")):
                 self.assertIn(b"problem:old-member", new.ask(*request).body)
             self.assertIn(b"problem:bad-export", old.ask("POST", "/import", export).body)
 
