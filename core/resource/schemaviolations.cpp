@@ -130,7 +130,7 @@ QByteArray hintAboutStrings(const ConfigValue &application)
 {
     const ConfigValue *file = application.find("config_file");
     const ConfigValue *name = file && hasFileMarker(*file) ? file->find("format") : nullptr;
-    const auto format = name ? parseFormat(name->text) : std::nullopt;
+    const ConfigFormat format = name ? parseFormat(name->text).value_or(ConfigFormat::Json) : ConfigFormat::Json;
     if (format != ConfigFormat::Env && format != ConfigFormat::Properties && format != ConfigFormat::Ini)
         return {};
     return " The format " + toByteArray(name->text) + " has only strings: check them with `pattern` or `enum`.";
