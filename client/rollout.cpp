@@ -67,6 +67,15 @@ std::optional<RolloutState> findLostStart(RolloutFollower &follower, const Candi
     return std::nullopt;
 }
 
+/// Returns false if the response does not say that there is no rollout.
+bool reportNoRollout(const HttpResponse &response, const std::string &path, const RolloutOptions &options)
+{
+    if (response.status != 404 || isUnknownRoute(response) || options.printsJson)
+        return false;
+    log(path + " has no rollout. To start one: nesoi rollout " + path + " FILE");
+    return true;
+}
+
 int reportNoChange(const RolloutOptions &options)
 {
     if (options.printsJson)
@@ -188,10 +197,8 @@ int followRollout(Nodes &nodes, const std::string &application, const RolloutOpt
     const std::string path = "/app/" + application;
     RolloutFollower follower(nodes, application, options.printsJson);
     const HttpResponse response = fetchRollout(follower, application);
-    if (response.status == 404 && !isUnknownRoute(response) && !options.printsJson) {
-        log(path + " has no rollout. To start one: nesoi rollout " + path + " FILE");
+    if (reportNoRollout(response, path, options))
         return Failure;
-    }
     const std::optional<RolloutState> state = RolloutState::parse(response.body);
     if (!state)
         return reportMissingRollout(follower, response, options);
@@ -206,6 +213,8 @@ int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, con
     RolloutFollower follower(nodes, application, options.printsJson);
     const HttpResponse response
         = follower.send(commandRequest("POST", "/app/" + application + "/rollout/" + (aborts ? "abort" : "promote")));
+    if (reportNoRollout(response, "/app/" + application, options))
+        return Failure;
     const std::optional<RolloutState> state = RolloutState::parse(response.body);
     if (!state)
         return reportMissingRollout(follower, response, options);

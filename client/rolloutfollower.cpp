@@ -107,6 +107,7 @@ int RolloutFollower::show(RolloutState state)
 int RolloutFollower::follow(RolloutState state)
 {
     m_state = std::move(state);
+    m_waitingSince = Clock::now();
     printPassedSteps();
     showProgress();
     if (const std::optional<int> code = awaitEnd())
@@ -244,9 +245,10 @@ void RolloutFollower::showProgress()
 {
     m_ticker.start(1s);
     const auto waited = std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - m_waitingSince);
-    const std::string subject = m_state.hasEnded() ? "not promoted; waiting until the instances are healthy again"
-                                                   : "step " + std::to_string(m_state.step) + " of "
-            + std::to_string(m_state.steps.size()) + " bakes for " + m_state.bake.substr(0, 10) + " s; waiting";
+    const std::string subject = m_state.hasEnded()
+        ? "not promoted; waiting until the instances are healthy again"
+        : "step " + std::to_string(m_state.step) + " of " + std::to_string(m_state.steps.size())
+            + " must be healthy for " + m_state.bake.substr(0, 10) + " s; waiting";
     m_progress.show(subject + ", " + std::to_string(waited.count()) + " s");
 }
 
@@ -260,9 +262,11 @@ void RolloutFollower::printLine(const std::string &line)
 void RolloutFollower::printPassedSteps()
 {
     const RolloutReport report(m_state);
+    // Hosts that end before their step are added later.
+    for (const std::string &line : report.skippedLines(std::exchange(m_skipped, m_state.skipped.size())))
+        printLine(line);
     for (; m_step < m_state.step; ++m_step) {
-        for (const std::string &line : m_step == 0 ? report.skippedLines() : std::vector{report.stepLine(m_step)})
-            printLine(line);
+        printLine(report.stepLine(m_step));
         m_waitingSince = Clock::now();
     }
 }

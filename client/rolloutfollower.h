@@ -67,7 +67,8 @@ private:
     Progress m_progress;
     RolloutState m_state; ///< The furthest one that a node has sent
     std::string m_etag; ///< Of the last response, which may have had an older state
-    std::size_t m_step = 0; ///< All steps before this one are printed.
+    std::size_t m_step = 1; ///< All steps before this one are printed.
+    std::size_t m_skipped = 0; ///< The number of skipped hosts that are printed
     Clock::time_point m_waitingSince; ///< For the present step, or for the recovery
     std::string m_serviceProblem; ///< Why the hosts could not be read; may be empty
     bool m_lacksRights = false; ///< The token must not read the hosts.

@@ -17,16 +17,14 @@ namespace
 std::string describeFailure(const RolloutState::HostCause &failure)
 {
     static const std::map<std::string, std::string> phrases{
-        {"verify", "its --verify command refuses the change"},
-        {"exit", "its program has ended since the change"},
-        {"check", "its check fails since the change"},
-        {"write", "it cannot write the new file"},
+        {"verify", "its --verify command refuses the change"}, {"exit", "its program has ended since the change"},
+        {"check", "its check fails since the change"},         {"write", "it cannot write the new file"},
         {"expired", "it has expired since the change"},
-        {"silent", "it has not reported in time that it is healthy with the change"},
     };
     const auto found = phrases.find(failure.cause);
-    if (found == phrases.end())
-        return failure.detail.substr(0, 1000);
+    if (found == phrases.end()) // "silent" has several meanings.
+        return failure.detail.starts_with("It ") ? 'i' + failure.detail.substr(1, 1000)
+                                                 : failure.detail.substr(0, 1000);
     const std::size_t exitCode = failure.detail.find("with exit code");
     return exitCode == std::string::npos ? found->second + '.'
                                          : found->second + ", " + failure.detail.substr(exitCode, 30);
@@ -74,11 +72,11 @@ std::string RolloutReport::namesOf(const std::vector<std::string> &hosts, std::s
     return hosts.size() > maxNamed ? names + " and " + std::to_string(hosts.size() - maxNamed) + " more" : names;
 }
 
-std::vector<std::string> RolloutReport::skippedLines() const
+std::vector<std::string> RolloutReport::skippedLines(std::size_t first) const
 {
     std::map<std::string, std::vector<std::string>> hostsByCause;
-    for (const RolloutState::HostCause &skipped : m_state.skipped)
-        hostsByCause[skipped.cause].push_back(skipped.host);
+    for (std::size_t index = first; index < m_state.skipped.size(); ++index)
+        hostsByCause[m_state.skipped[index].cause].push_back(m_state.skipped[index].host);
     std::vector<std::string> lines;
     lines.reserve(hostsByCause.size());
     for (const auto &[cause, hosts] : hostsByCause)

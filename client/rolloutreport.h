@@ -27,8 +27,8 @@ public:
     /// The state must outlive the report.
     explicit RolloutReport(const RolloutState &state);
 
-    /// Returns a line for each cause for which hosts are skipped.
-    [[nodiscard]] std::vector<std::string> skippedLines() const;
+    /// Returns a line for each cause for which hosts are skipped. first: the index of the first host to name.
+    [[nodiscard]] std::vector<std::string> skippedLines(std::size_t first) const;
     /// Returns the line of a step that has begun. It counts from 1.
     [[nodiscard]] std::string stepLine(std::size_t step, const Recovery &recovery = {}) const;
     /// Returns the last line of a rollout that has ended.

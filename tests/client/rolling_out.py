@@ -102,6 +102,14 @@ class RollingOut(RolloutTest):
         self.assertRegex(self.expect(0, "rollout", SHOP).stdout, f"^Started at .*: larger pool\n{DIFFERENCE}\n")
         self.assertEqual(json.loads(self.expect(0, "get", ROLLOUT).stdout), self.rollout())
 
+    def test_a_host_that_ends_before_its_step_is_named(self):
+        self.report("web1", "web2", "web3")
+        client, version = self.start()
+        self.node.request("DELETE", "/srv/shop/web3")
+        self.report("web1", "web2", version=version)
+        self.assert_ends(client, 0, DIFFERENCE, "Skipped: web3 (not alive).", "Step 1 of 2: web1 … done.",
+                         "Step 2 of 2: web2 … done.", "Promoted. The change is stored.")
+
     def test_a_refusal_takes_the_change_back(self):
         self.report(*(f"web{number}" for number in range(1, 13)))
         client, _ = self.start()
@@ -125,7 +133,7 @@ class RollingOut(RolloutTest):
     def test_a_silent_host_is_not_called_healthy(self):
         self.report("web1", "web2")
         self.assertEqual(self.expect(1, "rollout", SHOP, self.file, "--timeout", 1).stdout.splitlines()[1:], [
-            "Step 1 of 2: web1 … it has not reported in time that it is healthy with the change.",
+            "Step 1 of 2: web1 … it has not become healthy with the change within 1 s.",
             "Taken back. web1 is not back with the old version yet. 1 of 2 instances never got the change."])
 
     def test_a_token_need_not_read_the_service(self):
