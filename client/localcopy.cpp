@@ -57,7 +57,7 @@ std::optional<Problem> LocalCopy::write(const Offer &offer, bool isNeeded)
 {
     if (m_file.empty())
         return std::nullopt;
-    if (std::optional<Problem> problem = isNeeded ? m_writer.write(offer.configuration.bytes) : std::nullopt)
+    if (std::optional<Problem> problem = isNeeded ? writeGood(offer.configuration.bytes) : std::nullopt)
         return problem;
     if (isStream())
         return std::nullopt;
@@ -66,6 +66,20 @@ std::optional<Problem> LocalCopy::write(const Offer &offer, bool isNeeded)
         recordPosition(m_file, offer.position);
     removeGoodFile(m_file);
     return std::nullopt;
+}
+
+/// The candidate may have filled the disk. Then only the copy of the good version has the space for that version.
+std::optional<Problem> LocalCopy::writeGood(const std::string &bytes)
+{
+    std::optional<Problem> problem = m_writer.write(bytes);
+    const std::optional<Configuration> good = problem && !isStream() ? readGoodFile(m_file) : std::nullopt;
+    if (!good)
+        return problem;
+    removeGoodFile(m_file);
+    problem = m_writer.write(bytes);
+    if (problem)
+        std::ignore = keepGoodFile(m_file, *good);
+    return problem;
 }
 
 std::optional<Problem> LocalCopy::writeCandidate(const Offer &candidate, const Offer &good, bool isNeeded)

@@ -44,6 +44,7 @@ public:
     [[nodiscard]] bool isStream() const { return m_writer.isStream(); }
 
 private:
+    [[nodiscard]] std::optional<Problem> writeGood(const std::string &bytes);
     [[nodiscard]] bool needsCache() const { return m_file.empty() || isStream(); }
 
     std::string m_name;
