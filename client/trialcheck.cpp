@@ -11,6 +11,13 @@ namespace nesoi
 
 using namespace std::chrono_literals;
 
+namespace
+{
+
+constexpr std::size_t maxCheckLapses = 2; ///< A reload or a frozen machine can cause one.
+
+} // namespace
+
 TrialCheck::TrialCheck(EventLoop &loop, int ttl, std::function<void()> failed)
     : m_ttl(std::chrono::seconds(ttl))
     , m_failureTimer(loop, std::move(failed))
@@ -30,6 +37,7 @@ void TrialCheck::setCandidate(const SharedOffer &candidate)
         return;
     m_candidate = candidate;
     m_failures = 0;
+    m_lapses.reset();
     m_failureTimer.stop();
     m_recoveryEnd = Clock::now() + m_ttl;
 }
@@ -37,7 +45,11 @@ void TrialCheck::setCandidate(const SharedOffer &candidate)
 Clock::duration TrialCheck::processCheck(bool isHealthy)
 {
     const Clock::time_point now = Clock::now();
-    if (isHealthy) {
+    m_lapses <<= 1;
+    m_lapses[0] = m_candidate && !isHealthy && m_healthyAt && m_failures == 0;
+    if (m_lapses.count() > maxCheckLapses) { // The successes in between would keep the host alive.
+        m_failureTimer.start(0s);
+    } else if (isHealthy) {
         if (!m_healthyAt)
             m_startTime = now - m_startedAt;
         m_healthyAt = now;

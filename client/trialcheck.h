@@ -6,6 +6,7 @@
 #include "eventloop.h"
 #include "offer.h"
 
+#include <bitset>
 #include <functional>
 #include <optional>
 
@@ -33,6 +34,7 @@ private:
     Timer m_failureTimer;
     SharedOffer m_candidate;
     int m_failures = 0; ///< Checks with the candidate since the last success
+    std::bitset<60> m_lapses; ///< Which of the last checks with the candidate have failed right after a success
     Clock::time_point m_startedAt;
     std::optional<Clock::time_point> m_healthyAt; ///< The last success since the start
     std::optional<Clock::duration> m_startTime; ///< From a start to its first success, the last time there was one
