@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <array>
+#include <random>
 #include <utility>
 
 namespace nesoi
@@ -83,6 +84,7 @@ Registration::Registration(EventLoop &loop, Nodes &nodes, HostOptions options)
     , m_options(std::move(options))
     , m_path("/srv/" + m_options.service + '/' + m_options.name)
     , m_interval(std::chrono::milliseconds(1s) * m_options.ttl / 3)
+    , m_trialId(std::to_string(std::random_device()()))
     , m_check(loop)
     , m_request(loop, nodes)
     , m_checkTimer(loop, [this] { check(); })
@@ -359,6 +361,8 @@ std::string Registration::document() const
         own["labels"] = m_options.labels;
     if (!m_versions.empty())
         own["using"] = m_versions;
+    if (m_isTrial) // If a candidate gets this process killed, the next one may register before the host expires.
+        own["nesoi_trial"] = m_trialId;
     const auto addUnlessSetByUser = [&](const char *name, const Json &value) {
         if (m_options.attributes.find(name) == nullptr)
             own[name] = value;

@@ -53,6 +53,8 @@ public:
     /// Sets the attribute `using`: the versions of the applications that the program uses.
     void setVersions(Json versions);
 
+    /// Call it before start() or setVersions(). In a trial, the attribute `nesoi_trial` identifies this process.
+    void setTrial(bool isTrial) { m_isTrial = isTrial; }
     /// Sets the attribute `refused`: the versions that the program does not use, and why.
     void setRefusals(Json refusals);
 
@@ -86,6 +88,8 @@ private:
     std::string m_path; ///< "/srv/SERVICE/HOST"
     std::chrono::milliseconds m_interval; ///< Between two checks
     Json m_versions;
+    bool m_isTrial = false;
+    std::string m_trialId;
     Json m_refusals = Json::object();
     std::optional<HeartbeatObserver> m_observer;
     CheckObserver m_checkObserver;

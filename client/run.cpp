@@ -67,6 +67,7 @@ private:
     void restartProgram();
     void processFailedTrial();
     void publishVersions();
+    void noteCandidate();
     void publishRefusals();
     void signalRole();
     void startProgram();
@@ -282,8 +283,15 @@ void Supervisor::publishVersions()
 {
     if (!m_registration)
         return;
-    m_trialCheck->setCandidate(m_applications.triedCandidate());
+    noteCandidate();
     m_registration->setVersions(m_applications.versions());
+}
+
+void Supervisor::noteCandidate()
+{
+    const SharedOffer candidate = m_applications.triedCandidate();
+    m_trialCheck->setCandidate(candidate);
+    m_registration->setTrial(candidate != nullptr);
 }
 
 void Supervisor::publishRefusals()
@@ -329,7 +337,7 @@ void Supervisor::startProgram()
     m_roleSignal.forgetLast();
     if (m_registration) {
         m_trialCheck->programStarted();
-        m_trialCheck->setCandidate(m_applications.triedCandidate());
+        noteCandidate();
         m_registration->start(m_applications.versions());
     }
     if (m_election)

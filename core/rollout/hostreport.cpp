@@ -50,7 +50,7 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
     if (!used && !refused)
         return std::nullopt;
 
-    HostReport report{.usedVersion = reportedText(used)};
+    HostReport report{.usedVersion = reportedText(used), .trialId = reportedText(document->find("nesoi_trial"))};
     if (const ConfigValue *level = document->find("nesoi_rollout"); level && level->type == ConfigValue::Type::Number)
         report.support = toByteArray(level->text).toInt() >= 1 ? Support::TriesCandidates : Support::NoReload;
     if (const ConfigValue *names = document->find("labels")) {

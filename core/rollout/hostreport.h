@@ -23,6 +23,7 @@ struct HostReport {
 
     Support support = Support::OldClient;
     QByteArray usedVersion{};
+    QByteArray trialId{}; ///< From `nesoi_trial`. It changes if `nesoi run` is started again.
     std::vector<QByteArray> labels{};
     QByteArray refusedVersion{}; ///< Empty if the host has refused nothing.
     RolloutHost refusal{};

@@ -59,7 +59,10 @@ void StepWatch::read(Host &host, const RecordPointer &record, qint64 now)
 {
     const RecordPointer before = std::exchange(host.record, record);
     if (!record) {
-        host.restarts += host.missingSince ? 0 : 1;
+        if (!host.missingSince) {
+            ++host.restarts;
+            host.trialId.clear();
+        }
         host.report.reset();
         return;
     }
@@ -72,6 +75,14 @@ void StepWatch::read(Host &host, const RecordPointer &record, qint64 now)
     host.ttl = lifetimeOf(record->body()).ttl;
     if (before && record->replaces != before->changedAt) // The host may have been deleted between two calls.
         m_bakingSince.reset();
+    if (!host.report || host.report->trialId.isEmpty())
+        return;
+    // An instance that is killed does not delete its host, and may be back before that expires.
+    if (const QByteArray last = std::exchange(host.trialId, host.report->trialId);
+        !last.isEmpty() && last != host.trialId) {
+        ++host.restarts;
+        m_bakingSince.reset();
+    }
 }
 
 std::optional<RolloutHost> StepWatch::failureOf(const Host &host, bool isAlive, qint64 now) const

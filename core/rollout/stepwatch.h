@@ -43,6 +43,7 @@ private:
         std::optional<HostReport> report{};
         std::optional<qint64> ttl{};
         int restarts = 0;
+        QByteArray trialId{}; ///< The last one since the last restart that was counted.
         qint64 bakedAt = 0; ///< The end of the bake, by the times of its records.
         qint64 heardAt = 0; ///< When its record has arrived.
     };

@@ -593,6 +593,19 @@ private Q_SLOTS:
         QCOMPARE(node.state(), "taken-back /srv/web/a silent");
     }
 
+    void aHostThatIsKilledAndBackBeforeItExpiresHasRestarted()
+    {
+        Started node;
+        for (int process = 0; process <= StepWatch::maxRestarts + 1; ++process) {
+            QCOMPARE(node.state(), "running 1");
+            for (int turn = 0; turn < 4; ++turn) {
+                node.heartbeat("a", node.rollout().version(), ", 'nesoi_trial': '" + QByteArray::number(process) + "'");
+                node.run(1);
+            }
+        }
+        QCOMPARE(node.state(), "taken-back /srv/web/a silent");
+    }
+
     void hostsThatEndBeforeTheirTurnAreSkipped()
     {
         Node node;
