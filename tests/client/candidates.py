@@ -7,6 +7,7 @@ import collections
 import contextlib
 import http.client
 import http.server
+import itertools
 import json
 import os
 import signal
@@ -14,7 +15,7 @@ import threading
 
 from patience import eventually
 from processes import LIMIT, MEMORY, Node, free_port
-from running import SHOP, RunTest, put_file
+from running import SHOP, RunTest, needs_mounts, put_file
 
 HOST = "/srv/shop/web1"
 ROLLOUT = f"{SHOP}/rollout"
@@ -72,6 +73,15 @@ class RelayHandler(http.server.BaseHTTPRequestHandler):
         self.wfile.write(text)
 
     do_GET = do_PUT = do_DELETE = relay
+
+    def log_message(self, *_):
+        pass
+
+
+class FlappingCheck(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(next(self.server.statuses))
+        self.end_headers()
 
     def log_message(self, *_):
         pass
@@ -275,6 +285,42 @@ class FailingCandidates(CandidateTest):
                       "rm -f good; grep -q 1 shop.json && touch good", health)
         self.await_refusal(self.roll_out(b"3", "bake=600"), "check")
         self.assertEqual((self.host()["using"], self.file.read_text()), ({SHOP: self.base}, "1\n"))
+
+    def test_a_check_that_fails_every_other_time_brings_the_good_version_back(self):
+        check = http.server.HTTPServer(("127.0.0.1", 0), FlappingCheck)
+        check.statuses = itertools.cycle((200, 503))
+        threading.Thread(target=check.serve_forever, args=(0.02,), daemon=True).start()
+        self.addCleanup(check.server_close)
+        self.addCleanup(check.shutdown)
+        self.run_shop(f"--on-change HUP --check http://127.0.0.1:{check.server_port}/")
+        self.roll_out(b"2")
+        self.assertEqual(self.await_state("taken-back")["failure"]["cause"], "check")
+
+    def test_a_nesoi_that_is_killed_again_and_again_is_noticed_before_its_host_expires(self):
+        client = self.run_shop("--on-change HUP")
+        self.roll_out(b"2")
+        trials = {None}
+        while self.node.get(ROLLOUT)["state"] == "running":
+            eventually("a new process tries the candidate", lambda: self.host().get("nesoi_trial") not in trials
+                       or self.node.get(ROLLOUT)["state"] != "running", LIMIT)
+            trials.add(self.host().get("nesoi_trial"))
+            self.assertLess(len(trials), 100)
+            client.kill()
+            client = self.start("nesoi run --app shop=shop.json --srv shop/web1 --ttl 600 -- sleep 3600")
+        self.assertIn("restarted again and again", self.await_state("taken-back")["failure"]["detail"])
+        eventually("the trial has ended", lambda: "nesoi_trial" not in self.host(), LIMIT)
+
+    @needs_mounts
+    def test_a_candidate_that_fills_the_disk_is_replaced(self):
+        (self.folder / "start").write_text("grep -q 1 disk/file && touch up && exec sleep 3600\n"
+                                           "cat /dev/zero >disk/log\n")
+        (self.folder / "disk").mkdir()
+        self.start("unshare -Urm sh -c 'mount -t tmpfs -o size=128k none disk && exec nesoi run "
+                   "--app shop=disk/file --srv shop/web1 --ttl 600 --on-change restart -- sh start'")
+        eventually("the program has read its file", (self.folder / "up").exists, LIMIT)
+        self.await_using(self.base)
+        self.await_refusal(self.roll_out(b"2"), "exit")
+        self.await_using(self.base)
 
     def test_a_candidate_that_is_refused_or_cannot_be_written_never_reaches_the_program(self):
         self.run_shop("--on-change HUP --verify 'grep -v 2'")
