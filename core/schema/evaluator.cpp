@@ -395,6 +395,8 @@ private:
         const auto isMatch = m_matcher.search(rule.pattern, text, m_budget);
         if (isMatch)
             return *isMatch;
+        if (m_budget.steps == 0 && std::string_view(keyword) == "format") // The schema has no pattern to mend.
+            return giveUp(place, keyword, "the check takes too many steps; simplify the schema");
         return giveUp(
             place, keyword,
             m_budget.steps == 0
