@@ -37,6 +37,7 @@ foreach(scenario
     a_counter_through_one_node_is_exact_while_the_leader_freezes_and_thaws
     a_cut_off_node_says_that_it_decides_alone
     patches_through_three_nodes_all_survive
+    patches_with_a_slow_check_all_survive
     a_node_without_a_leader_accepts_a_patch
     a_write_with_copies_survives_the_loss_of_its_node
     a_write_with_impossible_copies_is_not_stored

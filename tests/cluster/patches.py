@@ -28,6 +28,14 @@ class Patches(Scenario):
                 self.assertTrue(any(self._patch_at_once(cluster, size, self.times(patches, 10 * patches))
                                     for _ in range(5)))
 
+    def test_patches_with_a_slow_check_all_survive(self):
+        schema = {"allOf": 300 * [{"$ref": "#/definitions/many"}],
+                  "definitions": {"many": {"allOf": 300 * [{"type": "object"}]}}}
+        with self.cluster(3, SLOW_GOSSIP) as cluster:
+            for size in 0, 3000:
+                # If the machine stalls for seconds, a node also refuses the checks that wait.
+                self.assertTrue(any(self._patch_at_once(cluster, size, 1, schema) for _ in range(5)))
+
     def test_a_node_without_a_leader_accepts_a_patch(self):
         with self.cluster(3, SLOW_GOSSIP) as cluster:
             leader = cluster.await_leader()
@@ -38,7 +46,7 @@ class Patches(Scenario):
             self.assertEqual((answer.status, answer.fields[DECIDED_BY]), (200, "node"))
             self.assertEqual(json.loads(node.get("/app/shop"))["config"], {"a": 1, "b": 2})
 
-    def _patch_at_once(self, cluster: Cluster, size: int, patches: int) -> bool:
+    def _patch_at_once(self, cluster: Cluster, size: int, patches: int, schema: dict | None = None) -> bool:
         """Returns whether the leader has decided all patches. If so, none may be lost."""
         name = f"shop{next(_numbers)}"
         leader = cluster.await_leader()
@@ -48,13 +56,15 @@ class Patches(Scenario):
             with closing(node.client()) as client:
                 return [client.ask("PATCH", f"/app/{name}", {"config": {f"{number}.{i}": i}}) for i in range(patches)]
 
+        if schema:
+            leader.put(f"/app/{name}/schema", schema)
         # The other nodes get their first patches before they have fetched a large application.
         leader.put(f"/app/{name}", {"name": name, "config": {}, "filler": "x" * size})
         begun = time.monotonic()
         with ThreadPoolExecutor(len(nodes)) as pool:
             answers = sum(pool.map(patch, count(), nodes), [])
         self.report(f"{len(answers) / (time.monotonic() - begun):.0f} patches per second with {size} bytes of filler")
-        if any(answer.fields[DECIDED_BY] == "node" for answer in answers):
+        if any(answer.fields.get(DECIDED_BY) != "leader" for answer in answers):
             return False
         self.assertEqual({(answer.status, answer.fields[DECIDED_BY]) for answer in answers}, {(200, "leader")})
         cluster.await_equality()

@@ -13,9 +13,11 @@
 #include <QHash>
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <vector>
 
 namespace nesoi
 {
@@ -26,15 +28,15 @@ class WriteService;
 ///
 /// A write is checked before it goes to the Writer: with little effort on the calling thread, and if that is not
 /// enough, in a CheckQueue. Its WriteRequest::guard checks it again only if something has changed meanwhile. So a
-/// schema and a configuration that violates it are never both accepted, and no slow check delays other clients.
+/// schema and a configuration that violates it are never both accepted.
 ///
 /// Threads: any. It must outlive the last batch of the Writer.
-class SchemaChecker
+class SchemaChecker final : private WriteListener
 {
 public:
     enum class Effort : quint8 {
         Quick, ///< About as much as the write takes anyway. It compiles no schema.
-        Full, ///< Only for threads that serve no other clients.
+        Full, ///< Only for threads that serve no other clients, or for a guard for which such a thread waits.
     };
     using Done = std::function<void(std::optional<Problem> problem)>;
 
@@ -66,8 +68,14 @@ private:
 
     [[nodiscard]] std::optional<WriteOutcome> submitChecked(WriteRequest &&write, const SchemaCheck &check,
                                                             const std::optional<Problem> &problem,
-                                                            Writer::SubmitMode mode);
-    void addGuard(WriteRequest &write, const SchemaCheck &checked, const std::optional<Problem> &problem);
+                                                            Writer::SubmitMode mode, Effort ofGuard);
+    void written(std::vector<WriteOutcome> &&outcomes) override; ///< Of m_patches.
+    [[nodiscard]] WriteRequest takePatch(quint64 token);
+    [[nodiscard]] std::optional<WriteOutcome> finishOrEnqueue(const WriteRequest &patch, WriteOutcome &&outcome);
+    [[nodiscard]] std::optional<WriteOutcome> enqueue(const WriteRequest &write);
+    void submitSlowly(WriteRequest write);
+    void addGuard(WriteRequest &write, const SchemaCheck &checked, const std::optional<Problem> &problem,
+                  Effort effort);
     [[nodiscard]] SchemaCheck checkInBatch(const Document &document, const Batch &batch) const;
     void noteDraft(const std::shared_ptr<Draft> &draft);
     [[nodiscard]] Result<JsonSchema, Problem> compile(QByteArrayView text, Effort effort);
@@ -79,6 +87,9 @@ private:
     /// Their writes own them. Only guards use this, and batches run one at a time.
     QHash<ResourcePath, std::weak_ptr<const Draft>> m_drafts;
     qsizetype m_draftsAfterCleanup = 0;
+    std::mutex m_patchesMutex; ///< Guards the next two.
+    std::map<quint64, WriteRequest> m_patches; ///< Those that were submitted after a quick check, as they came.
+    quint64 m_lastToken = 0;
     CheckQueue m_queue; ///< Last, because its tasks use the others.
 };
 
