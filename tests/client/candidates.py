@@ -300,13 +300,16 @@ class FailingCandidates(CandidateTest):
         client = self.run_shop("--on-change HUP")
         self.roll_out(b"2")
         trials = {None}
-        while self.node.get(ROLLOUT)["state"] == "running":
-            eventually("a new process tries the candidate", lambda: self.host().get("nesoi_trial") not in trials
-                       or self.node.get(ROLLOUT)["state"] != "running", LIMIT)
-            trials.add(self.host().get("nesoi_trial"))
-            self.assertLess(len(trials), 100)
-            client.kill()
-            client = self.start("nesoi run --app shop=shop.json --srv shop/web1 --ttl 600 -- sleep 3600")
+
+        def kill_until_the_end() -> bool:
+            nonlocal client
+            if (trial := self.host().get("nesoi_trial")) not in trials:
+                trials.add(trial)
+                client.kill()
+                client = self.start("nesoi run --app shop=shop.json --srv shop/web1 --ttl 600 -- sleep 3600")
+            return self.node.get(ROLLOUT)["state"] != "running"
+
+        eventually("the rollout ends", kill_until_the_end, LIMIT)  # After a stall, the leader counts none for a while.
         self.assertIn("restarted again and again", self.await_state("taken-back")["failure"]["detail"])
         eventually("the trial has ended", lambda: "nesoi_trial" not in self.host(), LIMIT)
 
