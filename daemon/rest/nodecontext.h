@@ -38,8 +38,8 @@ class HistoryService;
 class HookService;
 class PeerSecurity;
 class RepresentationCache;
-class RolloutService;
-class SchemaChecker;
+class RolloutService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
+class SchemaChecker; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class UnreadableLogger;
 
 /// The state of a worker's long polls and event streams that other threads need: whether they wait for changes

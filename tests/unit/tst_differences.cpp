@@ -124,11 +124,13 @@ private Q_SLOTS:
 
     void schemasMarkSecrets()
     {
+        const char *withLoopAndEscapes
+            = "{allOf: [{$ref: '#'}], then: {properties: {a: {$ref: '#/definitions/x~1%25'}}}, "
+              "definitions: {x/%: {contains: {writeOnly: true}}}}";
         for (const char *schema :
              {"properties: {a: {items: {writeOnly: true}}}", "additionalProperties: {items: [{writeOnly: true}]}",
               "patternProperties: {'^a': {items: [], additionalItems: {anyOf: [{writeOnly: true}]}}}",
-              "{allOf: [{$ref: '#'}], then: {properties: {a: {$ref: '#/definitions/x~1%25'}}}, "
-              "definitions: {x/%: {contains: {writeOnly: true}}}}",
+              withLoopAndEscapes,
               "{properties: {a: {items: {$ref: '#pin'}}}, definitions: {x: {$id: '#pin', writeOnly: true}}}"})
             QCOMPARE(differences("a: [1]", "a: [2]", schema), "a[0]: *** > ***");
         QCOMPARE(differences("{a: 1}", "{a: 2, b: {c: 3}}",
