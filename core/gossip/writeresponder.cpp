@@ -136,6 +136,9 @@ void WriteResponder::store(const CallPointer &work)
                 WriteAnswer{.number = work->call.number, .kind = WriteAnswer::Kind::Later, .later = work->later});
         } else if (isOnDisk && work->isHeld && !work->isAccepted) {
             accept(*work);
+        } else if (!work->isAccepted && work->caller() != 0) {
+            // The caller gets no answer, and repeats its call until it gives up. Others must not wait for that.
+            m_turns.end(work->call.condition->path.text(), work->caller());
         }
         end(*work);
         // The caller's push will not be new here, so it ends here. Among three members, it reaches all directly.

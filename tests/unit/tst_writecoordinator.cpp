@@ -441,6 +441,19 @@ private Q_SLOTS:
         QCOMPARE(resultOf(outcome), "200 leader");
     }
 
+    void patchesDoNotWaitOneAfterTheOtherForALeaderWithAFullDisk()
+    {
+        Trio trio;
+        trio.nodes[0].isDiskFull = true;
+        trio.nodes[0].write(put("second", {}, 3)); // Afterwards the leader knows that its disk fails.
+        trio.run();
+        const auto first = trio.nodes[1].write(patch("a"));
+        const auto second = trio.nodes[2].write(patch("b"));
+        trio.run(3100);
+        QCOMPARE(resultOf(first), "200 node");
+        QCOMPARE(resultOf(second), "200 node");
+    }
+
     void withoutALeaderAPatchIsDecidedAlone()
     {
         Trio trio;
