@@ -62,7 +62,7 @@ private:
             {"put", "[OPTION]... PATH [FILE]"},
             {"edit", "[OPTION]... PATH"},
             {"delete", "[OPTION]... PATH"},
-            {"set", "[OPTION]... PATH KEY=VALUE..."},
+            {"set", "[OPTION]... PATH ASSIGNMENT..."},
             {"rollout", "[OPTION]... PATH [FILE]"},
             {"diff", "[OPTION]... FOLDER"},
             {"apply", "[OPTION]... FOLDER"},
@@ -114,9 +114,9 @@ void addSetCommand(CLI::App &app, Arguments &arguments)
     CLI::App *set = app.add_subcommand("set", "Changes single values of a configuration, or attributes of a host");
     addPathArgument(set, arguments, "Such as /app/shop or /srv/shop/web1");
     set->add_option(
-           "KEY=VALUE", arguments.assignmentTexts,
-           "Such as pool.max=30. VALUE is JSON or text; a text\nstays a text. KEY:=JSON changes the type, and\n"
-           "KEY=null removes KEY. \\. is a dot in a name")
+           "ASSIGNMENT", arguments.assignmentTexts,
+           "KEY=VALUE, such as pool.max=30. VALUE is JSON or\ntext; a text stays a text. KEY:=JSON changes the\n"
+           "type, and KEY=null removes KEY. \\. is a dot in a\nname")
         ->required()
         ->option_text(" ");
 }
