@@ -7,6 +7,7 @@ add_subdirectory(models)
 add_subdirectory(editor)
 add_subdirectory(charts)
 add_subdirectory(shell)
+add_subdirectory(editing)
 add_subdirectory(pages)
 add_subdirectory(app)
 

@@ -7,10 +7,10 @@
 // Each round starts a console in a process of its own: this program again, which writes one line per measurement.
 
 #include "app/console.h"
+#include "editing/places.h"
 #include "loopwatch.h"
 #include "manyresources.h"
 #include "nodeprocess.h"
-#include "pages/places.h"
 #include "pages/search/searchpage.h"
 #include "paintwatch.h"
 #include "residentmemory.h"

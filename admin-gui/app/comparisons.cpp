@@ -4,9 +4,9 @@
 #include "app/comparisons.h"
 
 #include "app/connector.h"
-#include "client/clusterclient.h"
+#include "client/transport/clusterclient.h"
+#include "editing/resource/fileexchange.h"
 #include "pages/compare/comparewithdialog.h"
-#include "pages/resource/fileexchange.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/window/mainwindow.h"

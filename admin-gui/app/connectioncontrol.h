@@ -4,7 +4,7 @@
 #pragma once
 
 #include "app/connector.h"
-#include "client/clusterclient.h"
+#include "client/transport/clusterclient.h"
 #include "shell/connection/connection.h"
 
 #include <QObject>

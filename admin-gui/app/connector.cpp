@@ -3,7 +3,7 @@
 
 #include "app/connector.h"
 
-#include "client/clusterclient.h"
+#include "client/transport/clusterclient.h"
 
 #include <QInputDialog>
 #include <QMessageBox>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "app/credentialstore.h"
-#include "client/nodeaddress.h"
+#include "client/transport/nodeaddress.h"
 #include "shell/connection/connection.h"
 
 #include <QObject>

@@ -3,13 +3,13 @@
 
 #include "app/console.h"
 
+#include "editing/pagecontext.h"
+#include "editing/places.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/changes/changespage.h"
 #include "pages/hooks/hookspage.h"
 #include "pages/members/memberspage.h"
 #include "pages/overview/overviewpage.h"
-#include "pages/pagecontext.h"
-#include "pages/places.h"
 #include "pages/search/searchpage.h"
 #include "pages/services/servicespage.h"
 #include "pages/tokens/tokenspage.h"

@@ -8,12 +8,12 @@
 #include "app/connectioncontrol.h"
 #include "app/loadingnotice.h"
 #include "app/resourcecommands.h"
-#include "client/catalog.h"
-#include "client/clusterclient.h"
+#include "client/catalog/catalog.h"
+#include "client/transport/clusterclient.h"
+#include "editing/consolepage.h"
+#include "editing/resource/drafts.h"
+#include "editing/resource/unsavedguard.h"
 #include "pages/cluster/clusterrecorder.h"
-#include "pages/consolepage.h"
-#include "pages/resource/drafts.h"
-#include "pages/resource/unsavedguard.h"
 #include "shell/window/mainwindow.h"
 
 #include <QObject>

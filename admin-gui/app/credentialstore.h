@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/nodenetwork.h"
+#include "client/transport/nodenetwork.h"
 #include "shell/connection/connection.h"
 
 #include <QObject>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/catalog.h"
+#include "client/catalog/catalog.h"
 
 #include <QObject>
 #include <QTimer>

@@ -3,8 +3,8 @@
 
 #include "app/resourcecommands.h"
 
-#include "client/catalog.h"
-#include "pages/places.h"
+#include "client/catalog/catalog.h"
+#include "editing/places.h"
 #include "shell/look/symbol.h"
 
 #include <QLocale>

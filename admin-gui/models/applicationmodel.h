@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/applicationcatalog.h"
+#include "client/catalog/applicationcatalog.h"
 #include "models/tablemodel.h"
 
 namespace nesoi

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/changeevent.h"
+#include "client/transport/changeevent.h"
 #include "models/tablemodel.h"
 
 #include <deque>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "client/clusterstatus.h"
 #include "client/jobs/deliveries.h"
+#include "client/transport/clusterstatus.h"
 #include "models/tablemodel.h"
 
 #include <utility>

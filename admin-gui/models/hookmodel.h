@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/hookcatalog.h"
+#include "client/catalog/hookcatalog.h"
 #include "models/tablemodel.h"
 
 namespace nesoi

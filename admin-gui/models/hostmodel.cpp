@@ -3,7 +3,7 @@
 
 #include "models/hostmodel.h"
 
-#include "client/timeparser.h"
+#include "client/transport/timeparser.h"
 #include "models/agetext.h"
 
 #include <QJsonDocument>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/servicecatalog.h"
+#include "client/catalog/servicecatalog.h"
 #include "models/tablemodel.h"
 
 namespace nesoi

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "client/clusterstatus.h"
-#include "client/sortedtable.h"
+#include "client/catalog/sortedtable.h"
+#include "client/transport/clusterstatus.h"
 #include "models/tablemodel.h"
 
 namespace nesoi

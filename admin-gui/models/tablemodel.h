@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/sortedtable.h"
+#include "client/catalog/sortedtable.h"
 
 #include <QAbstractTableModel>
 #include <QByteArrayView>

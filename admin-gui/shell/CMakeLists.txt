@@ -2,43 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # The window around the pages: sidebar, menus, messages, command palette, themes, languages, connections.
-add_library(nesoi-console-shell STATIC
-    banner/bannerstack.cpp
-    banner/bannerview.cpp
-    banner/fadedeffect.cpp
-    command/actioncommands.cpp
-    command/commanddelegate.cpp
-    command/commandindex.cpp
-    command/commandmodel.cpp
-    command/commandpalette.cpp
-    command/fuzzyquery.cpp
-    connection/connection.cpp
-    connection/connectionband.cpp
-    connection/connectionchip.cpp
-    connection/connectiondialog.cpp
-    connection/savedconnections.cpp
-    connection/welcomepage.cpp
-    help/aboutdialog.cpp
-    help/shortcutsdialog.cpp
-    language/languageswitch.cpp
-    language/translation.cpp
-    look/appearance.cpp
-    look/emptystate.cpp
-    look/label.cpp
-    look/symbol.cpp
-    look/systemscheme.cpp
-    look/theme.cpp
-    menus/editmenu.cpp
-    menus/languagemenu.cpp
-    menus/thememenu.cpp
-    menus/windowmenus.cpp
-    window/mainwindow.cpp
-    window/navigator.cpp
-    window/offlinenotice.cpp
-    window/sidebar.cpp
-    window/sidebarbutton.cpp
-    window/windowlayout.cpp
-)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp *.h)
+add_library(nesoi-console-shell STATIC ${sources})
 nesoi_target(nesoi-console-shell)
 target_include_directories(nesoi-console-shell PUBLIC ${PROJECT_SOURCE_DIR}/admin-gui)
 target_link_libraries(nesoi-console-shell PUBLIC nesoi-core Qt6::DBus Qt6::Widgets PRIVATE Qt6::Svg)

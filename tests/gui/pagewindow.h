@@ -3,11 +3,11 @@
 
 #pragma once
 
-#include "client/catalog.h"
-#include "client/clusterclient.h"
+#include "client/catalog/catalog.h"
+#include "client/transport/clusterclient.h"
+#include "editing/pagecontext.h"
+#include "editing/resource/drafts.h"
 #include "nodeprocess.h"
-#include "pages/pagecontext.h"
-#include "pages/resource/drafts.h"
 #include "restclient.h"
 #include "waitfor.h"
 

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "client/apirequest.h"
-#include "client/changeevent.h"
-#include "client/clusterparser.h"
-#include "client/eventparser.h"
-#include "client/nodeaddress.h"
-#include "client/timeparser.h"
+#include "client/transport/apirequest.h"
+#include "client/transport/changeevent.h"
+#include "client/transport/clusterparser.h"
+#include "client/transport/eventparser.h"
+#include "client/transport/nodeaddress.h"
+#include "client/transport/timeparser.h"
 
 #include <QProcess>
 #include <QtTest>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "client/catalog.h"
+#include "client/catalog/catalog.h"
 #include "manyresources.h"
 #include "nodeprocess.h"
 #include "rejectingproxy.h"

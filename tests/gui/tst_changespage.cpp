@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
+#include "editing/plan/bulkdialog.h"
+#include "editing/resource/importdialog.h"
 #include "editor/diffview.h"
 #include "editor/reviewdialog.h"
-#include "pages/bulk/bulkdialog.h"
 #include "pages/changes/changespage.h"
 #include "pages/compare/comparedialog.h"
-#include "pages/resource/importdialog.h"
 #include "pagewindow.h"
 
 #include <QComboBox>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "access/clusterkeys.h"
-#include "client/clusterclient.h"
+#include "client/transport/clusterclient.h"
 #include "nodeprocess.h"
 #include "rejectingproxy.h"
 #include "reservedport.h"

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "consolefixture.h"
+#include "editing/places.h"
+#include "editing/resource/importdialog.h"
+#include "editing/resource/resourcebrowser.h"
 #include "editor/diffview.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
-#include "pages/places.h"
-#include "pages/resource/importdialog.h"
-#include "pages/resource/resourcebrowser.h"
 #include "reservedport.h"
 #include "shell/connection/connectionband.h"
 

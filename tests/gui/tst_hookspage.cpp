@@ -2,6 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "client/jobs/deliveries.h"
+#include "editing/places.h"
+#include "editing/resource/createdialog.h"
+#include "editing/resource/deletedialog.h"
+#include "editing/resource/renamedialog.h"
+#include "editing/resource/resourcebrowser.h"
+#include "editing/resource/resourceeditor.h"
+#include "editing/resource/resourcelist.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
 #include "editor/reviewdialog.h"
@@ -15,13 +22,6 @@
 #include "pages/hooks/hooklist.h"
 #include "pages/hooks/hookspage.h"
 #include "pages/hooks/hooktexts.h"
-#include "pages/places.h"
-#include "pages/resource/createdialog.h"
-#include "pages/resource/deletedialog.h"
-#include "pages/resource/renamedialog.h"
-#include "pages/resource/resourcebrowser.h"
-#include "pages/resource/resourceeditor.h"
-#include "pages/resource/resourcelist.h"
 #include "pagewindow.h"
 #include "shell/look/theme.h"
 

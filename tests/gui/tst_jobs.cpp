@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
+#include "client/catalog/rowparser.h"
 #include "client/jobs/comparisonjob.h"
 #include "client/jobs/copyjob.h"
 #include "client/jobs/deletionjob.h"
@@ -10,8 +11,7 @@
 #include "client/jobs/exportparser.h"
 #include "client/jobs/importjob.h"
 #include "client/jobs/resourcetexts.h"
-#include "client/metricsreader.h"
-#include "client/rowparser.h"
+#include "client/transport/metricsreader.h"
 #include "config/encoding.h"
 #include "hookreceiver.h"
 #include "keyfile.h"

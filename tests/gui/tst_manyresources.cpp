@@ -5,8 +5,8 @@
 // its speed.
 
 #include "consolefixture.h"
+#include "editing/places.h"
 #include "manyresources.h"
-#include "pages/places.h"
 #include "pages/search/searchpage.h"
 
 #include <QLineEdit>

@@ -6,10 +6,10 @@
 #include "charts/plots/nodeplots.h"
 #include "charts/plots/timeplot.h"
 #include "consolefixture.h"
+#include "editing/places.h"
 #include "models/membermodel.h"
 #include "pages/members/memberdetail.h"
 #include "pages/members/memberspage.h"
-#include "pages/places.h"
 
 #include <QClipboard>
 #include <QLabel>

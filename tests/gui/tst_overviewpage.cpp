@@ -4,14 +4,14 @@
 #include "charts/map/clustermap.h"
 #include "charts/tiles/stattile.h"
 #include "consolefixture.h"
+#include "editing/places.h"
+#include "editing/resource/drafts.h"
 #include "models/changemodel.h"
 #include "pages/cluster/clusterrecorder.h"
 #include "pages/overview/firststeps.h"
 #include "pages/overview/issuebutton.h"
 #include "pages/overview/issuelist.h"
 #include "pages/overview/overviewpage.h"
-#include "pages/places.h"
-#include "pages/resource/drafts.h"
 #include "shell/banner/bannerstack.h"
 
 #include <QClipboard>

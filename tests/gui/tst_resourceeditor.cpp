@@ -2,16 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
+#include "editing/resource/changedialog.h"
+#include "editing/resource/mergedialog.h"
+#include "editing/resource/resourceeditor.h"
+#include "editing/resource/unsavedguard.h"
 #include "editor/diffview.h"
 #include "editor/jsoneditor.h"
 #include "editor/mergeview.h"
 #include "editor/pane/codepane.h"
 #include "editor/reviewdialog.h"
 #include "editor/text/jsontext.h"
-#include "pages/resource/changedialog.h"
-#include "pages/resource/mergedialog.h"
-#include "pages/resource/resourceeditor.h"
-#include "pages/resource/unsavedguard.h"
 #include "pagewindow.h"
 #include "reservedport.h"
 

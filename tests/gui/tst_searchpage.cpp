@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
+#include "editing/places.h"
+#include "editing/plan/bulkdialog.h"
 #include "editor/diffview.h"
 #include "manyresources.h"
-#include "pages/bulk/bulkdialog.h"
-#include "pages/places.h"
 #include "pages/search/searchpage.h"
 #include "pagewindow.h"
 

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "client/catalogrows.h"
-#include "client/collectionparser.h"
-#include "client/rowparser.h"
-#include "client/sortedtable.h"
+#include "client/catalog/catalogrows.h"
+#include "client/catalog/collectionparser.h"
+#include "client/catalog/rowparser.h"
+#include "client/catalog/sortedtable.h"
 
 #include <QSignalSpy>
 #include <QtTest>

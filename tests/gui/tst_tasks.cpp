@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "consolefixture.h"
+#include "editing/places.h"
 #include "keyfile.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/overview/issuebutton.h"
-#include "pages/places.h"
 #include "pagewindow.h"
 #include "shell/window/sidebarbutton.h"
 

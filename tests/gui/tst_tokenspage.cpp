@@ -1,16 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "editing/places.h"
+#include "editing/plan/bulkdialog.h"
+#include "editing/resource/createdialog.h"
+#include "editing/resource/deletedialog.h"
+#include "editing/resource/resourcebrowser.h"
+#include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
 #include "editor/reviewdialog.h"
 #include "keyfile.h"
 #include "pages/applications/applicationspage.h"
-#include "pages/bulk/bulkdialog.h"
-#include "pages/places.h"
-#include "pages/resource/createdialog.h"
-#include "pages/resource/deletedialog.h"
-#include "pages/resource/resourcebrowser.h"
-#include "pages/resource/resourceeditor.h"
 #include "pages/search/searchpage.h"
 #include "pages/tokens/tokenspage.h"
 #include "pagewindow.h"

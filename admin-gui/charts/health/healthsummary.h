@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/clusterstatus.h"
+#include "client/transport/clusterstatus.h"
 
 #include <QCoreApplication>
 

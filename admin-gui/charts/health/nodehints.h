@@ -4,7 +4,7 @@
 #pragma once
 
 #include "charts/plots/clusterhistory.h"
-#include "client/nodemetrics.h"
+#include "client/transport/nodemetrics.h"
 
 #include <QCoreApplication>
 #include <QStringList>

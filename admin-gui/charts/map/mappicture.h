@@ -4,7 +4,7 @@
 #pragma once
 
 #include "charts/charttheme.h"
-#include "client/clusterstatus.h"
+#include "client/transport/clusterstatus.h"
 
 #include <QFont>
 #include <QLocale>

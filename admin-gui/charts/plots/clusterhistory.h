@@ -4,8 +4,8 @@
 #pragma once
 
 #include "charts/plots/sample.h"
-#include "client/clusterstatus.h"
-#include "client/nodemetrics.h"
+#include "client/transport/clusterstatus.h"
+#include "client/transport/nodemetrics.h"
 
 #include <QMap>
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/clusterclient.h"
+#include "client/transport/clusterclient.h"
 
 #include <QObject>
 

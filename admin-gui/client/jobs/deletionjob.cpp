@@ -3,7 +3,7 @@
 
 #include "client/jobs/deletionjob.h"
 
-#include "client/rowparser.h"
+#include "client/catalog/rowparser.h"
 
 namespace nesoi
 {

@@ -3,7 +3,7 @@
 
 #include "client/jobs/deliveries.h"
 
-#include "client/timeparser.h"
+#include "client/transport/timeparser.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/collectionreader.h"
+#include "client/catalog/collectionreader.h"
 
 #include <QHash>
 #include <QObject>

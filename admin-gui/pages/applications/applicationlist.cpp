@@ -3,10 +3,10 @@
 
 #include "pages/applications/applicationlist.h"
 
-#include "client/catalog.h"
+#include "client/catalog/catalog.h"
+#include "editing/resource/editeddelegate.h"
 #include "models/applicationmodel.h"
 #include "models/filtermodel.h"
-#include "pages/resource/editeddelegate.h"
 #include "shell/look/symbol.h"
 
 #include <QTreeView>

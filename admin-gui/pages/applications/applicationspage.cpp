@@ -3,12 +3,12 @@
 
 #include "pages/applications/applicationspage.h"
 
-#include "client/clusterclient.h"
+#include "client/transport/clusterclient.h"
+#include "editing/places.h"
+#include "editing/resource/resourcebrowser.h"
+#include "editing/resource/resourceeditor.h"
+#include "editing/resource/resourceoperations.h"
 #include "pages/applications/applicationlist.h"
-#include "pages/places.h"
-#include "pages/resource/resourcebrowser.h"
-#include "pages/resource/resourceeditor.h"
-#include "pages/resource/resourceoperations.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 

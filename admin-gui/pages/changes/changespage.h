@@ -3,10 +3,10 @@
 
 #pragma once
 
+#include "editing/consolepage.h"
+#include "editing/pagecontext.h"
+#include "editing/resource/resourcewriter.h"
 #include "pages/changes/versionlist.h"
-#include "pages/consolepage.h"
-#include "pages/pagecontext.h"
-#include "pages/resource/resourcewriter.h"
 
 #include <QWidget>
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "charts/plots/clusterhistory.h"
-#include "client/metricsreader.h"
+#include "client/transport/metricsreader.h"
 
 #include <QObject>
 #include <QTimer>

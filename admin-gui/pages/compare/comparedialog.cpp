@@ -3,8 +3,8 @@
 
 #include "pages/compare/comparedialog.h"
 
+#include "editing/resource/importdialog.h"
 #include "editor/diffview.h"
-#include "pages/resource/importdialog.h"
 #include "shell/connection/connectionband.h"
 #include "shell/look/label.h"
 #include "store/exportdocument.h"

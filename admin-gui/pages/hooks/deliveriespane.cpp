@@ -3,8 +3,8 @@
 
 #include "pages/hooks/deliveriespane.h"
 
-#include "client/catalog.h"
-#include "client/clusterclient.h"
+#include "client/catalog/catalog.h"
+#include "client/transport/clusterclient.h"
 #include "models/agetext.h"
 #include "models/deliverymodel.h"
 #include "pages/hooks/hookdeliveries.h"

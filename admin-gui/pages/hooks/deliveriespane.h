@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "client/catalogrows.h"
-#include "pages/pagecontext.h"
+#include "client/catalog/catalogrows.h"
+#include "editing/pagecontext.h"
 
 #include <QTimer>
 #include <QWidget>

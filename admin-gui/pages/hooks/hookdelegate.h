@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "pages/resource/editeddelegate.h"
+#include "editing/resource/editeddelegate.h"
 
 namespace nesoi
 {

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "client/clusterclient.h"
 #include "client/jobs/deliveries.h"
+#include "client/transport/clusterclient.h"
 #include "resource/resourcepath.h"
 
 #include <QObject>

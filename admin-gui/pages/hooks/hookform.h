@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "pages/form/resourceform.h"
+#include "editing/form/resourceform.h"
 
 class QCheckBox;
 class QLineEdit;

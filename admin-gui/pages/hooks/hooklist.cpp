@@ -4,7 +4,7 @@
 #include "pages/hooks/hooklist.h"
 
 #include "charts/membertexts.h"
-#include "client/catalog.h"
+#include "client/catalog/catalog.h"
 #include "models/filtermodel.h"
 #include "models/hookmodel.h"
 #include "pages/hooks/hookdelegate.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "pages/resource/resourcelist.h"
+#include "editing/resource/resourcelist.h"
 
 class QToolButton;
 

@@ -3,16 +3,16 @@
 
 #include "pages/hooks/hookspage.h"
 
-#include "client/catalog.h"
+#include "client/catalog/catalog.h"
+#include "editing/places.h"
+#include "editing/resource/createdialog.h"
+#include "editing/resource/resourcebrowser.h"
+#include "editing/resource/resourceeditor.h"
+#include "editing/resource/resourceoperations.h"
 #include "pages/hooks/deliveriespane.h"
 #include "pages/hooks/hookform.h"
 #include "pages/hooks/hooklist.h"
 #include "pages/hooks/subjectfield.h"
-#include "pages/places.h"
-#include "pages/resource/createdialog.h"
-#include "pages/resource/resourcebrowser.h"
-#include "pages/resource/resourceeditor.h"
-#include "pages/resource/resourceoperations.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "pages/resource/checkedfield.h"
+#include "editing/resource/checkedfield.h"
 #include "resource/resourcepath.h"
 
 #include <optional>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/apirequest.h"
+#include "client/transport/apirequest.h"
 
 #include <QWidget>
 

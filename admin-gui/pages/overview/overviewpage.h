@@ -4,8 +4,8 @@
 #pragma once
 
 #include "charts/health/healthsummary.h"
-#include "pages/consolepage.h"
-#include "pages/pagecontext.h"
+#include "editing/consolepage.h"
+#include "editing/pagecontext.h"
 
 #include <QWidget>
 

@@ -4,7 +4,7 @@
 #include "pages/overview/overviewtiles.h"
 
 #include "charts/tiles/stattile.h"
-#include "pages/places.h"
+#include "editing/places.h"
 
 #include <QEvent>
 #include <QLocale>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "client/catalog.h"
-#include "client/clusterstatus.h"
+#include "client/catalog/catalog.h"
+#include "client/transport/clusterstatus.h"
 #include "pages/overview/tilerow.h"
 
 namespace nesoi

@@ -3,8 +3,8 @@
 
 #include "pages/search/searchpage.h"
 
-#include "pages/bulk/bulkoperations.h"
-#include "pages/places.h"
+#include "editing/places.h"
+#include "editing/plan/bulkoperations.h"
 #include "pages/search/matchdelegate.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/label.h"

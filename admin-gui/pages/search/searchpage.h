@@ -4,8 +4,8 @@
 #pragma once
 
 #include "client/jobs/searchjob.h"
-#include "pages/consolepage.h"
-#include "pages/pagecontext.h"
+#include "editing/consolepage.h"
+#include "editing/pagecontext.h"
 
 #include <QWidget>
 

@@ -3,8 +3,8 @@
 
 #include "pages/services/hostform.h"
 
-#include "pages/form/membertable.h"
-#include "pages/form/wheelguard.h"
+#include "editing/form/membertable.h"
+#include "editing/form/wheelguard.h"
 
 #include <QCheckBox>
 #include <QComboBox>

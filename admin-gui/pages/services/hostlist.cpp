@@ -3,7 +3,7 @@
 
 #include "pages/services/hostlist.h"
 
-#include "client/catalog.h"
+#include "client/catalog/catalog.h"
 #include "models/hostmodel.h"
 #include "pages/services/statedelegate.h"
 #include "shell/look/symbol.h"

@@ -4,7 +4,7 @@
 #include "pages/services/serviceheader.h"
 
 #include "charts/membertexts.h"
-#include "client/catalog.h"
+#include "client/catalog/catalog.h"
 
 #include <QEvent>
 #include <QLocale>

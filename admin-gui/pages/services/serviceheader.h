@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "pages/resource/resourceheader.h"
+#include "editing/resource/resourceheader.h"
 
 namespace nesoi
 {

@@ -3,7 +3,7 @@
 
 #include "pages/services/servicelist.h"
 
-#include "client/catalog.h"
+#include "client/catalog/catalog.h"
 #include "models/filtermodel.h"
 #include "models/servicemodel.h"
 #include "pages/services/statedelegate.h"

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "pages/consolepage.h"
-#include "pages/pagecontext.h"
+#include "editing/consolepage.h"
+#include "editing/pagecontext.h"
 #include "resource/resourcepath.h"
 
 #include <QWidget>

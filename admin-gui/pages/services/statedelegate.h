@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "pages/resource/editeddelegate.h"
+#include "editing/resource/editeddelegate.h"
 #include "shell/look/theme.h"
 
 #include <functional>

@@ -3,7 +3,7 @@
 
 #include "pages/tokens/accesscheck.h"
 
-#include "client/catalog.h"
+#include "client/catalog/catalog.h"
 #include "shell/look/label.h"
 
 #include <QCompleter>

@@ -3,8 +3,8 @@
 
 #include "pages/tokens/tokenform.h"
 
-#include "pages/form/membertable.h"
-#include "pages/form/wheelguard.h"
+#include "editing/form/membertable.h"
+#include "editing/form/wheelguard.h"
 #include "pages/tokens/accesscheck.h"
 #include "resource/canonicaljson.h"
 

@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "client/clusterclient.h"
-#include "pages/consolepage.h"
-#include "pages/pagecontext.h"
+#include "client/transport/clusterclient.h"
+#include "editing/consolepage.h"
+#include "editing/pagecontext.h"
 
 #include <QWidget>
 

@@ -7,19 +7,19 @@
 //   nesoi-screenshots FOLDER LANGUAGE...
 
 #include "democluster.h"
+#include "editing/places.h"
+#include "editing/plan/bulkdialog.h"
+#include "editing/resource/createdialog.h"
+#include "editing/resource/mergedialog.h"
+#include "editing/resource/resourcebrowser.h"
+#include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
 #include "editor/reviewdialog.h"
 #include "editor/text/jsontext.h"
 #include "keyfile.h"
 #include "pages/applications/applicationspage.h"
-#include "pages/bulk/bulkdialog.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
-#include "pages/places.h"
-#include "pages/resource/createdialog.h"
-#include "pages/resource/mergedialog.h"
-#include "pages/resource/resourcebrowser.h"
-#include "pages/resource/resourceeditor.h"
 
 #include <QApplication>
 #include <QDir>

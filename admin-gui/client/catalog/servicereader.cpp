@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "client/catalog/servicereader.h"
+
+#include "client/catalog/rowparser.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+ServiceReader::ServiceReader(ClusterClient &client, QByteArray service, QObject *parent)
+    : QObject(parent)
+    , m_client(client)
+    , m_service(std::move(service))
+    , m_reader(client, ResourcePath::services().member(m_service)->text(), 500)
+{
+    connect(&m_reader, &CollectionReader::pageRead, this, &ServiceReader::processPage);
+    connect(&m_reader, &CollectionReader::notFound, this, &ServiceReader::finished);
+    connect(&client, &ClusterClient::stateChanged, this, [this] {
+        if (!m_client.isOnline())
+            Q_EMIT finished();
+    });
+}
+
+void ServiceReader::start()
+{
+    m_reader.start();
+}
+
+void ServiceReader::processPage(const CollectionPage &page)
+{
+    HostPage hostPage{page.after, page.last(), {}};
+    hostPage.hosts.reserve(page.members.size());
+    for (const CollectionMember &member : page.members) {
+        if (auto row = parseHostRow(m_service, member.text))
+            hostPage.hosts.append(*std::move(row));
+    }
+    m_isAllRead = page.isLast;
+    m_pages.push_back(std::move(hostPage));
+    emitPages();
+}
+
+/// Requests live hosts from the beginning of the page, as many as the page has hosts. The response then covers the
+/// whole part.
+void ServiceReader::requestLiveHosts()
+{
+    const HostPage &hostPage = m_pages.front();
+    ApiRequest request = ApiRequest::get(*ResourcePath::services().member(m_service),
+                                         {{"alive", "true"}, {"limit", QByteArray::number(hostPage.hosts.size())}});
+    if (!hostPage.after.isEmpty())
+        request.query.append({"after", hostPage.after});
+    m_liveRequest = m_client.send(request, this, [this](const ApiResponse &response) {
+        const auto members = response.ok() ? parseCollection(response.body) : std::nullopt;
+        HostPage first = std::move(m_pages.front());
+        m_pages.pop_front();
+        if (members) {
+            QSet<QByteArrayView> alive;
+            for (const CollectionMember &member : *members)
+                alive.insert(member.name);
+            for (HostRow &host : first.hosts)
+                host.isAlive = host.ttl <= 0 || alive.contains(host.name);
+        }
+        Q_EMIT hostsRead(first.after, first.last, first.hosts);
+        emitPages();
+    });
+}
+
+void ServiceReader::emitPages()
+{
+    while (!m_pages.empty() && !m_liveRequest.isActive()) {
+        if (std::ranges::any_of(m_pages.front().hosts, [](const HostRow &host) { return host.ttl > 0; })) {
+            requestLiveHosts();
+            return;
+        }
+        const HostPage first = std::move(m_pages.front());
+        m_pages.pop_front();
+        Q_EMIT hostsRead(first.after, first.last, first.hosts);
+    }
+    if (m_pages.empty() && m_isAllRead)
+        Q_EMIT finished();
+}
+
+} // namespace nesoi

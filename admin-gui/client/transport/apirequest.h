@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "client/transport/nodeaddress.h"
+#include "resource/problem.h"
+#include "resource/resourcepath.h"
+
+#include <QByteArray>
+#include <QList>
+#include <QString>
+#include <QUrl>
+
+#include <optional>
+#include <utility>
+
+namespace nesoi
+{
+
+/// A request to the REST API (docs/rest-api.md). It does not say which node gets it.
+struct ApiRequest {
+    enum class Method : quint8 { Get, Head, Put, Post, Delete };
+    /// Keys and values, not percent-encoded.
+    using Query = QList<std::pair<QByteArray, QByteArray>>;
+
+    Method method = Method::Get;
+    QByteArray path; ///< The path without percent-encoding, such as "/app/dm". For a resource: ResourcePath::text().
+    Query query{};
+    QByteArray body{};
+    QByteArray ifMatch{}; ///< An entity tag with its quotes, or "*". Empty: no condition.
+    QByteArray ifNoneMatch{};
+
+    [[nodiscard]] static ApiRequest get(const ResourcePath &path, Query query = {});
+    /// Creates a resource. The node responds with 412 if it exists.
+    [[nodiscard]] static ApiRequest create(const ResourcePath &path, QByteArray body);
+    /// Replaces a resource. etag: entity tag of the version that was edited. The node responds with 412 if it has
+    /// changed.
+    [[nodiscard]] static ApiRequest replace(const ResourcePath &path, QByteArray body, QByteArray etag);
+    [[nodiscard]] static ApiRequest remove(const ResourcePath &path, QByteArray etag);
+    /// Reads the text of an earlier version. version: its entity tag, or "previous" for the last text that differs from
+    /// the current one.
+    [[nodiscard]] static ApiRequest earlier(const ResourcePath &path, const QByteArray &version);
+    [[nodiscard]] static ApiRequest deliveries(const ResourcePath &hook);
+    [[nodiscard]] static ApiRequest testHook(const ResourcePath &hook);
+
+    /// Returns whether the request only reads. All others may change something.
+    [[nodiscard]] bool isReading() const { return method == Method::Get || method == Method::Head; }
+    [[nodiscard]] QUrl url(const NodeAddress &node) const;
+    [[nodiscard]] QByteArray methodName() const; ///< "GET", …
+
+    bool operator==(const ApiRequest &) const = default;
+};
+
+/// Why there is no response.
+struct NetworkError {
+    enum class Kind : quint8 {
+        NotConnected, ///< No node is known. Nothing was sent.
+        ReadOnly, ///< The connection is read-only (ClusterClient::setReadOnly()). Nothing was sent.
+        Unreachable, ///< The connection failed: refused, unknown host name, no route. Nothing was sent.
+        Lost, ///< The connection ended before the response was complete. A write may or may not have happened.
+        Timeout, ///< No complete response in time. A write may or may not have happened.
+        TooLarge, ///< The response exceeds RequestLimits::maxResponseBytes.
+    };
+
+    Kind kind = Kind::NotConnected;
+    QString reason; ///< One sentence for the user, translated.
+
+    /// Returns whether the node may have processed the request, although its response did not arrive.
+    [[nodiscard]] bool mayBeProcessed() const
+    {
+        return kind == Kind::Lost || kind == Kind::Timeout || kind == Kind::TooLarge;
+    }
+    bool operator==(const NetworkError &) const = default;
+};
+
+/// The result of a request: either a response of the node or a NetworkError.
+struct ApiResponse {
+    int status = 0; ///< HTTP status code. 0 if there is an error.
+    QByteArray etag{}; ///< Entity tag with its quotes. Empty if the response has none.
+    QByteArray body{};
+    std::optional<Problem> problem{}; ///< The body of an error response, if it is application/problem+json.
+    std::optional<NetworkError> error{};
+    NodeAddress node{}; ///< The node that received the request.
+    bool hasNext = false; ///< The response is a page of a collection, and more pages follow.
+    bool didWait = false; ///< The node supports the `Prefer: wait` of the request.
+
+    [[nodiscard]] bool ok() const { return status >= 200 && status < 300; }
+    [[nodiscard]] bool isConflict() const { return status == 412 || status == 409; }
+    /// Returns why the request failed, as one sentence for the user. Messages of nodes are in English, others are
+    /// translated.
+    [[nodiscard]] QString reason() const;
+    /// Returns the problem type, such as "bad-name". Empty if there is no Problem.
+    [[nodiscard]] QByteArray problemType() const { return problem ? problem->type : QByteArray(); }
+};
+
+/// Parses the body of an application/problem+json response. Returns nothing if it is invalid.
+[[nodiscard]] std::optional<Problem> parseProblem(const QByteArray &body);
+
+/// Returns the request as a curl command for POSIX shells. It is one line, unless the body has line breaks. needsToken:
+/// the command reads the token from the variable TOKEN, so that no secret is copied.
+[[nodiscard]] QString toCurl(const ApiRequest &request, const NodeAddress &node, bool needsToken = false);
+
+} // namespace nesoi

@@ -1,0 +1,413 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "client/transport/clusterclient.h"
+
+#include "client/transport/clusterparser.h"
+#include "resource/canonicaljson.h"
+
+#include <algorithm>
+#include <utility>
+
+using namespace std::chrono_literals;
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr auto firstBackoff = 250ms;
+constexpr auto reopenDelay = 100ms; ///< Delay before an event stream is opened again.
+constexpr size_t maxProbes = 8; ///< Maximum number of requests in flight during a search.
+constexpr qsizetype maxStatusBytes = 8 << 20;
+constexpr int maxIndexDepth = 8; ///< Of the JSON that GET / returns.
+
+ApiRequest statusRequest()
+{
+    ApiRequest request;
+    request.path = "/cluster";
+    return request;
+}
+
+void addOnce(QList<NodeAddress> &list, const NodeAddress &node)
+{
+    if (!list.contains(node))
+        list.append(node);
+}
+
+} // namespace
+
+ClusterClient::ClusterClient(QObject *parent)
+    : QObject(parent)
+{
+    for (QTimer *timer : {&m_nextProbe, &m_nextSearch, &m_nextPoll, &m_reopenTimer})
+        timer->setSingleShot(true);
+    connect(&m_nextProbe, &QTimer::timeout, this, &ClusterClient::probeNext);
+    connect(&m_nextSearch, &QTimer::timeout, this, &ClusterClient::search);
+    connect(&m_nextPoll, &QTimer::timeout, this, &ClusterClient::poll);
+    connect(&m_reopenTimer, &QTimer::timeout, this, &ClusterClient::followEvents);
+    connect(&m_control.network(), &NodeNetwork::certificateRefused, this, &ClusterClient::certificateRefused);
+    connect(&m_feed, &EventFeed::opened, this, [this] {
+        if (!std::exchange(m_isResuming, false))
+            Q_EMIT reloadNeeded();
+    });
+    connect(&m_feed, &EventFeed::eventsMissed, this, &ClusterClient::reloadNeeded);
+    connect(&m_feed, &EventFeed::changed, this, &ClusterClient::changed);
+    connect(&m_feed, &EventFeed::lost, this, &ClusterClient::eventStreamLost);
+    connect(&m_feed, &EventFeed::refused, this, &ClusterClient::eventStreamRefused);
+    connect(&m_watch, &CollectionWatch::started, this, &ClusterClient::reloadNeeded);
+    connect(&m_watch, &CollectionWatch::changed, this, &ClusterClient::collectionChanged);
+}
+
+ClusterClient::~ClusterClient() = default;
+
+void ClusterClient::connectTo(const QList<NodeAddress> &addresses, const Credentials &credentials)
+{
+    leaveEntryNode();
+    m_givenNodes = addresses;
+    m_chosenNode.reset();
+    m_credentials = credentials;
+    m_status = {};
+    m_ownToken.reset();
+    m_lastContact = {};
+    m_backoff = firstBackoff;
+    Q_EMIT clusterLeft();
+    setState({.phase = ConnectionState::Phase::Connecting, .since = QDateTime::currentDateTimeUtc()});
+    search();
+}
+
+void ClusterClient::setCredentials(const Credentials &credentials)
+{
+    m_credentials = credentials;
+    if (isOnline())
+        searchFrom(m_state.node); // Opens the event stream with them.
+    else
+        retryNow();
+}
+
+void ClusterClient::setReadOnly(bool isReadOnly)
+{
+    if (std::exchange(m_isReadOnly, isReadOnly) != isReadOnly)
+        Q_EMIT rightsChanged();
+}
+
+void ClusterClient::disconnectFromCluster()
+{
+    leaveEntryNode();
+    m_givenNodes.clear();
+    m_status = {};
+    m_ownToken.reset();
+    Q_EMIT clusterLeft();
+    setState({});
+}
+
+void ClusterClient::moveTo(const NodeAddress &node)
+{
+    m_chosenNode = node;
+    searchFrom(node);
+}
+
+void ClusterClient::searchFrom(const NodeAddress &node)
+{
+    QList<NodeAddress> nodes = knownNodes();
+    nodes.removeOne(node);
+    nodes.prepend(node);
+    leaveEntryNode();
+    setState(
+        {.phase = ConnectionState::Phase::Connecting, .node = m_state.node, .since = QDateTime::currentDateTimeUtc()});
+    searchAmong(nodes);
+    if (!m_candidates.empty())
+        m_nextProbe.start(pollTimeout); // Does not try other nodes while this one may still respond.
+}
+
+void ClusterClient::retryNow()
+{
+    if (m_state.phase == ConnectionState::Phase::Offline) {
+        m_backoff = firstBackoff;
+        search();
+    }
+}
+
+QList<NodeAddress> ClusterClient::knownNodes() const
+{
+    QList<NodeAddress> nodes;
+    const auto addMembers = [&](bool alive) {
+        for (const MemberStatus &member : m_status.members) {
+            const auto address = addressOf(member);
+            if (address && (member.state == MemberStatus::State::Alive) == alive)
+                addOnce(nodes, *address);
+        }
+    };
+    addMembers(true);
+    for (const NodeAddress &node : m_givenNodes)
+        addOnce(nodes, node);
+    addMembers(false);
+    // The node that was lost last comes last.
+    if (nodes.removeOne(m_state.node) && !isOnline())
+        nodes.append(m_state.node);
+    else if (isOnline())
+        nodes.prepend(m_state.node);
+    return nodes;
+}
+
+std::optional<NodeAddress> ClusterClient::addressOf(const MemberStatus &member) const
+{
+    if (member.id == m_status.self && !m_state.node.host.isEmpty())
+        return m_state.node;
+    auto address = NodeAddress::fromText(member.address);
+    if (address)
+        address->isSecure = m_state.node.isSecure; // All nodes of a cluster use HTTPS, or none.
+    return address;
+}
+
+QString ClusterClient::cutOffText(const NodeAddress &node)
+{
+    //: %1 is the address of a node, which cannot reach more than half of the members.
+    return tr("%1 is cut off from the majority of its cluster.").arg(node.toText());
+}
+
+RequestHandle ClusterClient::send(const ApiRequest &request, const QObject *context, HttpClient::Callback callback,
+                                  const RequestLimits &limits)
+{
+    if (!isOnline()) {
+        return m_control.fail({NetworkError::Kind::NotConnected, tr("No node of the cluster can be reached.")}, context,
+                              std::move(callback));
+    }
+    auto receive = [this, callback = std::move(callback)](const ApiResponse &response) {
+        if (response.problemType() == "no-data")
+            searchForBetterNode(response.reason());
+        callback(response);
+    };
+    return sendTo(m_state.node, request, context, std::move(receive), limits);
+}
+
+RequestHandle ClusterClient::sendTo(const NodeAddress &node, const ApiRequest &request, const QObject *context,
+                                    HttpClient::Callback callback, const RequestLimits &limits)
+{
+    // All requests of pages and jobs are sent here.
+    if (m_isReadOnly && !request.isReading()) {
+        return m_control.fail(
+            {NetworkError::Kind::ReadOnly, tr("Nothing was sent, because the connection is read-only.")}, context,
+            std::move(callback));
+    }
+    return m_http.send(node, request, context, std::move(callback), limits);
+}
+
+void ClusterClient::setState(ConnectionState state)
+{
+    if (state == m_state)
+        return;
+    m_state = std::move(state);
+    Q_EMIT stateChanged(m_state);
+}
+
+void ClusterClient::search()
+{
+    searchAmong(knownNodes());
+}
+
+/// Leaves the entry node only if another node responds that is not cut off.
+void ClusterClient::searchForBetterNode(const QString &reason)
+{
+    if (!isOnline() || !m_probes.empty() || !m_searchPause.hasExpired())
+        return;
+    m_leaveReason = reason;
+    m_searchPause.setRemainingTime(maxBackoff);
+    searchAmong(knownNodes().sliced(1)); // The first one is the entry node.
+}
+
+void ClusterClient::searchAmong(const QList<NodeAddress> &nodes)
+{
+    m_nextSearch.stop();
+    m_probes.clear();
+    m_searchReason.clear();
+    m_isTokenRefused = false;
+    m_cutOffNode.reset();
+    m_candidates.assign(nodes.begin(), nodes.end());
+    probeNext();
+}
+
+void ClusterClient::probeNext()
+{
+    if (m_candidates.empty()) {
+        if (m_probes.empty())
+            searchFailed();
+        return;
+    }
+    if (m_probes.size() >= maxProbes)
+        return; // The next response calls probeNext() again.
+    const NodeAddress node = m_candidates.front();
+    m_candidates.pop_front();
+    m_probes.push_back(
+        {node,
+         m_control.send(node, statusRequest(), this,
+                        [this, node](const ApiResponse &response) { processProbeResponse(node, response); },
+                        {.timeout = searchTimeout, .maxResponseBytes = maxStatusBytes})});
+    m_nextProbe.start(probeDelay);
+}
+
+void ClusterClient::processProbeResponse(const NodeAddress &node, const ApiResponse &response)
+{
+    std::erase_if(m_probes, [&](const Probe &probe) { return probe.node == node; });
+    auto status = response.ok() ? parseClusterStatus(response.body) : std::nullopt;
+    const QString reason = rejectionReason(node, response, status);
+    if (reason.isEmpty() && (!status->isCutOff || node == m_chosenNode)) {
+        setEntryNode(node, *std::move(status));
+        return;
+    }
+    if (reason.isEmpty() && !m_cutOffNode)
+        m_cutOffNode.emplace(node, *std::move(status));
+    m_isTokenRefused |= response.status == 401;
+    if (m_searchReason.isEmpty())
+        m_searchReason = reason;
+    probeNext();
+}
+
+/// Returns why a node cannot be the entry node, as a sentence for the user. Empty: it can.
+QString ClusterClient::rejectionReason(const NodeAddress &node, const ApiResponse &response,
+                                       const std::optional<ClusterStatus> &status) const
+{
+    if (response.error)
+        return response.error->reason;
+    if (response.problem)
+        return response.reason();
+    if (!status)
+        return tr("%1 answers, but it is not a Nesoi node.").arg(node.toText());
+    if (!m_status.self.isEmpty() && status->cluster != m_status.cluster)
+        return tr("%1 belongs to another cluster, “%2”.").arg(node.toText(), status->cluster);
+    return {};
+}
+
+void ClusterClient::searchFailed()
+{
+    m_nextProbe.stop();
+    if (isOnline())
+        return;
+    if (auto found = std::exchange(m_cutOffNode, std::nullopt)) {
+        setEntryNode(found->first, std::move(found->second));
+        return;
+    }
+    const QString reason = m_searchReason.isEmpty() ? tr("No address of a node is known.") : m_searchReason;
+    m_nextSearch.start(m_backoff);
+    m_backoff = std::min(m_backoff * 2, maxBackoff);
+    setState({ConnectionState::Phase::Offline, m_state.node, m_state.since, reason});
+    if (m_isTokenRefused)
+        Q_EMIT tokenRefused();
+}
+
+void ClusterClient::setEntryNode(const NodeAddress &node, ClusterStatus status)
+{
+    if (isOnline()) {
+        leaveEntryNode();
+        setState(
+            {ConnectionState::Phase::Connecting, m_state.node, QDateTime::currentDateTimeUtc(), m_leaveReason, true});
+    }
+    m_probes.clear();
+    m_candidates.clear();
+    m_nextProbe.stop();
+    m_backoff = firstBackoff;
+    m_status.self = status.self; // Receivers of stateChanged() may call addressOf(), which needs it.
+    setState({.phase = ConnectionState::Phase::Online, .node = node});
+    setStatus(std::move(status));
+    m_nextPoll.start(pollInterval);
+    followEvents();
+}
+
+void ClusterClient::poll()
+{
+    m_nextPoll.stop();
+    m_poll = m_control.send(m_state.node, statusRequest(), this,
+                            [this](const ApiResponse &response) { processPollResponse(response); },
+                            {.timeout = pollTimeout, .maxResponseBytes = maxStatusBytes});
+}
+
+void ClusterClient::processPollResponse(const ApiResponse &response)
+{
+    auto status = response.ok() ? parseClusterStatus(response.body) : std::nullopt;
+    if (const QString reason = rejectionReason(m_state.node, response, status); !reason.isEmpty()) {
+        loseEntryNode(reason);
+        return;
+    }
+    m_nextPoll.start(pollInterval);
+    setStatus(*std::move(status));
+}
+
+void ClusterClient::setStatus(ClusterStatus status)
+{
+    m_status = std::move(status);
+    m_lastContact = QDateTime::currentDateTimeUtc();
+    if (!m_status.isCutOff || m_chosenNode != m_state.node)
+        m_chosenNode.reset();
+    if (m_status.isCutOff && !m_chosenNode)
+        searchForBetterNode(cutOffText(m_state.node));
+    Q_EMIT statusRead(m_status);
+}
+
+void ClusterClient::loseEntryNode(const QString &reason)
+{
+    const NodeAddress node = m_state.node;
+    m_chosenNode.reset();
+    leaveEntryNode();
+    setState({ConnectionState::Phase::Connecting, node, QDateTime::currentDateTimeUtc(), reason});
+    search();
+}
+
+/// Leaves the entry node and ends any search.
+void ClusterClient::leaveEntryNode()
+{
+    m_feed.close();
+    m_lastEventId.clear(); // Requests in flight are cancelled, so everything must be read again.
+    m_watch.stop();
+    m_reopenTimer.stop();
+    m_nextPoll.stop();
+    m_nextProbe.stop();
+    m_nextSearch.stop();
+    m_poll.cancel();
+    m_ownTokenRequest.cancel();
+    m_probes.clear();
+    m_candidates.clear();
+    m_http.failAll(tr("The connection to the node was lost before it answered."));
+}
+
+void ClusterClient::followEvents()
+{
+    m_isResuming = !m_lastEventId.isEmpty();
+    m_feed.open(m_state.node, m_lastEventId);
+    readOwnToken(); // If the token changes, the node ends the stream, so this is called again.
+}
+
+void ClusterClient::readOwnToken()
+{
+    const auto read = [this](const ApiResponse &response) {
+        const auto object = parseCanonicalObject(response.body, maxIndexDepth);
+        const JsonMember *token = object ? object->find("token") : nullptr;
+        m_ownToken = token ? parseToken(token->text) : std::nullopt;
+        Q_EMIT rightsChanged();
+    };
+    m_ownTokenRequest = m_control.send(m_state.node, ApiRequest{.path = "/"}, this, read);
+}
+
+bool ClusterClient::mayWrite(const ResourcePath &path) const
+{
+    return !m_isReadOnly && (!m_ownToken || m_ownToken->rules.allows(Right::Write, path.text()));
+}
+
+void ClusterClient::eventStreamLost()
+{
+    if (!m_feed.lastEventId().isEmpty())
+        m_lastEventId = m_feed.lastEventId();
+    if (!isOnline())
+        return;
+    m_reopenTimer.start(reopenDelay);
+    poll(); // If the node itself has failed, this finds out at once, and the stream is not opened again.
+}
+
+void ClusterClient::eventStreamRefused()
+{
+    m_lastEventId.clear();
+    if (isOnline())
+        m_watch.start(m_state.node);
+}
+
+} // namespace nesoi

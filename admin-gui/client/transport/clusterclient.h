@@ -1,0 +1,192 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "client/transport/changeevent.h"
+#include "client/transport/clusterstatus.h"
+#include "client/transport/collectionwatch.h"
+#include "client/transport/eventfeed.h"
+#include "client/transport/httpclient.h"
+#include "resource/token.h"
+
+#include <QDateTime>
+#include <QDeadlineTimer>
+#include <QList>
+#include <QObject>
+#include <QTimer>
+
+#include <chrono>
+#include <deque>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The state of the connection to the cluster.
+struct ConnectionState {
+    enum class Phase : quint8 {
+        Idle, ///< No cluster was chosen.
+        Connecting, ///< Searches for a node: for the first time, or because the previous node was lost.
+        Online,
+        Offline, ///< No node responds. The client keeps trying.
+    };
+
+    Phase phase = Phase::Idle;
+    /// The current node if Online, otherwise the last one. Its host is empty before the first connection.
+    NodeAddress node{};
+    QDateTime since{}; ///< Offline and Connecting: when the last node was lost, or when the search began.
+    QString reason{}; ///< Offline and Connecting: the reason as a sentence for the user. Empty during the first search.
+    bool nodeResponds = false; ///< Connecting: the last node still responds, but another one is better.
+
+    bool operator==(const ConnectionState &) const = default;
+};
+
+/// The console's connection to a cluster. It uses one node at a time, the entry node.
+///
+/// The client starts with the given addresses and gets those of the other members from GET /cluster, once a second. If
+/// the entry node fails or does not respond, it tries the other nodes, 200 ms apart. The first one that responds is the
+/// new entry node. If none responds, it repeats the search. It ignores nodes of other clusters. It follows the event
+/// stream of the entry node. If there is none, it uses long polling.
+///
+/// A node that is cut off becomes the entry node only if the search finds no other. While the entry node is cut off or
+/// lacks the data of the cluster, the client uses it and searches for a better one.
+///
+/// Threads: one, with Qt's event loop, which it never blocks.
+class ClusterClient : public QObject
+{
+    Q_OBJECT
+
+public:
+    static constexpr std::chrono::milliseconds pollInterval{1'000};
+    /// If the entry node does not respond in this time, it is considered lost.
+    static constexpr std::chrono::milliseconds pollTimeout{1'500};
+    static constexpr std::chrono::milliseconds probeDelay{
+        200}; ///< Delay between requests to two nodes during a search.
+    static constexpr std::chrono::milliseconds searchTimeout{3'000}; ///< Timeout of each request during a search.
+    static constexpr std::chrono::milliseconds maxBackoff{4'000}; ///< Maximum delay between two searches.
+
+    explicit ClusterClient(QObject *parent = nullptr);
+    ~ClusterClient() override;
+
+    /// Leaves the current cluster, and looks for one at these addresses.
+    void connectTo(const QList<NodeAddress> &addresses, const Credentials &credentials = {});
+    /// Uses these credentials for the same cluster from now on, and tries again.
+    void setCredentials(const Credentials &credentials);
+    [[nodiscard]] const Credentials &credentials() const { return m_credentials; }
+    /// If read-only, the client sends no request that may change something. Such requests fail.
+    void setReadOnly(bool isReadOnly);
+    [[nodiscard]] bool isReadOnly() const { return m_isReadOnly; }
+    void disconnectFromCluster();
+    /// Makes this node of the same cluster the entry node. If it does not respond, tries other nodes. If it is cut off
+    /// already, the client stays with it.
+    void moveTo(const NodeAddress &node);
+    void retryNow(); ///< If offline, searches at once instead of waiting.
+
+    [[nodiscard]] const ConnectionState &state() const { return m_state; }
+    [[nodiscard]] bool isOnline() const { return m_state.phase == ConnectionState::Phase::Online; }
+    [[nodiscard]] const ClusterStatus &status() const { return m_status; } ///< The last known status.
+    [[nodiscard]] QDateTime lastContact() const { return m_lastContact; } ///< Returns when status() was received.
+    /// Returns whether the event stream is open. If not, the client is offline or uses long polling.
+    [[nodiscard]] bool followsEvents() const { return m_feed.isOpen(); }
+    /// Returns the given addresses and those of the members, in the order in which a search tries them.
+    [[nodiscard]] QList<NodeAddress> knownNodes() const;
+    /// Returns the address of a member. For the entry node, this is the address that the console uses.
+    [[nodiscard]] std::optional<NodeAddress> addressOf(const MemberStatus &member) const;
+
+    /// Returns a sentence for the user that says that this node is cut off.
+    [[nodiscard]] static QString cutOffText(const NodeAddress &node);
+
+    /// Returns the name and the rules of the token that the console uses. Nothing: the cluster is open, or they are not
+    /// known yet.
+    [[nodiscard]] const std::optional<Token> &ownToken() const { return m_ownToken; }
+    /// Returns whether the user may change this resource or the members of this collection, as far as is known. Both
+    /// isReadOnly() and the token can prevent it.
+    [[nodiscard]] bool mayWrite(const ResourcePath &path) const;
+
+    /// Sends a request to the entry node. The callback gets an error if there is none, or if it is lost before it
+    /// responds.
+    RequestHandle send(const ApiRequest &request, const QObject *context, HttpClient::Callback callback,
+                       const RequestLimits &limits = {});
+    /// Sends a request to a certain node.
+    RequestHandle sendTo(const NodeAddress &node, const ApiRequest &request, const QObject *context,
+                         HttpClient::Callback callback, const RequestLimits &limits = {});
+
+Q_SIGNALS:
+    void stateChanged(const nesoi::ConnectionState &state);
+    void statusRead(const nesoi::ClusterStatus &status); ///< Emitted once a second while online.
+    void tokenRefused(); ///< A search has failed, and a node needs a token or does not know this one.
+    void certificateRefused(const QSslCertificate &certificate, const QString &reason); ///< NodeNetwork
+    void rightsChanged(); ///< ownToken(), isReadOnly() and mayWrite() may have changed.
+    void clusterLeft(); ///< The data of this cluster is no longer valid: the next one may be another.
+    void reloadNeeded(); ///< All changes from now on are reported. Everything else must be read again.
+    void changed(const nesoi::ChangeEvent &event);
+    /// Emitted instead of changed() if there is no event stream: something below this path, such as "/app", has
+    /// changed.
+    void collectionChanged(const QByteArray &path);
+
+private:
+    struct Probe {
+        NodeAddress node;
+        RequestHandle request;
+    };
+
+    void setState(ConnectionState state);
+    void search();
+    void searchFrom(const NodeAddress &node);
+    void searchForBetterNode(const QString &reason);
+    void searchAmong(const QList<NodeAddress> &nodes); ///< Tries the nodes in this order.
+    void probeNext();
+    void processProbeResponse(const NodeAddress &node, const ApiResponse &response);
+    void searchFailed();
+    void setEntryNode(const NodeAddress &node, ClusterStatus status);
+    void poll();
+    void processPollResponse(const ApiResponse &response);
+    void setStatus(ClusterStatus status);
+    void loseEntryNode(const QString &reason);
+    void leaveEntryNode();
+    void followEvents();
+    void readOwnToken();
+    void eventStreamLost();
+    void eventStreamRefused();
+    [[nodiscard]] QString rejectionReason(const NodeAddress &node, const ApiResponse &response,
+                                          const std::optional<ClusterStatus> &status) const;
+
+    Credentials m_credentials;
+    HttpClient m_control{m_credentials}; ///< Searches and polls, which must not wait behind requests.
+    HttpClient m_http{m_credentials};
+    EventFeed m_feed{m_credentials};
+    CollectionWatch m_watch{m_credentials};
+
+    QList<NodeAddress> m_givenNodes;
+    ConnectionState m_state;
+    ClusterStatus m_status;
+    QDateTime m_lastContact;
+    QString m_searchReason; ///< Why the first node of this search was refused.
+    bool m_isTokenRefused = false; ///< By a node of this search
+    std::optional<std::pair<NodeAddress, ClusterStatus>> m_cutOffNode; ///< The first one that this search has found
+    std::optional<NodeAddress> m_chosenNode; ///< The user wants this node, although it may be cut off.
+    QString m_leaveReason; ///< Why the client searches while it is online
+    QDeadlineTimer m_searchPause; ///< Until it expires, no search begins while the client is online.
+
+    std::deque<NodeAddress> m_candidates; ///< Nodes that this search has not tried yet.
+    std::vector<Probe> m_probes;
+    QTimer m_nextProbe;
+    QTimer m_nextSearch;
+    std::chrono::milliseconds m_backoff{};
+    QTimer m_nextPoll;
+    RequestHandle m_poll;
+
+    /// The event after which the stream of the entry node continues. Empty: it begins with new events.
+    QByteArray m_lastEventId;
+    bool m_isResuming = false;
+    QTimer m_reopenTimer;
+
+    bool m_isReadOnly = false;
+    std::optional<Token> m_ownToken;
+    RequestHandle m_ownTokenRequest;
+};
+
+} // namespace nesoi

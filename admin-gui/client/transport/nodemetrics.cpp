@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "client/transport/nodemetrics.h"
+
+#include <QByteArray>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns the sum of all samples of a metric whose labels contain this text. Nothing: there is no sample.
+std::optional<double> sumOf(QByteArrayView page, QByteArrayView name, QByteArrayView label = {})
+{
+    std::optional<double> sum;
+    const QByteArray begin = '\n' + name.toByteArray();
+    for (qsizetype at = page.indexOf(begin); at >= 0; at = page.indexOf(begin, at + 1)) {
+        const QByteArrayView rest = page.sliced(at + begin.size());
+        const qsizetype end = rest.indexOf('\n');
+        const QByteArrayView line = end < 0 ? rest : rest.first(end);
+        const qsizetype space = line.lastIndexOf(' ');
+        if (space < 0 || (!line.startsWith(' ') && !line.startsWith('{')) || !line.first(space).contains(label))
+            continue;
+        bool isNumber = false;
+        const double value = line.sliced(space + 1).toByteArray().toDouble(&isNumber);
+        if (isNumber)
+            sum = sum.value_or(0) + value;
+    }
+    return sum;
+}
+
+} // namespace
+
+std::optional<NodeMetrics> parseNodeMetrics(QByteArrayView page)
+{
+    const auto writes = sumOf(page, "nesoi_writes_total");
+    if (!writes)
+        return std::nullopt;
+    const QByteArrayView requests("nesoi_http_requests_total");
+    return NodeMetrics{.total = {.writes = *writes,
+                                 .requests = sumOf(page, requests).value_or(0),
+                                 .errors = sumOf(page, requests, "status=\"5").value_or(0),
+                                 .replicated = sumOf(page, "nesoi_replication_applied_total").value_or(0)},
+                       .isStorageReady = sumOf(page, "nesoi_storage_ready").value_or(1) > 0,
+                       .memoryBytes = sumOf(page, "process_resident_memory_bytes").value_or(0),
+                       .fileBytes = sumOf(page, "nesoi_log_file_bytes").value_or(0),
+                       .diskFreeBytes = sumOf(page, "nesoi_disk_free_bytes"),
+                       .storageUsed = sumOf(page, "nesoi_store_used_ratio").value_or(0)};
+}
+
+} // namespace nesoi

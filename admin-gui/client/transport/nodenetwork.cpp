@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "client/transport/nodenetwork.h"
+
+#include <QNetworkProxy>
+#include <QNetworkReply>
+#include <QSslConfiguration>
+#include <QSslError>
+
+namespace nesoi
+{
+
+QByteArray fingerprintOf(const QSslCertificate &certificate)
+{
+    return certificate.digest(QCryptographicHash::Sha256);
+}
+
+NodeNetwork::NodeNetwork(const Credentials &credentials)
+    : m_credentials(credentials)
+{
+    setProxy(QNetworkProxy::NoProxy);
+    setAutoDeleteReplies(false);
+    connect(this, &QNetworkAccessManager::sslErrors, this, &NodeNetwork::checkCertificate);
+}
+
+QNetworkReply *NodeNetwork::createRequest(Operation operation, const QNetworkRequest &request, QIODevice *body)
+{
+    QNetworkRequest complete = request;
+    complete.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
+    complete.setAttribute(QNetworkRequest::HttpPipeliningAllowedAttribute, false);
+    complete.setAttribute(QNetworkRequest::CacheLoadControlAttribute, QNetworkRequest::AlwaysNetwork);
+    complete.setAttribute(QNetworkRequest::CacheSaveControlAttribute, false);
+    complete.setAttribute(QNetworkRequest::CookieLoadControlAttribute, QNetworkRequest::Manual);
+    complete.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
+    complete.setAttribute(QNetworkRequest::AuthenticationReuseAttribute, QNetworkRequest::Manual);
+    complete.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
+    complete.setRawHeader("Accept-Encoding", "identity"); // Otherwise Qt accepts compressed responses of unknown size.
+    complete.setRawHeader("User-Agent", "nesoi-admin/" NESOI_VERSION);
+    complete.setRawHeader("Sec-Fetch-Site", "none"); // No web page sends this. Nodes refuse some requests of web pages.
+    if (!m_credentials.token.isEmpty())
+        complete.setRawHeader("Authorization", "Bearer " + m_credentials.token);
+    return QNetworkAccessManager::createRequest(operation, complete, body);
+}
+
+void NodeNetwork::checkCertificate(QNetworkReply *reply, const QList<QSslError> &errors)
+{
+    const QSslCertificate certificate = reply->sslConfiguration().peerCertificate();
+    if (m_credentials.certificates.contains(fingerprintOf(certificate)))
+        reply->ignoreSslErrors(errors);
+    else
+        Q_EMIT certificateRefused(certificate, errors.constFirst().errorString());
+}
+
+} // namespace nesoi

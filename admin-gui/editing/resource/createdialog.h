@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "client/transport/clusterclient.h"
+#include "editing/form/resourceform.h"
+#include "editing/resource/namefield.h"
+#include "editing/resource/resourcewriter.h"
+
+#include <QByteArray>
+#include <QDialog>
+
+#include <functional>
+
+class QPushButton;
+class QVBoxLayout;
+
+namespace nesoi
+{
+
+class DocumentEditor;
+class JsonEditor;
+class Label;
+
+/// Asks for the name and the content of a new resource and creates it. It never replaces an existing resource. The
+/// dialog stays open until a node has stored the resource, so the user's input is not lost.
+class CreateDialog : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// Functions that return the texts in the current language.
+    struct Texts {
+        std::function<QString()> title; ///< "New Application"
+        std::function<QString()> name; ///< "&Name of the application"
+    };
+
+    /// content: a JSON object with which the user begins; its `name` is ignored. client: must outlive this object.
+    CreateDialog(ClusterClient &client, const ResourcePath &collection, const QByteArray &content, Texts texts,
+                 NameField::Taken taken, QWidget *parent = nullptr);
+
+    void setForm(const ResourceForm::Maker &makeForm); ///< See DocumentEditor::setForm().
+    /// Adds another field above the name.
+    void addAbove(QWidget *field);
+    /// Changes the collection of the new resource, which must be of the same kind. Nothing: it is not known yet.
+    void setCollection(const std::optional<ResourcePath> &collection);
+
+    [[nodiscard]] NameField &name() const { return *m_name; }
+    [[nodiscard]] JsonEditor &content() const { return *m_content; } ///< Returns the JSON text.
+
+Q_SIGNALS:
+    void created(const nesoi::ResourcePath &path);
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void createLayout();
+    void retranslate();
+    void create();
+    void finished(const ResourcePath &path, const WriteOutcome &outcome);
+    void showState();
+    void showProblem(const QString &problem);
+    /// Returns the content with the name of this path.
+    [[nodiscard]] QByteArray document(const ResourcePath &path) const;
+
+    ClusterClient &m_client;
+    ResourcePath m_collection;
+    const Texts m_texts;
+    ResourceWriter *m_writer = nullptr; ///< Not null while the resource is being created.
+    QVBoxLayout *m_above;
+    Label *m_title;
+    NameField *m_name;
+    Label *m_contentLabel;
+    DocumentEditor *m_document;
+    JsonEditor *m_content; ///< The text in m_document.
+    Label *m_problem;
+    QPushButton *m_cancel;
+    QPushButton *m_create;
+};
+
+} // namespace nesoi

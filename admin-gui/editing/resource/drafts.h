@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "editing/resource/snapshot.h"
+
+#include <QObject>
+
+#include <unordered_map>
+
+namespace nesoi
+{
+
+/// An edited text that has not been saved yet.
+struct Draft {
+    ResourceSnapshot base; ///< The version that was edited.
+    QByteArray text; ///< Can be anything, even invalid JSON.
+
+    bool operator==(const Draft &) const = default;
+};
+
+/// The unsaved texts of all resources. So a text is not lost while the user looks at another resource.
+class Drafts : public QObject
+{
+    Q_OBJECT
+
+public:
+    using QObject::QObject;
+
+    void put(const ResourcePath &path, Draft draft);
+    void remove(const ResourcePath &path);
+    void clear();
+    /// Returns null if the resource has no draft. The pointer is valid until the next change.
+    [[nodiscard]] const Draft *find(const ResourcePath &path) const;
+    [[nodiscard]] bool contains(const ResourcePath &path) const { return find(path) != nullptr; }
+    [[nodiscard]] QList<ResourcePath> paths() const; ///< In ascending order.
+    [[nodiscard]] bool isEmpty() const { return m_drafts.empty(); }
+
+Q_SIGNALS:
+    void changed(const nesoi::ResourcePath &path); ///< Emitted when a resource gets or loses its draft.
+
+private:
+    std::unordered_map<QByteArray, Draft> m_drafts; ///< The keys are paths.
+};
+
+} // namespace nesoi

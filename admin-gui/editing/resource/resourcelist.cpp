@@ -1,0 +1,375 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/resource/resourcelist.h"
+
+#include "client/catalog/catalog.h"
+#include "models/filtermodel.h"
+#include "shell/look/emptystate.h"
+#include "shell/look/focusforwarder.h"
+#include "shell/look/label.h"
+#include "shell/look/symbol.h"
+
+#include <QApplication>
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QLocale>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QToolButton>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+/// Returns nothing if there is no such row. row: must not be a group.
+std::optional<ResourcePath> pathOf(const QModelIndex &row)
+{
+    // Not fromKnownRecordText(), because a service is not a record.
+    const auto path = ResourcePath::parse(row.data(TableModel::PathRole).toByteArray());
+    return path ? std::optional(*path) : std::nullopt;
+}
+
+constexpr auto selectRow = QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows;
+
+} // namespace
+
+ResourceList::ResourceList(ClusterClient &client, const Catalog &catalog, TableModel &model, const QIcon &symbol,
+                           const QString &prefix, QWidget *parent)
+    : QWidget(parent)
+    , m_client(client)
+    , m_catalog(catalog)
+    , m_model(model)
+    , m_filtered(new FilterModel(m_model, this))
+    , m_top(new QVBoxLayout)
+    , m_filter(new QLineEdit(this))
+    , m_create(new QToolButton(this))
+    , m_stack(new QStackedWidget(this))
+    , m_view(new QTreeView(this))
+    , m_empty(new EmptyState(symbol, this))
+    , m_createFirst(m_empty->addButton())
+    , m_clearFilter(m_empty->addButton())
+    , m_count(new Label(Label::Rank::Hint, this))
+{
+    m_model.setParent(this);
+    m_filter->setObjectName(prefix + u"Filter"_s);
+    m_create->setObjectName(prefix + u"Create"_s);
+    m_createFirst->setObjectName(prefix + u"CreateFirst"_s);
+    m_clearFilter->setObjectName(prefix + u"ClearFilter"_s);
+    m_view->setObjectName(prefix + u"List"_s);
+    m_count->setObjectName(prefix + u"Count"_s);
+    m_view->setModel(m_filtered);
+    createLayout();
+    connectSignals();
+}
+
+void ResourceList::createLayout()
+{
+    m_view->setRootIsDecorated(false);
+    m_view->setUniformRowHeights(true); // Otherwise, Qt would measure each of 100,000 rows.
+    m_view->setAllColumnsShowFocus(true);
+    m_view->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_view->setSortingEnabled(true);
+    m_view->sortByColumn(0, Qt::AscendingOrder);
+    m_view->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_view->setTextElideMode(Qt::ElideMiddle);
+    m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_view->header()->setResizeContentsPrecision(0);
+    m_view->header()->setStretchLastSection(false);
+
+    m_filter->addAction(symbol(u"search"_s), QLineEdit::LeadingPosition);
+    m_filter->setClearButtonEnabled(true);
+    m_filter->installEventFilter(this);
+    m_view->installEventFilter(this);
+    m_create->setIcon(symbol(u"add"_s));
+    m_create->setFocusPolicy(Qt::StrongFocus);
+    m_createFirst->setIcon(symbol(u"add"_s));
+
+    auto *first = new QHBoxLayout;
+    first->setSpacing(8);
+    first->addWidget(m_filter, 1);
+    first->addWidget(m_create);
+    m_top->setSpacing(8);
+    m_top->addLayout(first);
+    m_stack->addWidget(m_view);
+    m_stack->addWidget(m_empty);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(8);
+    column->addLayout(m_top);
+    column->addWidget(m_stack, 1);
+    column->addWidget(m_count);
+    new FocusForwarder(*this, *m_view);
+}
+
+void ResourceList::addBelowFilter(QWidget *widget, Qt::Alignment alignment)
+{
+    m_top->addWidget(widget, 0, alignment);
+}
+
+void ResourceList::setWidths(int stretched, const QList<int> &fitted)
+{
+    m_view->header()->setSectionResizeMode(stretched, QHeaderView::Stretch);
+    for (const int column : fitted)
+        m_view->header()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
+}
+
+void ResourceList::connectSignals()
+{
+    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
+        m_filtered->setFilter(text);
+        showState();
+        const QModelIndex current = m_view->currentIndex();
+        if (current.isValid())
+            m_view->scrollTo(current);
+    });
+    connect(m_create, &QToolButton::clicked, this, &ResourceList::createRequested);
+    connect(m_createFirst, &QPushButton::clicked, this, &ResourceList::createRequested);
+    connect(m_clearFilter, &QPushButton::clicked, this, [this] {
+        showAll();
+        m_filter->setFocus();
+    });
+    connect(m_view, &QAbstractItemView::activated, this, [this](const QModelIndex &index) {
+        if (!m_filtered->isGroup(index)) // A double click on a group only opens it.
+            Q_EMIT opened();
+    });
+    connect(m_view, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
+        if (m_filtered->isGroup(index) && QApplication::keyboardModifiers() == Qt::NoModifier)
+            toggleGroup(index);
+    });
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ResourceList::keepShown);
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ResourceList::selectionChanged);
+    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ResourceList::resourcesAdded);
+    for (const QAbstractItemModel *rows :
+         {static_cast<QAbstractItemModel *>(m_filtered), static_cast<QAbstractItemModel *>(&m_model)}) {
+        connect(rows, &QAbstractItemModel::rowsInserted, this, &ResourceList::showState);
+        connect(rows, &QAbstractItemModel::rowsRemoved, this, &ResourceList::showState);
+        connect(rows, &QAbstractItemModel::layoutChanged, this, &ResourceList::showState);
+        connect(rows, &QAbstractItemModel::modelReset, this, &ResourceList::showState);
+    }
+    connect(&m_catalog, &Catalog::progressChanged, this, &ResourceList::showState);
+    connect(&m_client, &ClusterClient::stateChanged, this, &ResourceList::showState);
+    connect(&m_client, &ClusterClient::rightsChanged, this, &ResourceList::showState);
+}
+
+void ResourceList::setCreatable(bool isCreatable)
+{
+    m_isCreatable = isCreatable;
+    m_create->setVisible(isCreatable);
+    showState();
+}
+
+QList<ResourcePath> ResourceList::selected() const
+{
+    const QList<int> rows = m_filtered->sourceRowsOf(m_view->selectionModel()->selectedRows());
+    QList<ResourcePath> paths;
+    paths.reserve(rows.size());
+    for (const int row : rows)
+        paths << *pathOf(m_model.index(row, 0));
+    return paths;
+}
+
+QList<ResourcePath> ResourceList::all() const
+{
+    QList<ResourcePath> paths;
+    paths.reserve(m_model.rowCount());
+    for (int row = 0; row < m_model.rowCount(); ++row)
+        paths << *pathOf(m_model.index(row, 0));
+    return paths;
+}
+
+int ResourceList::shownRowOf(const ResourcePath &path) const
+{
+    return m_filtered->mapFromSource(m_model.index(sourceRowOf(path), 0)).row();
+}
+
+bool ResourceList::select(const ResourcePath &path)
+{
+    if (sourceRowOf(path) < 0)
+        return false;
+    m_filtered->openGroupsOf(sourceRowOf(path));
+    if (shownRowOf(path) < 0)
+        showAll();
+    const QModelIndex index = m_filtered->index(shownRowOf(path), 0);
+    m_view->selectionModel()->setCurrentIndex(index, selectRow);
+    m_view->scrollTo(index);
+    return true;
+}
+
+void ResourceList::showAll()
+{
+    m_filter->clear();
+    removeCondition();
+}
+
+std::optional<ResourcePath> ResourceList::neighbourOf(const QList<ResourcePath> &paths) const
+{
+    QList<int> rows;
+    for (const ResourcePath &path : paths)
+        rows << shownRowOf(path);
+    std::ranges::sort(rows);
+    if (rows.isEmpty() || rows.last() < 0)
+        return std::nullopt;
+    const QModelIndex next = m_filtered->index(rows.last() + 1, 0);
+    if (next.isValid() && !m_filtered->isGroup(next))
+        return pathOf(next);
+    int row = rows.last();
+    while (rows.contains(row))
+        --row;
+    const QModelIndex previous = m_filtered->index(row, 0);
+    return m_filtered->isGroup(previous) ? std::nullopt : pathOf(previous);
+}
+
+void ResourceList::focusFilter()
+{
+    m_filter->setFocus(Qt::ShortcutFocusReason);
+    m_filter->selectAll();
+}
+
+void ResourceList::focusRows()
+{
+    m_view->setFocus(Qt::ShortcutFocusReason);
+    if (m_filtered->rowCount() > 0 && !m_view->selectionModel()->hasSelection())
+        m_view->selectionModel()->setCurrentIndex(m_filtered->index(0, 0), selectRow);
+}
+
+/// Moves the focus from the filter to the rows if the user presses Enter or Down. If nothing is selected, the first key
+/// selects the first row.
+bool ResourceList::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress)
+        return QWidget::eventFilter(watched, event);
+    const int key = static_cast<const QKeyEvent *>(event)->key();
+    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
+    const bool isDown = key == Qt::Key_Down || key == Qt::Key_PageDown;
+    if (watched == m_filter && (isEnter || isDown || (key == Qt::Key_Escape && !m_filter->text().isEmpty()))) {
+        filterKey(key);
+        return true;
+    }
+    if (watched == m_view && groupKey(key))
+        return true;
+    if (watched == m_view && (isEnter || isDown || key == Qt::Key_Home || key == Qt::Key_Space)
+        && !m_view->selectionModel()->hasSelection() && m_filtered->rowCount() > 0) {
+        selectFirst();
+        return !isEnter;
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+/// Opens and closes groups as in a tree. Returns false if the key has its usual effect.
+bool ResourceList::groupKey(int key)
+{
+    const QModelIndex current = m_view->currentIndex();
+    const bool isGroup = m_filtered->isGroup(current);
+    const bool isForward = key == (isRightToLeft() ? Qt::Key_Left : Qt::Key_Right);
+    const bool isBack = key == (isRightToLeft() ? Qt::Key_Right : Qt::Key_Left);
+    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
+    if (isGroup && (isEnter || (m_filtered->isOpen(current) ? isBack : isForward))) {
+        toggleGroup(current);
+        return true;
+    }
+    const QModelIndexList groups = isBack ? m_filtered->groupsOf(current) : QModelIndexList();
+    if (groups.isEmpty())
+        return false;
+    m_view->selectionModel()->setCurrentIndex(groups.first(), selectRow);
+    return true;
+}
+
+void ResourceList::toggleGroup(const QModelIndex &group)
+{
+    m_filtered->setOpen(group, !m_filtered->isOpen(group));
+    m_view->scrollTo(m_view->currentIndex());
+}
+
+/// Makes sure that selected resources stay visible if they become part of a group later.
+void ResourceList::keepShown(const QItemSelection &selected)
+{
+    for (const QItemSelectionRange &range : selected) {
+        for (int row = range.top(); row <= range.bottom(); ++row) {
+            if (const QModelIndex source = m_filtered->mapToSource(m_filtered->index(row, 0)); source.isValid())
+                m_filtered->openGroupsOf(source.row());
+        }
+    }
+}
+
+void ResourceList::selectFirst()
+{
+    m_view->selectionModel()->setCurrentIndex(m_filtered->index(0, 0), selectRow);
+}
+
+void ResourceList::filterKey(int key)
+{
+    if (key == Qt::Key_Escape) {
+        m_filter->clear();
+        return;
+    }
+    if (m_filtered->rowCount() == 0)
+        return;
+    focusRows();
+    if (key == Qt::Key_Return || key == Qt::Key_Enter)
+        Q_EMIT opened();
+}
+
+void ResourceList::showState()
+{
+    const Texts texts = this->texts();
+    const QLocale locale;
+    const int all = m_model.rowCount();
+    const int shown = m_filtered->matchCount();
+    const bool isFiltered = shown < all || !m_filter->text().isEmpty();
+    const bool isReading = all == 0 && m_client.isOnline() && !m_catalog.progress().isComplete;
+    m_stack->setCurrentWidget(shown > 0 ? static_cast<QWidget *>(m_view) : m_empty);
+    const bool isTyped = !m_filter->text().isEmpty();
+    const Notice &notice = all > 0 ? texts.noneMatching : texts.nothing;
+    m_create->setEnabled(!m_client.isReadOnly());
+    m_create->setToolTip(m_client.isReadOnly() ? tr("This connection is read-only") : texts.create);
+    m_createFirst->setVisible(m_isCreatable && !m_client.isReadOnly() && (all == 0 || !isTyped) && notice.offersCreation
+                              && m_client.isOnline() && !isReading);
+    m_clearFilter->setVisible(all > 0 && (isTyped || hasCondition()));
+    m_count->setText(isFiltered ? tr("%1 of %2", "Counts of resources: those that match, all")
+                                      .arg(locale.toString(shown), locale.toString(all))
+                                : texts.count);
+    m_count->setVisible(all > 0);
+    if (all > 0 && isTyped)
+        //: %1: the text in the filter field.
+        m_empty->setTexts(tr("Nothing matches “%1”").arg(m_filter->text()), texts.searched);
+    else if (isReading)
+        m_empty->setTexts(texts.reading, {});
+    else if (all > 0 || m_client.isOnline())
+        m_empty->setTexts(notice.title, notice.hint);
+    else
+        m_empty->setTexts(tr("Not connected"), texts.offline);
+}
+
+void ResourceList::retranslate()
+{
+    m_model.retranslate();
+    const Texts texts = this->texts();
+    m_filter->setPlaceholderText(texts.filter);
+    m_filter->setAccessibleName(texts.filter);
+    m_view->setAccessibleName(texts.name);
+    m_create->setAccessibleName(texts.create);
+    m_createFirst->setText(texts.create);
+    m_clearFilter->setText(tr("Show All"));
+    showState();
+}
+
+void ResourceList::changeEvent(QEvent *event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange)
+        retranslate();
+}
+
+} // namespace nesoi

@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/resource/resourcewatch.h"
+
+namespace nesoi
+{
+
+ResourceWatch::ResourceWatch(ClusterClient &client, QObject *parent)
+    : QObject(parent)
+    , m_client(client)
+{
+    connect(&client, &ClusterClient::reloadNeeded, this, &ResourceWatch::readNow);
+    connect(&client, &ClusterClient::changed, this, &ResourceWatch::changed);
+    connect(&client, &ClusterClient::collectionChanged, this, &ResourceWatch::collectionChanged);
+}
+
+void ResourceWatch::follow(const ResourcePath &path)
+{
+    stop();
+    m_path = path;
+    readNow();
+}
+
+void ResourceWatch::stop()
+{
+    m_request.cancel();
+    m_path.reset();
+    m_knownEtag.clear();
+}
+
+void ResourceWatch::readNow()
+{
+    if (m_path)
+        m_request = m_client.send(ApiRequest::get(*m_path), this,
+                                  [this](const ApiResponse &response) { processResponse(response); });
+}
+
+void ResourceWatch::changed(const ChangeEvent &event)
+{
+    using Kind = ChangeEvent::Kind;
+    if (!m_path || event.path != *m_path)
+        return;
+    if (event.kind == Kind::Deleted) {
+        m_request.cancel();
+        m_knownEtag.clear();
+        Q_EMIT gone();
+    } else if (!isSameEtag(event.etag, m_knownEtag)) {
+        readNow();
+    }
+}
+
+void ResourceWatch::collectionChanged(const QByteArray &collection)
+{
+    if (!m_path)
+        return;
+    const bool isHook = m_path->kind() == ResourcePath::Kind::Hook;
+    if (isHook ? collection == "/web-hooks" : m_path->text().startsWith(collection + '/'))
+        readNow();
+}
+
+void ResourceWatch::processResponse(const ApiResponse &response)
+{
+    if (response.status == 404) {
+        m_knownEtag.clear();
+        Q_EMIT gone();
+        return;
+    }
+    const std::optional<ResourceSnapshot> snapshot = response.ok() ? parseSnapshot(*m_path, response) : std::nullopt;
+    if (!snapshot) {
+        Q_EMIT failed(response.reason());
+        return;
+    }
+    m_knownEtag = snapshot->etag;
+    Q_EMIT read(*snapshot);
+}
+
+} // namespace nesoi

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "client/transport/clusterclient.h"
+#include "editing/resource/snapshot.h"
+
+#include <QObject>
+#include <QString>
+
+#include <optional>
+
+namespace nesoi
+{
+
+/// The result of writing or deleting a resource.
+struct WriteOutcome {
+    enum class Kind : quint8 {
+        Written, ///< `now` is the version that was stored. It is empty after a deletion.
+        Conflict, ///< The resource was changed elsewhere; `now` is the new version.
+        Gone, ///< The resource that was to be replaced has been deleted.
+        Refused, ///< The node did not accept the resource. `problem` contains the reason if the node sent one.
+        Unreached, ///< No response arrived.
+    };
+
+    Kind kind = Kind::Unreached;
+    ResourceSnapshot now{};
+    std::optional<Problem> problem{};
+    QString secret{}; ///< Written: of a new token. For showSecret().
+    QString reason{}; ///< Refused and Unreached: a sentence for the user.
+    /// Unreached: the connection failed after the request was sent, so the node may have processed it.
+    bool mayBeWritten = false;
+};
+
+/// Writes or deletes a resource, but only if it still is the version that the user has seen.
+///
+/// If the resource has a new ETag, it is read again:
+/// - If the content is still the same, the request is repeated with the new ETag. This happens with hosts that refresh
+///   themselves every few seconds.
+/// - If the content is already the new text, the write has succeeded, but its response was lost.
+/// - Otherwise, there is a conflict.
+///
+/// Threads: one, with Qt's event loop.
+class ResourceWriter : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// text: null deletes the resource. base: the version to replace or delete; without an ETag, the resource is
+    /// created. client: must outlive this object.
+    ResourceWriter(ClusterClient &client, ResourcePath path, QByteArray text, ResourceSnapshot base,
+                   QObject *parent = nullptr);
+
+    void start();
+
+    [[nodiscard]] const ResourcePath &path() const { return m_path; }
+    [[nodiscard]] const QByteArray &text() const { return m_text; }
+
+Q_SIGNALS:
+    void finished(const nesoi::WriteOutcome &outcome);
+
+private:
+    void written(const ApiResponse &response);
+    void readTheirs();
+    void theirsRead(const ApiResponse &response);
+    void fail(const ApiResponse &response);
+
+    static constexpr int maxAttempts = 5;
+
+    ClusterClient &m_client;
+    const ResourcePath m_path;
+    const QByteArray m_text;
+    ResourceSnapshot m_base;
+    int m_attempts = 0;
+    RequestHandle m_request;
+};
+
+} // namespace nesoi

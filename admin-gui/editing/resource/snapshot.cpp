@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/resource/snapshot.h"
+
+#include "client/jobs/applicationfile.h"
+#include "client/jobs/resourcetexts.h"
+#include "client/transport/timeparser.h"
+#include "resource/canonicaljson.h"
+#include "resource/document.h"
+
+namespace nesoi
+{
+
+namespace
+{
+
+QByteArray withoutState(const QByteArray &etag)
+{
+    const qsizetype plus = etag.indexOf('+');
+    return plus < 0 ? etag : etag.first(plus) + '"';
+}
+
+} // namespace
+
+std::optional<ResourceSnapshot> parseSnapshot(const ResourcePath &path, const ApiResponse &response)
+{
+    std::optional<QByteArray> text = storedText(path.kind(), response.body);
+    if (!text)
+        return std::nullopt;
+    ResourceSnapshot snapshot;
+    snapshot.text = *std::move(text);
+    snapshot.etag = response.etag;
+    if (path.kind() == ResourcePath::Kind::Schema) // Nodes add no time to it.
+        return snapshot;
+    const Result<CanonicalObject, Problem> object = parseCanonicalObject(response.body, DocumentLimits().maxDepth);
+    const JsonMember *updatedAt = object->find("updated_at");
+    if (updatedAt && path.kind() != ResourcePath::Kind::Hook)
+        snapshot.updatedAt = parseTime(updatedAt->string).value_or(0);
+    return snapshot;
+}
+
+bool isSameEtag(const QByteArray &one, const QByteArray &other)
+{
+    return withoutState(one) == withoutState(other);
+}
+
+std::optional<Problem> findProblem(const ResourcePath &path, const QByteArray &text, const ResourceSnapshot *base)
+{
+    if (hasConfigFile(path, text))
+        return checkFileChange(path, text, base ? base->text : QByteArray());
+    DocumentContext context{.newSecret = "any secret"};
+    // Nodes do not show the secret. For these rules, it only matters whether there is one.
+    if (base && topLevelMember(base->text, "secret") == "true")
+        context.currentSecret = "a secret that is not shown";
+    const Result<Document, Problem> document = parseDocument(path, text, {}, context);
+    return document ? std::nullopt : std::optional(document.error());
+}
+
+QByteArray withoutName(const QByteArray &text)
+{
+    Result<CanonicalObject, Problem> object = parseCanonicalObject(text, DocumentLimits().maxDepth, KeyOrder::Kept);
+    if (!object)
+        return text;
+    object->remove("updated_at");
+    object->remove("name");
+    return object->print();
+}
+
+} // namespace nesoi
