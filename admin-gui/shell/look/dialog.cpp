@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "shell/look/dialog.h"
+
+#include "shell/look/label.h"
+
+#include <QPushButton>
+
+namespace nesoi
+{
+
+Dialog::Dialog(QWidget *parent)
+    : QDialog(parent)
+    , m_heading(new Label(Label::Rank::Title, this))
+    , m_column(boxColumn(12, {m_heading}, this))
+    , m_buttons(boxRow(8, {freeSpace}))
+    , m_cancel(addButton(QStringLiteral("cancel")))
+{
+    m_heading->setObjectName(QStringLiteral("heading"));
+    m_heading->setWordWrap(true);
+    m_column->setContentsMargins(20, 18, 20, 18);
+    m_column->addLayout(m_buttons);
+    connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
+    m_cancel->setText(tr("Cancel"));
+}
+
+void Dialog::setHeading(const QString &heading)
+{
+    m_heading->setText(heading);
+    setWindowTitle(heading);
+}
+
+void Dialog::addContent(std::initializer_list<BoxItem> items)
+{
+    m_column->insertLayout(m_column->count() - 1, boxColumn(12, items), 1);
+}
+
+QPushButton *Dialog::addButton(const QString &objectName)
+{
+    auto *button = new QPushButton(this);
+    button->setObjectName(objectName);
+    button->setAutoDefault(false);
+    m_buttons->addWidget(button);
+    return button;
+}
+
+} // namespace nesoi
