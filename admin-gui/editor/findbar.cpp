@@ -4,9 +4,9 @@
 #include "editor/findbar.h"
 
 #include "editor/pane/actionbutton.h"
+#include "shell/language/keeptranslated.h"
 
 #include <QCheckBox>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -77,7 +77,7 @@ FindBar::FindBar(CodePane &pane, QWidget *parent)
         if (isVisibleTo(parentWidget()))
             m_searchTimer.start();
     });
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     hide();
 }
 
@@ -172,13 +172,6 @@ void FindBar::showCount(qsizetype current)
     else
         //: Which match of a search is selected: "3 of 12".
         m_count->setText(tr("%1 of %2").arg(locale().toString(current + 1), locale().toString(count)));
-}
-
-void FindBar::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::LocaleChange)
-        retranslate();
 }
 
 void FindBar::keyPressEvent(QKeyEvent *event)

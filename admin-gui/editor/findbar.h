@@ -36,7 +36,6 @@ public:
     void previous() { step(false); }
 
 protected:
-    void changeEvent(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:

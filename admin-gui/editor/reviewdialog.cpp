@@ -5,9 +5,9 @@
 
 #include "editor/diffview.h"
 #include "editor/text/jsontext.h"
+#include "shell/language/keeptranslated.h"
 
 #include <QDialogButtonBox>
-#include <QEvent>
 #include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
@@ -70,7 +70,7 @@ ReviewDialog::ReviewDialog(const ReviewedChange &change, QWidget *parent)
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
         connect(new QShortcut(Qt::CTRL | key, this), &QShortcut::activated, this, &ReviewDialog::send);
     m_send->setFocus();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void ReviewDialog::send()
@@ -107,13 +107,6 @@ void ReviewDialog::retranslate()
     m_back->setText(tr("&Back to Editing"));
     //: Titles of two texts: the stored one, and the one after a change is sent.
     m_diff->setTitles(tr("Now"), tr("After sending"));
-}
-
-void ReviewDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

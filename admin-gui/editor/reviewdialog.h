@@ -39,9 +39,6 @@ public:
 
     [[nodiscard]] DiffView &diff() const { return *m_diff; }
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
     void send();

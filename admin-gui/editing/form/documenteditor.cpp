@@ -4,9 +4,9 @@
 #include "editing/form/documenteditor.h"
 
 #include "editor/jsoneditor.h"
+#include "shell/language/keeptranslated.h"
 
 #include <QAction>
-#include <QEvent>
 
 namespace nesoi
 {
@@ -27,7 +27,7 @@ DocumentEditor::DocumentEditor(QWidget *parent)
     using Action = JsonEditor::Action;
     for (const Action action : {Action::FindNext, Action::GoToLine, Action::GoToError})
         connect(m_json->action(action), &QAction::triggered, this, [this] { setCurrentWidget(m_json); });
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void DocumentEditor::setForm(const ResourceForm::Maker &makeForm)
@@ -68,13 +68,6 @@ void DocumentEditor::retranslate()
         setTabText(indexOf(m_form), tr("Form"));
     //: Tab: shows the JSON text of a resource. The other tab shows it as a form.
     setTabText(indexOf(m_json), tr("Text"));
-}
-
-void DocumentEditor::changeEvent(QEvent *event)
-{
-    QTabWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

@@ -29,9 +29,6 @@ public:
 
     [[nodiscard]] JsonEditor &json() const { return *m_json; }
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
 

@@ -4,12 +4,12 @@
 #include "editing/plan/bulkdialog.h"
 
 #include "editor/diffview.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLocale>
@@ -57,7 +57,7 @@ BulkDialog::BulkDialog(BulkChange *change, QWidget *parent)
     m_list->addTopLevelItems(rows);
     createLayout();
     connectSignals();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     prepare();
 }
 
@@ -287,13 +287,6 @@ void BulkDialog::retranslate()
     //: Titles of two texts: the stored one, and the one after a change is sent.
     m_diff->setTitles(tr("Now"), tr("After sending"));
     updateTexts();
-}
-
-void BulkDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

@@ -38,9 +38,6 @@ public:
 
     void reject() override; ///< Stops if changes are being sent; otherwise closes the dialog.
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     enum class Phase : quint8 { Reading, Reviewing, Sending, Failed };
     enum Column : quint8 { Resource, Result };

@@ -4,9 +4,9 @@
 #include "editing/resource/changedialog.h"
 
 #include "editor/diffview.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -36,7 +36,7 @@ ChangeDialog::ChangeDialog(const QByteArray &before, const QByteArray &after, QS
     setSizeGripEnabled(true);
     m_diff->setTexts(before, after);
     m_diff->setFocus();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void ChangeDialog::retranslate()
@@ -49,13 +49,6 @@ void ChangeDialog::retranslate()
                       //: Title of the version that is stored on the server.
                       tr("Now"));
     m_close->setText(tr("&Close"));
-}
-
-void ChangeDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

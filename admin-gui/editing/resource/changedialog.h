@@ -22,9 +22,6 @@ class ChangeDialog : public QDialog
 public:
     ChangeDialog(const QByteArray &before, const QByteArray &after, QString path, QWidget *parent = nullptr);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
 

@@ -8,9 +8,9 @@
 #include "editing/resource/secretdialog.h"
 #include "editor/errortext.h"
 #include "editor/jsoneditor.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QShortcut>
@@ -60,7 +60,7 @@ CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
         connect(new QShortcut(Qt::CTRL | key, this), &QShortcut::activated, this, &CreateDialog::create);
     m_name->setFocus();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void CreateDialog::createLayout()
@@ -187,13 +187,6 @@ void CreateDialog::retranslate()
     m_create->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));
     showProblem(m_problem->text());
     showState();
-}
-
-void CreateDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

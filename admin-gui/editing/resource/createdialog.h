@@ -52,9 +52,6 @@ public:
 Q_SIGNALS:
     void created(const nesoi::ResourcePath &path);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void createLayout();
     void retranslate();

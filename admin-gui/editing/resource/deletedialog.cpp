@@ -3,9 +3,9 @@
 
 #include "editing/resource/deletedialog.h"
 
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QListWidget>
 #include <QLocale>
@@ -60,7 +60,7 @@ DeleteDialog::DeleteDialog(QList<ResourcePath> paths, Effects effects, QWidget *
     connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_delete, &QPushButton::clicked, this, &QDialog::accept);
     m_cancel->setFocus();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 QString DeleteDialog::title() const
@@ -132,13 +132,6 @@ void DeleteDialog::retranslate()
     m_cancel->setText(tr("Cancel"));
     m_delete->setText(m_paths.size() == 1 ? tr("&Delete")
                                           : tr("&Delete %n", nullptr, static_cast<int>(m_paths.size())));
-}
-
-void DeleteDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

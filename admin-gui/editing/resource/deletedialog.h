@@ -35,9 +35,6 @@ public:
     /// paths: one or more of the same kind.
     DeleteDialog(QList<ResourcePath> paths, Effects effects, QWidget *parent = nullptr);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
     [[nodiscard]] QString title() const;

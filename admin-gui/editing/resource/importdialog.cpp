@@ -5,9 +5,9 @@
 
 #include "editing/resource/importmodel.h"
 #include "editor/diffview.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLocale>
@@ -59,7 +59,7 @@ ImportDialog::ImportDialog(ClusterClient &client, const QByteArray &file, std::f
     });
     connect(m_cancel, &QPushButton::clicked, this, &ImportDialog::reject);
     connect(m_import, &QPushButton::clicked, this, &ImportDialog::apply);
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     m_job->plan();
 }
 
@@ -205,13 +205,6 @@ void ImportDialog::retranslate()
     m_progress->setAccessibleName(tr("Progress"));
     m_model->retranslate();
     setPhase(m_phase);
-}
-
-void ImportDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

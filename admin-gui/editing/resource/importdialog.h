@@ -35,9 +35,6 @@ public:
 
     void reject() override; ///< Stops an import in progress; otherwise closes the dialog.
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     enum class Phase : quint8 { Planning, Planned, Applying, Finished, Unreadable };
 

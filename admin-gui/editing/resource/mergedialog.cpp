@@ -4,9 +4,9 @@
 #include "editing/resource/mergedialog.h"
 
 #include "editor/mergeview.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
-#include <QEvent>
 #include <QVBoxLayout>
 
 namespace nesoi
@@ -34,7 +34,7 @@ MergeDialog::MergeDialog(const Texts &texts, QString path, JsonEditor::Check che
     });
     connect(m_view, &MergeView::cancelled, this, &QDialog::reject);
     m_view->setFocus();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void MergeDialog::retranslate()
@@ -42,13 +42,6 @@ void MergeDialog::retranslate()
     setWindowTitle(tr("Merge"));
     //: %1: path of a resource.
     m_title->setText(tr("%1 was changed elsewhere").arg(m_path));
-}
-
-void MergeDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

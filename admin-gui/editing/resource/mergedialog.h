@@ -33,9 +33,6 @@ public:
     [[nodiscard]] const QByteArray &mergedText() const { return m_merged; }
     [[nodiscard]] MergeView &view() const { return *m_view; }
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
 

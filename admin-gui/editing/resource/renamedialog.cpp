@@ -3,9 +3,9 @@
 
 #include "editing/resource/renamedialog.h"
 
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -51,7 +51,7 @@ RenameDialog::RenameDialog(ResourcePath path, NameField::Taken taken, QWidget *p
     m_name->showProblem({});
     m_name->selectAll();
     m_name->setFocus();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void RenameDialog::retranslate()
@@ -68,13 +68,6 @@ void RenameDialog::retranslate()
     m_cancel->setText(tr("Cancel"));
     //: Button: changes the name of the resource.
     m_rename->setText(tr("&Rename"));
-}
-
-void RenameDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

@@ -24,9 +24,6 @@ public:
 
     [[nodiscard]] std::optional<ResourcePath> newPath() const { return m_name->path(); }
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
 

@@ -11,11 +11,11 @@
 #include "editing/resource/resourcelist.h"
 #include "editing/resource/resourceoperations.h"
 #include "editor/jsoneditor.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
 #include <QApplication>
-#include <QEvent>
 #include <QSplitter>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -61,7 +61,7 @@ ResourceBrowser::ResourceBrowser(PageContext &context, ResourceList *list, Texts
     makeActions();
     createLayout();
     connectSignals();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     enableActions();
 }
 
@@ -408,13 +408,6 @@ void ResourceBrowser::retranslate()
     action(Action::SwitchPane)->setText(tr("&Switch Between List and Text"));
     m_splitter->setAccessibleName(texts.name);
     showHint();
-}
-
-void ResourceBrowser::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

@@ -88,9 +88,6 @@ public:
 Q_SIGNALS:
     void createRequested();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void makeActions();
     void createLayout();

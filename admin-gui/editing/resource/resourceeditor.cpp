@@ -18,13 +18,13 @@
 #include "editor/reviewdialog.h"
 #include "editor/text/jsontext.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
 #include <QAction>
 #include <QClipboard>
-#include <QEvent>
 #include <QGuiApplication>
 #include <QMenu>
 #include <QPushButton>
@@ -95,7 +95,7 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     m_json->setCheck([this](const QByteArray &json) {
         return m_path ? findProblem(*m_path, json, m_base ? &*m_base : nullptr) : std::nullopt;
     });
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     close();
 }
 
@@ -707,13 +707,6 @@ void ResourceEditor::retranslate()
         m_json->setTextName(tr("JSON of %1").arg(textOf(*m_path)));
     showHints();
     showState();
-}
-
-void ResourceEditor::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

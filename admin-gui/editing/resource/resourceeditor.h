@@ -76,9 +76,6 @@ Q_SIGNALS:
     /// Emitted for each version that is read, even while the text is edited.
     void read(const nesoi::ResourceSnapshot &snapshot);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void makeActions();
     void createLayout();

@@ -9,11 +9,11 @@
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
 #include "pages/applications/applicationlist.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
 #include <QAction>
-#include <QEvent>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -61,7 +61,7 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     column->addWidget(m_browser);
     new FocusForwarder(*this, *m_browser);
     connect(m_browser, &ResourceBrowser::createRequested, this, &ApplicationsPage::create);
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     enableActions();
 }
 
@@ -100,13 +100,6 @@ QList<ConsolePage::Entry> ApplicationsPage::entries() const
 void ApplicationsPage::retranslate()
 {
     m_newToken->setText(tr("New &Token for This Application…"));
-}
-
-void ApplicationsPage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 ConsolePage applicationsPage(const PageContext &context)

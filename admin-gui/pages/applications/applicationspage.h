@@ -30,9 +30,6 @@ public:
     [[nodiscard]] QAction *newTokenAction() const { return m_newToken; }
     [[nodiscard]] QList<ConsolePage::Entry> entries() const; ///< For the window's menus.
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
     void enableActions();

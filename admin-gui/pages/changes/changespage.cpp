@@ -14,6 +14,7 @@
 #include "models/agetext.h"
 #include "pages/compare/comparedialog.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
@@ -21,7 +22,6 @@
 
 #include <QComboBox>
 #include <QDateTimeEdit>
-#include <QEvent>
 #include <QFileDialog>
 #include <QHBoxLayout>
 #include <QJsonDocument>
@@ -93,7 +93,7 @@ ChangesPage::ChangesPage(PageContext context, QWidget *parent)
 {
     createLayout();
     connectSignals();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     showState();
 }
 
@@ -463,13 +463,6 @@ void ChangesPage::retranslate()
     //: Undoes the selected changes.
     m_undo->setText(tr("&Undo…"));
     m_undo->setToolTip(tr("Undoes the selected changes. Shows the differences before anything is sent."));
-}
-
-void ChangesPage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 ConsolePage changesPage(const PageContext &context)

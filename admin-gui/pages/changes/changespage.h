@@ -41,9 +41,6 @@ public:
     [[nodiscard]] VersionList &versions() const { return *m_versions; }
     [[nodiscard]] DiffView &diff() const { return *m_diff; }
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     /// What is compared with the selected version.
     enum class Other : quint8 { Before, Now };

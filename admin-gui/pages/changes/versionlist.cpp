@@ -3,7 +3,8 @@
 
 #include "pages/changes/versionlist.h"
 
-#include <QEvent>
+#include "shell/language/keeptranslated.h"
+
 #include <QHeaderView>
 #include <QScrollBar>
 
@@ -63,7 +64,7 @@ VersionList::VersionList(ClusterClient &client, QWidget *parent)
         if (value == verticalScrollBar()->maximum())
             readMore();
     });
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void VersionList::setPath(const QByteArray &path)
@@ -202,13 +203,6 @@ void VersionList::retranslate()
 {
     setAccessibleName(tr("Changes"));
     m_versions->retranslate();
-}
-
-void VersionList::changeEvent(QEvent *event)
-{
-    QTreeView::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

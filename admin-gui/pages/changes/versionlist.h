@@ -40,7 +40,6 @@ Q_SIGNALS:
     void failed(const QString &reason);
 
 protected:
-    void changeEvent(QEvent *event) override;
     void showEvent(QShowEvent *event) override;
 
 private:

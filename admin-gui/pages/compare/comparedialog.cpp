@@ -6,12 +6,12 @@
 #include "editing/resource/importdialog.h"
 #include "editor/diffview.h"
 #include "shell/connection/connectionband.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 #include "store/exportdocument.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QEvent>
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QLocale>
@@ -73,7 +73,7 @@ CompareDialog::CompareDialog(Sides sides, QWidget *parent)
     for (size_t i = 0; i < m_copy.size(); ++i)
         connect(m_copy.at(i), &QPushButton::clicked, this, [this, i] { copyTo(i); });
     connect(m_close, &QPushButton::clicked, this, &QDialog::reject);
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     read();
 }
 
@@ -323,13 +323,6 @@ void CompareDialog::retranslate()
     m_close->setText(tr("&Close"));
     showRows(std::max(0, m_list->currentIndex().row()));
     showSummary();
-}
-
-void CompareDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

@@ -46,9 +46,6 @@ public:
     [[nodiscard]] QTreeWidget &list() const { return *m_list; }
     [[nodiscard]] DiffView &diff() const { return *m_diff; }
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     /// What the list shows. The order is that of the entries in m_kinds.
     enum class Kind : quint8 { All, OnlyLeft, OnlyRight, Different };

@@ -4,10 +4,10 @@
 #include "pages/compare/comparewithdialog.h"
 
 #include "shell/connection/savedconnections.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
 #include <QComboBox>
-#include <QEvent>
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
@@ -71,7 +71,7 @@ CompareWithDialog::CompareWithDialog(QString cluster, const QList<Connection> &s
     connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_compare, &QPushButton::clicked, this, &CompareWithDialog::choose);
     m_other->setFocus();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 Result<Connection, AddressError> CompareWithDialog::chosen() const
@@ -131,13 +131,6 @@ void CompareWithDialog::retranslate()
     m_cancel->setText(tr("Cancel"));
     m_compare->setText(tr("&Compare"));
     check();
-}
-
-void CompareWithDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

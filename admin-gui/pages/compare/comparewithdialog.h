@@ -30,9 +30,6 @@ Q_SIGNALS:
     void clusterChosen(const nesoi::Connection &connection);
     void fileChosen(const QString &file);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
     void check();

@@ -4,9 +4,9 @@
 #include "pages/hooks/hookform.h"
 
 #include "resource/canonicaljson.h"
+#include "shell/language/keeptranslated.h"
 
 #include <QCheckBox>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
@@ -68,7 +68,7 @@ SecretField::SecretField(QWidget *parent)
         showState();
         Q_EMIT edited();
     });
-    showState();
+    keepTranslated(*this, [this] { showState(); });
 }
 
 void SecretField::setJson(const QByteArray &secret)
@@ -98,13 +98,6 @@ void SecretField::showState()
     //: Button: removes the secret of a web-hook.
     m_remove->setText(tr("Remove"));
     m_remove->setVisible(!json().isNull());
-}
-
-void SecretField::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showState();
 }
 
 HookForm::HookForm(JsonEditor &json)

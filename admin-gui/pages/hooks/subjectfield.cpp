@@ -4,9 +4,9 @@
 #include "pages/hooks/subjectfield.h"
 
 #include "client/catalog/catalog.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
-#include <QEvent>
 #include <QLayout>
 #include <QLineEdit>
 #include <QStringListModel>
@@ -25,7 +25,7 @@ SubjectField::SubjectField(const Catalog &catalog, QWidget *parent)
     layout()->addWidget(m_hint);
     suggest(catalog.subjectPaths());
     edit().setPlaceholderText(u"/app/…"_s);
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 std::optional<ResourcePath> SubjectField::subject() const
@@ -67,13 +67,6 @@ void SubjectField::retranslate()
     //: Label of a field: the application or service that a web-hook watches.
     setLabel(tr("&Watches"));
     check();
-}
-
-void SubjectField::changeEvent(QEvent *event)
-{
-    CheckedField::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

@@ -29,7 +29,6 @@ public:
 
 protected:
     void check() override;
-    void changeEvent(QEvent *event) override;
 
 private:
     void retranslate();

@@ -3,11 +3,11 @@
 
 #include "pages/overview/firststeps.h"
 
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
 #include <QClipboard>
-#include <QEvent>
 #include <QFontDatabase>
 #include <QGuiApplication>
 #include <QHBoxLayout>
@@ -60,7 +60,7 @@ FirstSteps::FirstSteps(QWidget *parent)
     column->addStretch();
     connect(m_application.go, &QPushButton::clicked, this, &FirstSteps::applicationsChosen);
     connect(m_service.go, &QPushButton::clicked, this, &FirstSteps::servicesChosen);
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 FirstSteps::Step FirstSteps::makeStep(const QString &name)
@@ -91,13 +91,6 @@ void FirstSteps::setNode(const NodeAddress &node)
     m_application.line->setText(line("/app/shop", R"({"name": "shop", "config": {"currency": "EUR"}})", node));
     m_service.line->setText(
         line("/srv/shop/web1", R"({"name": "web1", "endpoints": {"http": "http://10.0.0.7:8080/"}})", node));
-}
-
-void FirstSteps::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 void FirstSteps::retranslate()

@@ -30,9 +30,6 @@ Q_SIGNALS:
     void servicesChosen();
     void copied(const QString &line);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     struct Step {
         Label *text;

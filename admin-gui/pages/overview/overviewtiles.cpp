@@ -5,8 +5,8 @@
 
 #include "charts/tiles/stattile.h"
 #include "editing/places.h"
+#include "shell/language/keeptranslated.h"
 
-#include <QEvent>
 #include <QLocale>
 
 #include <algorithm>
@@ -25,7 +25,7 @@ OverviewTiles::OverviewTiles(QWidget *parent)
     , m_hosts(createTile(pageId::services, u"hostCount"_s))
     , m_hooks(createTile(pageId::webHooks, u"hookCount"_s))
 {
-    refresh();
+    keepTranslated(*this, [this] { refresh(); });
 }
 
 StatTile *OverviewTiles::createTile(const QString &page, const QString &name)
@@ -40,13 +40,6 @@ void OverviewTiles::setContent(const Content &content)
 {
     m_content = content;
     refresh();
-}
-
-void OverviewTiles::changeEvent(QEvent *event)
-{
-    TileRow::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        refresh();
 }
 
 void OverviewTiles::refresh()

@@ -31,9 +31,6 @@ public:
 Q_SIGNALS:
     void chosen(const QString &page);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     [[nodiscard]] StatTile *createTile(const QString &page, const QString &name);
     void refresh();

@@ -6,6 +6,7 @@
 #include "editing/places.h"
 #include "editing/plan/bulkoperations.h"
 #include "pages/search/matchdelegate.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
@@ -47,7 +48,7 @@ SearchPage::SearchPage(PageContext context, QWidget *parent)
 {
     createLayout();
     connectSignals();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void SearchPage::createLayout()
@@ -262,13 +263,6 @@ void SearchPage::focusInEvent(QFocusEvent *event)
 {
     QWidget *const target = std::exchange(m_hasOpenedMatch, false) ? static_cast<QWidget *>(m_list) : m_text;
     target->setFocus(event->reason());
-}
-
-void SearchPage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 ConsolePage searchPage(const PageContext &context)

@@ -36,7 +36,6 @@ public:
     [[nodiscard]] QAction *openAction() const { return m_open; } ///< Shows the page with the focus in its first field.
 
 protected:
-    void changeEvent(QEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
 
 private:

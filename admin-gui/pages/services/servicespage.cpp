@@ -14,12 +14,12 @@
 #include "pages/services/hostlist.h"
 #include "pages/services/serviceheader.h"
 #include "pages/services/servicelist.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
 #include <QDesktopServices>
-#include <QEvent>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLocale>
@@ -76,7 +76,7 @@ ServicesPage::ServicesPage(PageContext context, QWidget *parent)
     makeActions();
     createLayout();
     connectSignals();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     enableActions();
     updateExpired();
 }
@@ -445,13 +445,6 @@ void ServicesPage::retranslate()
     m_splitter->setAccessibleName(tr("Services"));
     updateExpired();
     showHint();
-}
-
-void ServicesPage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 ConsolePage servicesPage(const PageContext &context)

@@ -54,7 +54,6 @@ public:
     [[nodiscard]] ResourceBrowser &browser() const { return *m_browser; } ///< Shows the hosts.
 
 protected:
-    void changeEvent(QEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 

@@ -4,10 +4,10 @@
 #include "pages/tokens/accesscheck.h"
 
 #include "client/catalog/catalog.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
 #include <QCompleter>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QVBoxLayout>
@@ -38,7 +38,7 @@ AccessCheck::AccessCheck(const Catalog &catalog, QWidget *parent)
     column->addLayout(row);
     column->addWidget(m_result);
     connect(m_path, &QLineEdit::textChanged, this, &AccessCheck::showResult);
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void AccessCheck::setRules(const AccessRules &rules)
@@ -70,13 +70,6 @@ void AccessCheck::retranslate()
     //: Label of a field for a path. The text below answers the question.
     m_question->setText(tr("&What may this token do at"));
     showResult();
-}
-
-void AccessCheck::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 void suggestRulePaths(QLineEdit &field, const Catalog &catalog)

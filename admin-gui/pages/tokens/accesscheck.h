@@ -25,9 +25,6 @@ public:
 
     void setRules(const AccessRules &rules);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
     void showResult();

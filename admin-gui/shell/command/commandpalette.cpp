@@ -5,6 +5,7 @@
 
 #include "shell/command/commanddelegate.h"
 #include "shell/command/commandmodel.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
@@ -76,7 +77,7 @@ CommandPalette::CommandPalette(QSettings &settings, QWidget *window)
     connect(m_query, &QLineEdit::textChanged, this, &CommandPalette::find);
     connect(m_list, &QListView::clicked, this, &CommandPalette::runCurrent);
     window->installEventFilter(this);
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     hide();
 }
 
@@ -223,13 +224,6 @@ bool CommandPalette::eventFilter(QObject *watched, QEvent *event)
         updatePosition();
     }
     return QFrame::eventFilter(watched, event);
-}
-
-void CommandPalette::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 void CommandPalette::retranslate()

@@ -4,12 +4,12 @@
 #include "shell/connection/connectiondialog.h"
 
 #include "shell/connection/connectionband.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QEvent>
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QListWidget>
@@ -94,7 +94,7 @@ ConnectionDialog::ConnectionDialog(const QList<Connection> &saved, QWidget *pare
     });
     connect(m_connect, &QPushButton::clicked, this, &ConnectionDialog::connectTo);
 
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
     if (saved.isEmpty())
         add();
     else
@@ -262,13 +262,6 @@ void ConnectionDialog::connectTo()
     m_chosen = m_connections[row];
     m_chosen->addresses = *addresses;
     save();
-}
-
-void ConnectionDialog::changeEvent(QEvent *event)
-{
-    QDialog::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 void ConnectionDialog::retranslate()

@@ -37,9 +37,6 @@ public:
         return m_isForNewWindow;
     } ///< chosen() is to be opened in a new window.
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void createLayout();
     void add();

@@ -4,11 +4,11 @@
 #include "shell/window/sidebar.h"
 
 #include "shell/connection/connectionchip.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
@@ -41,7 +41,7 @@ Sidebar::Sidebar(QWidget *parent)
     column->addLayout(m_pages);
     column->addStretch();
     column->addWidget(m_chip);
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void Sidebar::addPage(const Page &page)
@@ -80,13 +80,6 @@ void Sidebar::setBadge(const QString &page, const Badge &badge)
 void Sidebar::setConnectionState(const ShownConnection &state)
 {
     m_chip->setState(state);
-}
-
-void Sidebar::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 void Sidebar::paintEvent(QPaintEvent * /*event*/)
