@@ -76,7 +76,7 @@ private:
     {
         if (m_scanner.take('[')) {
             value.type = Type::Array;
-            return parseList(']', [&] { return parseValue(value.children.emplace_back(), depth); });
+            return parseList(']', [&] { return parseElement(value.children.emplace_back(), depth); });
         }
         ObjectBuilder object;
         if (!m_scanner.take('{') || !parseList('}', [&] { return parseMember(object, depth); }))
@@ -99,9 +99,21 @@ private:
         return false;
     }
 
+    /// Returns 0 for strict JSON, whose callers need no lines.
+    size_t currentLine() { return m_isFile ? m_lines.lineAt(m_text, m_scanner.position()) : 0; }
+
+    bool parseElement(ConfigValue &element, size_t depth)
+    {
+        const size_t line = currentLine();
+        const bool isValid = parseValue(element, depth);
+        element.line = line;
+        return isValid;
+    }
+
     bool parseMember(ObjectBuilder &object, size_t depth)
     {
         const size_t begin = m_scanner.position();
+        const size_t line = currentLine();
         std::string key;
         if (!parseString(key) || !skipSpace())
             return false;
@@ -112,6 +124,7 @@ private:
         ConfigValue value;
         if (!skipSpace() || !parseValue(value, depth))
             return false;
+        value.line = line;
         object.set(std::move(key), std::move(value));
         return true;
     }
@@ -126,6 +139,7 @@ private:
     JsonScanner m_scanner;
     ParseLimits m_limits;
     bool m_isFile;
+    LineCounter m_lines;
     std::optional<SyntaxError> m_error; ///< Not set if the scanner found the error.
 };
 

@@ -32,6 +32,7 @@ public:
     }
 
     [[nodiscard]] size_t position() const { return m_position; }
+    [[nodiscard]] size_t entryLine() const { return m_entryLine; } ///< Of the last skipToEntry(), from 1.
     [[nodiscard]] bool isAtEnd() const { return m_position == m_text.size(); }
     [[nodiscard]] bool isAtLineEnd() const { return isAtEnd() || peek() == '\n'; }
     /// Returns the next byte; NUL at the end.
@@ -64,6 +65,7 @@ public:
     {
         for (takeWhile(" \t\f\r\n"); takeOneOf(commentMarks); takeWhile(" \t\f\r\n"))
             takeRestOfLine();
+        m_entryLine = m_lines.lineAt(m_text, m_position);
         return !isAtEnd();
     }
 
@@ -82,6 +84,8 @@ private:
 
     std::string_view m_text;
     size_t m_position = 0;
+    LineCounter m_lines;
+    size_t m_entryLine = 0;
 };
 
 /// Returns a value without blanks around it, and without a comment: one of the marks after a blank.
@@ -228,7 +232,7 @@ std::optional<SyntaxError> parseIniEntry(ObjectBuilder &section, std::string_vie
     if (separator == 0 && line.front() == '=')
         return begin.error("the key is missing");
     if (separator == 0 || separator == npos) {
-        section.set(std::string(withoutComment(line, ";#")), {});
+        section.set(std::string(withoutComment(line, ";#")), withLine({}, begin.entryLine()));
         return std::nullopt;
     }
     std::string value(parseIniValue(line.substr(separator + 1)));
@@ -240,7 +244,8 @@ std::optional<SyntaxError> parseIniEntry(ObjectBuilder &section, std::string_vie
             break;
         value.append(value.empty() ? "" : "\n").append(more);
     }
-    section.set(std::string(trimBlanks(line.substr(0, separator))), ConfigValue::string(std::move(value)));
+    section.set(std::string(trimBlanks(line.substr(0, separator))),
+                withLine(ConfigValue::string(std::move(value)), begin.entryLine()));
     return std::nullopt;
 }
 
@@ -261,7 +266,7 @@ ParsedConfig parsePropertiesFile(std::string_view text, const ParseLimits &)
         auto value = parsePropertyText(cursor, "");
         if (!value)
             return value.error();
-        object.set(*std::move(key), ConfigValue::string(*std::move(value)));
+        object.set(*std::move(key), withLine(ConfigValue::string(*std::move(value)), cursor.entryLine()));
     }
     return std::move(object).finish();
 }
@@ -280,11 +285,11 @@ ParsedConfig parseEnvFile(std::string_view text, const ParseLimits &)
             auto value = parseEnvValue(cursor);
             if (!value)
                 return value;
-            object.set(std::string(name), *std::move(value));
+            object.set(std::string(name), withLine(*std::move(value), cursor.entryLine()));
         } else if (!cursor.isAtLineEnd() && cursor.peek() != '#') {
             return cursor.error("an = is missing after the name");
         } else if (!isExport || !object.contains(std::string(name))) { // In a shell, "export NAME" keeps the value.
-            object.set(std::string(name), {});
+            object.set(std::string(name), withLine({}, cursor.entryLine()));
         }
     }
     return std::move(object).finish();
@@ -294,6 +299,7 @@ ParsedConfig parseIniFile(std::string_view text, const ParseLimits &)
 {
     ObjectBuilder root;
     std::map<std::string, ObjectBuilder> sections;
+    std::map<std::string, size_t> sectionLines;
     ObjectBuilder *section = &root;
     for (TextCursor cursor(text); cursor.skipToEntry(";#");) {
         if (!cursor.takeOneOf("[")) {
@@ -308,9 +314,10 @@ ParsedConfig parseIniFile(std::string_view text, const ParseLimits &)
         const std::string name(trimBlanks(head.substr(0, head.size() - 1)));
         root.set(name, {}); // Reserves its place.
         section = &sections[name];
+        sectionLines.emplace(name, cursor.entryLine());
     }
     for (auto &[name, members] : sections)
-        root.set(name, std::move(members).finish());
+        root.set(name, withLine(std::move(members).finish(), sectionLines[name]));
     return std::move(root).finish();
 }
 

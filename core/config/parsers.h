@@ -19,6 +19,31 @@ using ParsedConfig = Result<ConfigValue, SyntaxError>;
 [[nodiscard]] ParsedConfig parseEnvFile(std::string_view text, const ParseLimits &limits);
 [[nodiscard]] ParsedConfig parseIniFile(std::string_view text, const ParseLimits &limits);
 
+/// Finds the lines of ascending places in a text, in linear time for all of them. LF, CRLF and CR end a line.
+class LineCounter
+{
+public:
+    /// Returns the line of a byte, from 1. offset: at least that of the previous call.
+    [[nodiscard]] std::size_t lineAt(std::string_view text, std::size_t offset)
+    {
+        for (; m_offset < offset; ++m_offset) {
+            if (text[m_offset] == '\n' || (text[m_offset] == '\r' && text.substr(m_offset, 2) != "\r\n"))
+                ++m_line;
+        }
+        return m_line;
+    }
+
+private:
+    std::size_t m_offset = 0;
+    std::size_t m_line = 1;
+};
+
+[[nodiscard]] inline ConfigValue withLine(ConfigValue value, std::size_t line)
+{
+    value.line = line;
+    return value;
+}
+
 /// Converts a decimal number such as "+01.50" or ".5e3", and keeps as much of its spelling as JSON allows. Returns the
 /// text as a string if it is no such number, or if programs could not read all of its digits.
 [[nodiscard]] ConfigValue decimalOrString(std::string_view text);

@@ -106,7 +106,8 @@ public:
             auto value = convert(*child, depth + 1);
             if (!value)
                 return value;
-            container.children.emplace_back(*std::move(value)).key = key ? key->str() : "";
+            const size_t line = (key ? key->source() : child->source()).begin.line;
+            container.children.emplace_back(withLine(*std::move(value), line)).key = key ? key->str() : "";
         }
         return container;
     }

@@ -23,6 +23,7 @@ struct ConfigValue {
     std::string text{}; ///< A decoded string, a number as it was written, "true" or "false". Otherwise empty.
     std::vector<ConfigValue> children{}; ///< Elements of an array, or members of an object.
     std::string key{}; ///< Name of this value if it is a member of an object. No object has a key twice.
+    std::size_t line = 0; ///< Of a member's key or an element in the file that parseConfig() read, from 1. 0: unknown.
 
     [[nodiscard]] static ConfigValue string(std::string text) { return {Type::String, std::move(text)}; }
 

@@ -57,6 +57,7 @@ struct YamlNode {
     Kind kind = Kind::Plain;
     std::string text{};
     std::vector<const YamlNode *> children{}; ///< Of a mapping: keys and values in turn. Keys are scalars.
+    size_t line = 0; ///< Where it begins, from 1.
     // With all aliases expanded:
     size_t bytes = 2; ///< About its size as compact JSON.
     size_t nodes = 1;
@@ -105,7 +106,7 @@ ConfigValue expand(const YamlNode &node)
         ConfigValue array{Type::Array};
         array.children.reserve(node.children.size());
         for (const YamlNode *child : node.children)
-            array.children.push_back(expand(*child));
+            array.children.push_back(withLine(expand(*child), child->line));
         return array;
     }
     ObjectBuilder object;
@@ -113,7 +114,7 @@ ConfigValue expand(const YamlNode &node)
         if (node.children[i]->isMergeKey())
             mergeInto(object, *node.children[i + 1]);
         else
-            object.set(node.children[i]->text, expand(*node.children[i + 1]));
+            object.set(node.children[i]->text, withLine(expand(*node.children[i + 1]), node.children[i]->line));
     }
     return std::move(object).finish();
 }
@@ -172,6 +173,7 @@ private:
         if (!charge(1, 0))
             return nullptr;
         YamlNode &node = m_nodes.emplace_back();
+        node.line = m_event.start_mark.line + 1;
         if (anchor)
             m_anchors[m_source.anchor(m_event, anchor)] = &node;
         if (m_event.type != YAML_SCALAR_EVENT)
