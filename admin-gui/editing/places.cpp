@@ -14,6 +14,8 @@ QString pageOf(ResourcePath::Kind kind)
     switch (kind) {
     case ResourcePath::Kind::Applications:
     case ResourcePath::Kind::Application:
+    case ResourcePath::Kind::Schema:
+    case ResourcePath::Kind::Rollout:
         return pageId::applications;
     case ResourcePath::Kind::Services:
     case ResourcePath::Kind::Service:

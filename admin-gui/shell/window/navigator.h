@@ -9,10 +9,20 @@
 namespace nesoi
 {
 
+/// A match of a search in a resource.
+struct TextHit {
+    QString text{}; ///< Empty: there is none.
+    int line = 0; ///< Counts from 1.
+    bool isInFile = false; ///< The line is one of the application's file, not of the JSON document.
+
+    bool operator==(const TextHit &) const = default;
+};
+
 /// A place in the window: a page and what is selected on it.
 struct Place {
     QString page;
     QString selection{}; ///< Defined by the page; empty: nothing.
+    TextHit hit{}; ///< What the editor selects in the resource.
 
     bool operator==(const Place &) const = default;
 };
