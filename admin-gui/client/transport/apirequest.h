@@ -27,9 +27,10 @@ struct ApiRequest {
     Method method = Method::Get;
     QByteArray path; ///< The path without percent-encoding, such as "/app/dm". For a resource: ResourcePath::text().
     Query query{};
-    QByteArray body{};
+    QByteArray body{}; ///< Sent as JSON. For a file of another format, add the parameter `format`.
     QByteArray ifMatch{}; ///< An entity tag with its quotes, or "*". Empty: no condition.
     QByteArray ifNoneMatch{};
+    QByteArray reason{}; ///< Why the user makes a change, for the history: one line of UTF-8.
 
     [[nodiscard]] static ApiRequest get(const ResourcePath &path, Query query = {});
     /// Creates a resource. The node responds with 412 if it exists.

@@ -100,6 +100,8 @@ RequestHandle HttpClient::send(const NodeAddress &node, const ApiRequest &reques
         networkRequest.setRawHeader("If-Match", request.ifMatch);
     if (!request.ifNoneMatch.isEmpty())
         networkRequest.setRawHeader("If-None-Match", request.ifNoneMatch);
+    if (!request.reason.isEmpty())
+        networkRequest.setRawHeader("Nesoi-Reason", request.reason);
     if (limits.wait.count() > 0)
         networkRequest.setRawHeader("Prefer", "wait=" + QByteArray::number(static_cast<qint64>(limits.wait.count())));
     if (!request.body.isEmpty() || request.method == ApiRequest::Method::Post)
