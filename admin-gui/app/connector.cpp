@@ -23,6 +23,10 @@ Connector::Connector(ClusterClient &client, QSettings &settings, QWidget &window
     , m_window(window)
 {
     connect(&client, &ClusterClient::tokenRefused, this, &Connector::askForToken);
+    connect(&client, &ClusterClient::signInRequested, this, [this] {
+        m_mayAsk = true;
+        askForToken();
+    });
     connect(&client, &ClusterClient::certificateRefused, this, &Connector::askAboutCertificate);
 }
 

@@ -38,6 +38,13 @@ void addOnce(QList<NodeAddress> &list, const NodeAddress &node)
 
 } // namespace
 
+bool KnownMembers::areIn(const ClusterStatus &status) const
+{
+    return std::ranges::any_of(status.members, [this](const MemberStatus &member) {
+        return member.isLive() && ids.contains(QLatin1StringView(member.id));
+    });
+}
+
 ClusterClient::ClusterClient(QObject *parent)
     : QObject(parent)
 {
@@ -62,19 +69,26 @@ ClusterClient::ClusterClient(QObject *parent)
 
 ClusterClient::~ClusterClient() = default;
 
-void ClusterClient::connectTo(const QList<NodeAddress> &addresses, const Credentials &credentials)
+void ClusterClient::connectTo(const QList<NodeAddress> &addresses, const Credentials &credentials,
+                              const KnownMembers &members)
 {
     leaveEntryNode();
     m_givenNodes = addresses;
+    m_members = members;
     m_chosenNode.reset();
     m_credentials = credentials;
     m_status = {};
-    m_ownToken.reset();
     m_lastContact = {};
     m_backoff = firstBackoff;
     Q_EMIT clusterLeft();
+    setOwnToken(std::nullopt);
     setState({.phase = ConnectionState::Phase::Connecting, .since = QDateTime::currentDateTimeUtc()});
     search();
+}
+
+void ClusterClient::connectLike(const ClusterClient &other, const QByteArray &token)
+{
+    connectTo(other.m_givenNodes, {token, other.m_credentials.certificates}, other.m_members);
 }
 
 void ClusterClient::setCredentials(const Credentials &credentials)
@@ -96,9 +110,11 @@ void ClusterClient::disconnectFromCluster()
 {
     leaveEntryNode();
     m_givenNodes.clear();
+    m_members = {};
+    m_credentials = {};
     m_status = {};
-    m_ownToken.reset();
     Q_EMIT clusterLeft();
+    setOwnToken(std::nullopt);
     setState({});
 }
 
@@ -141,6 +157,8 @@ QList<NodeAddress> ClusterClient::knownNodes() const
     };
     addMembers(true);
     for (const NodeAddress &node : m_givenNodes)
+        addOnce(nodes, node);
+    for (const NodeAddress &node : m_members.addresses)
         addOnce(nodes, node);
     addMembers(false);
     // The node that was lost last comes last.
@@ -223,6 +241,7 @@ void ClusterClient::searchAmong(const QList<NodeAddress> &nodes)
     m_probes.clear();
     m_searchReason.clear();
     m_isTokenRefused = false;
+    m_isPlainHttpRefused = false;
     m_cutOffNode.reset();
     m_candidates.assign(nodes.begin(), nodes.end());
     probeNext();
@@ -259,6 +278,7 @@ void ClusterClient::processProbeResponse(const NodeAddress &node, const ApiRespo
     if (reason.isEmpty() && !m_cutOffNode)
         m_cutOffNode.emplace(node, *std::move(status));
     m_isTokenRefused |= response.status == 401;
+    m_isPlainHttpRefused |= response.problemType() == "https-required";
     if (m_searchReason.isEmpty())
         m_searchReason = reason;
     probeNext();
@@ -274,7 +294,9 @@ QString ClusterClient::rejectionReason(const NodeAddress &node, const ApiRespons
         return response.reason();
     if (!status)
         return tr("%1 answers, but it is not a Nesoi node.").arg(node.toText());
-    if (!m_status.self.isEmpty() && status->cluster != m_status.cluster)
+    // The user vouches for the given addresses. Those of former members may be in use for another cluster by now.
+    const bool isStranger = !m_givenNodes.contains(node) && status->self != m_status.self && !m_members.areIn(*status);
+    if (isStranger || (!m_status.self.isEmpty() && status->cluster != m_status.cluster))
         return tr("%1 belongs to another cluster, “%2”.").arg(node.toText(), status->cluster);
     return {};
 }
@@ -291,7 +313,8 @@ void ClusterClient::searchFailed()
     const QString reason = m_searchReason.isEmpty() ? tr("No address of a node is known.") : m_searchReason;
     m_nextSearch.start(m_backoff);
     m_backoff = std::min(m_backoff * 2, maxBackoff);
-    setState({ConnectionState::Phase::Offline, m_state.node, m_state.since, reason});
+    setState({ConnectionState::Phase::Offline, m_state.node, m_state.since, reason, false, m_isTokenRefused,
+              m_isPlainHttpRefused});
     if (m_isTokenRefused)
         Q_EMIT tokenRefused();
 }
@@ -336,6 +359,13 @@ void ClusterClient::processPollResponse(const ApiResponse &response)
 void ClusterClient::setStatus(ClusterStatus status)
 {
     m_status = std::move(status);
+    m_members = {};
+    for (const MemberStatus &member : std::as_const(m_status.members)) {
+        if (const auto address = addressOf(member); address && member.state != MemberStatus::State::Left) {
+            m_members.addresses << *address;
+            m_members.ids << QString::fromLatin1(member.id);
+        }
+    }
     m_lastContact = QDateTime::currentDateTimeUtc();
     if (!m_status.isCutOff || m_chosenNode != m_state.node)
         m_chosenNode.reset();
@@ -370,27 +400,46 @@ void ClusterClient::leaveEntryNode()
     m_http.failAll(tr("The connection to the node was lost before it answered."));
 }
 
+/// Reads the rights of the token, and then opens the event stream. If the token changes, the node ends the stream, so
+/// this is called again.
 void ClusterClient::followEvents()
 {
-    m_isResuming = !m_lastEventId.isEmpty();
-    m_feed.open(m_state.node, m_lastEventId);
-    readOwnToken(); // If the token changes, the node ends the stream, so this is called again.
+    m_ownTokenRequest
+        = m_control.send(m_state.node, ApiRequest{.path = "/"}, this, [this](const ApiResponse &response) {
+              if (!response.ok() && !m_status.isOpen) {
+                  m_reopenTimer.start(pollInterval);
+                  return;
+              }
+              const auto object = parseCanonicalObject(response.body, maxIndexDepth);
+              const JsonMember *token = object ? object->find("token") : nullptr;
+              setOwnToken(token ? parseToken(token->text) : std::nullopt);
+              m_isResuming = !m_lastEventId.isEmpty();
+              m_feed.open(m_state.node, m_lastEventId);
+          });
 }
 
-void ClusterClient::readOwnToken()
+void ClusterClient::setOwnToken(std::optional<Token> token)
 {
-    const auto read = [this](const ApiResponse &response) {
-        const auto object = parseCanonicalObject(response.body, maxIndexDepth);
-        const JsonMember *token = object ? object->find("token") : nullptr;
-        m_ownToken = token ? parseToken(token->text) : std::nullopt;
-        Q_EMIT rightsChanged();
-    };
-    m_ownTokenRequest = m_control.send(m_state.node, ApiRequest{.path = "/"}, this, read);
+    if (token != m_ownToken)
+        m_lastEventId.clear(); // Other resources are visible now, so everything must be read again.
+    m_ownToken = std::move(token);
+    Q_EMIT rightsChanged();
 }
 
 bool ClusterClient::mayWrite(const ResourcePath &path) const
 {
     return !m_isReadOnly && (!m_ownToken || m_ownToken->rules.allows(Right::Write, path.text()));
+}
+
+Readable ClusterClient::readable(QByteArrayView path) const
+{
+    if (path == "/" || path == ResourcePath::allHooks().text()) {
+        const Readable applications = readable("/app");
+        return applications == readable("/srv") ? applications : Readable::Some;
+    }
+    if (!m_ownToken || m_ownToken->rules.allowsAllBelow(path, Right::Read))
+        return Readable::All;
+    return m_ownToken->rules.allowsSomeBelow(path, Right::Read) ? Readable::Some : Readable::Nothing;
 }
 
 void ClusterClient::eventStreamLost()

@@ -14,6 +14,7 @@
 #include <QDeadlineTimer>
 #include <QList>
 #include <QObject>
+#include <QStringList>
 #include <QTimer>
 
 #include <chrono>
@@ -40,9 +41,24 @@ struct ConnectionState {
     QDateTime since{}; ///< Offline and Connecting: when the last node was lost, or when the search began.
     QString reason{}; ///< Offline and Connecting: the reason as a sentence for the user. Empty during the first search.
     bool nodeResponds = false; ///< Connecting: the last node still responds, but another one is better.
+    bool needsToken = false; ///< Offline: a node needs a token, or does not know this one.
+    bool needsHttps = false; ///< Offline: a node refuses plain HTTP.
 
     bool operator==(const ConnectionState &) const = default;
 };
+
+/// The members that a cluster had when it last responded.
+struct KnownMembers {
+    QList<NodeAddress> addresses{};
+    QStringList ids{}; ///< They identify the cluster. Its name does not, and addresses can be reused.
+
+    /// Returns whether one of them is a live member of this cluster.
+    [[nodiscard]] bool areIn(const ClusterStatus &status) const;
+    bool operator==(const KnownMembers &) const = default;
+};
+
+/// How much of a collection a token may read. Nodes leave the rest out of their responses, without a notice.
+enum class Readable : quint8 { Nothing, Some, All };
 
 /// The console's connection to a cluster. It uses one node at a time, the entry node.
 ///
@@ -71,8 +87,11 @@ public:
     explicit ClusterClient(QObject *parent = nullptr);
     ~ClusterClient() override;
 
-    /// Leaves the current cluster, and looks for one at these addresses.
-    void connectTo(const QList<NodeAddress> &addresses, const Credentials &credentials = {});
+    /// Leaves the current cluster, and looks for one at these addresses. If they fail, tries the members.
+    void connectTo(const QList<NodeAddress> &addresses, const Credentials &credentials = {},
+                   const KnownMembers &members = {});
+    /// Calls connectTo() for the cluster of a client, which may be this one, with another token.
+    void connectLike(const ClusterClient &other, const QByteArray &token);
     /// Uses these credentials for the same cluster from now on, and tries again.
     void setCredentials(const Credentials &credentials);
     [[nodiscard]] const Credentials &credentials() const { return m_credentials; }
@@ -93,6 +112,7 @@ public:
     [[nodiscard]] bool followsEvents() const { return m_feed.isOpen(); }
     /// Returns the given addresses and those of the members, in the order in which a search tries them.
     [[nodiscard]] QList<NodeAddress> knownNodes() const;
+    [[nodiscard]] const KnownMembers &knownMembers() const { return m_members; }
     /// Returns the address of a member. For the entry node, this is the address that the console uses.
     [[nodiscard]] std::optional<NodeAddress> addressOf(const MemberStatus &member) const;
 
@@ -100,11 +120,15 @@ public:
     [[nodiscard]] static QString cutOffText(const NodeAddress &node);
 
     /// Returns the name and the rules of the token that the console uses. Nothing: the cluster is open, or they are not
-    /// known yet.
+    /// known yet. They are known before reloadNeeded().
     [[nodiscard]] const std::optional<Token> &ownToken() const { return m_ownToken; }
     /// Returns whether the user may change this resource or the members of this collection, as far as is known. Both
     /// isReadOnly() and the token can prevent it.
     [[nodiscard]] bool mayWrite(const ResourcePath &path) const;
+    /// Returns how much the token may read of a collection, or of a resource and all below it. path: such as "/app",
+    /// "/srv/shop", "/web-hooks" or "/metrics"; "/" stands for all applications and services.
+    [[nodiscard]] Readable readable(QByteArrayView path) const;
+    void requestSignIn() { Q_EMIT signInRequested(); } ///< Call this if the user wants to use another token.
 
     /// Sends a request to the entry node. The callback gets an error if there is none, or if it is lost before it
     /// responds.
@@ -117,10 +141,11 @@ public:
 Q_SIGNALS:
     void stateChanged(const nesoi::ConnectionState &state);
     void statusRead(const nesoi::ClusterStatus &status); ///< Emitted once a second while online.
+    void signInRequested();
     void tokenRefused(); ///< A search has failed, and a node needs a token or does not know this one.
     void certificateRefused(const QSslCertificate &certificate, const QString &reason); ///< NodeNetwork
-    void rightsChanged(); ///< ownToken(), isReadOnly() and mayWrite() may have changed.
-    void clusterLeft(); ///< The data of this cluster is no longer valid: the next one may be another.
+    void rightsChanged(); ///< ownToken(), isReadOnly(), mayWrite() and readable() may have changed.
+    void clusterLeft(); ///< All data that was read is invalid: the cluster or the token changes.
     void reloadNeeded(); ///< All changes from now on are reported. Everything else must be read again.
     void changed(const nesoi::ChangeEvent &event);
     /// Emitted instead of changed() if there is no event stream: something below this path, such as "/app", has
@@ -148,7 +173,7 @@ private:
     void loseEntryNode(const QString &reason);
     void leaveEntryNode();
     void followEvents();
-    void readOwnToken();
+    void setOwnToken(std::optional<Token> token);
     void eventStreamLost();
     void eventStreamRefused();
     [[nodiscard]] QString rejectionReason(const NodeAddress &node, const ApiResponse &response,
@@ -161,11 +186,13 @@ private:
     CollectionWatch m_watch{m_credentials};
 
     QList<NodeAddress> m_givenNodes;
+    KnownMembers m_members;
     ConnectionState m_state;
     ClusterStatus m_status;
     QDateTime m_lastContact;
     QString m_searchReason; ///< Why the first node of this search was refused.
     bool m_isTokenRefused = false; ///< By a node of this search
+    bool m_isPlainHttpRefused = false; ///< By a node of this search
     std::optional<std::pair<NodeAddress, ClusterStatus>> m_cutOffNode; ///< The first one that this search has found
     std::optional<NodeAddress> m_chosenNode; ///< The user wants this node, although it may be cut off.
     QString m_leaveReason; ///< Why the client searches while it is online

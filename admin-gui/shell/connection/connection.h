@@ -23,6 +23,8 @@ struct Connection {
     QDateTime lastUsed{}; ///< UTC; invalid: never.
     Colour colour = Colour::None;
     bool isReadOnly = false; ///< The console sends nothing that changes the cluster.
+    QStringList members{}; ///< Addresses of the members that the cluster had when it last responded
+    QStringList memberIds{}; ///< Their ids, by which the cluster is recognised at another address
 
     bool operator==(const Connection &) const = default;
     [[nodiscard]] QString title() const { return name.isEmpty() ? addresses.join(QStringLiteral(", ")) : name; }
@@ -60,6 +62,11 @@ struct ShownConnection {
     QDateTime knownAt{};
     Connection::Colour colour = Connection::Colour::None;
     bool isReadOnly = false;
+    QString token{}; ///< Name of the token in use, which may be "anonymous". Empty: none, or not known yet.
+    bool isSignedIn = false; ///< The console sends a token.
+    bool isOpen = false; ///< The cluster needs no tokens.
+    bool needsToken = false; ///< Offline: signing in may help.
+    bool needsHttps = false; ///< Offline: the node refuses plain HTTP.
 
     bool operator==(const ShownConnection &) const = default;
 };
