@@ -7,6 +7,7 @@
 #include "rest/access/accesscontrol.h"
 #include "rest/access/crossorigin.h"
 #include "rest/datagate.h"
+#include "rest/handlers/batchhandler.h"
 #include "rest/handlers/searchhandler.h"
 #include "rest/nodecontext.h"
 #include "rest/routes.h"
@@ -58,10 +59,11 @@ private:
     Clock::time_point m_nextAccessCheck{}; ///< When to look for clients whose tokens have changed.
     CrossOrigin m_crossOrigin;
     Transfers m_transfers;
+    RequestBatches m_batches{m_node, m_worker};
     Searches m_searches;
     LongPolls m_waiting;
     EventStreams m_streams;
-    const WorkerContext m_context{*this, m_transfers, m_searches, m_waiting, m_streams};
+    const WorkerContext m_context{*this, m_transfers, m_batches, m_searches, m_waiting, m_streams};
 };
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #include "rest/routes.h"
 
 #include "gossip/writecodec.h"
+#include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/clusterhandler.h"
 #include "rest/handlers/patchhandler.h"
@@ -62,6 +63,7 @@ constexpr auto routeTable = [] {
         {Get, "/export", Access::WholeSelection, getExport},
         {Post, "/import", Access::SomeWrite, postImport, Route::upload},
         {Post, "/restore", Access::Administrator, postRestore, Route::upload},
+        {Post, "/batch", Access::SomeWrite, postBatch, large},
         {Get, "/search", Access::Selection, getSearch},
         {Get, "/cluster", Access::AnyToken, getCluster},
         {Post, "/cluster/leave", Access::Administrator, postLeave},

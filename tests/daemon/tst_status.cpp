@@ -94,7 +94,7 @@ void TestStatus::theRootTellsWhatThereIs()
     QVERIFY(resources.size() >= 6);
     for (const QJsonValue &resource : resources) { // GET /events would not end.
         const QByteArray path = resource.toString().toLatin1();
-        QCOMPARE(m_client->head(path + "?q=text").status, path == "/import" ? 405 : 200);
+        QCOMPARE(m_client->head(path + "?q=text").status, path == "/import" || path == "/batch" ? 405 : 200);
     }
 }
 

@@ -291,6 +291,14 @@ class OpenNode(ApiTest):
             eventually("it is delivered", lambda: self.send(200, "GET", hook).json()["failures"] == 0)
             self.assertEqual(len(self.send(200, "GET", f"{hook}/deliveries").json()), 4)
 
+    def test_batch(self) -> None:
+        create = {"method": "PUT", "path": "/app/shop", "if_none_match": "*", "body": json.dumps(APPLICATION)}
+        delete = {"method": "DELETE", "path": "/srv/shop/web1", "if_match": OTHER_TAG}
+        responses = self.send(200, "POST", "/batch?copies=1", {"requests": [create, delete]}, REASON).json()
+        self.assertEqual([response["status"] for response in responses["responses"]], [201, 404])
+        self.assert_both_refuse("POST", "/batch", {}, {"requests": [create | {"method": "POST"}]},
+                                {"requests": [create | {"if-match": "*"}]})
+
     def test_export_import_history_and_search(self) -> None:
         self.send(201, "PUT", "/app/shop", APPLICATION)
         time = self.send(201, "PUT", "/srv/shop/web1", HOST).json()["updated_at"].replace(" ", "T")

@@ -192,10 +192,15 @@ bool mayLog()
 
 } // namespace
 
+std::optional<QByteArray> missingRightTo(Right right, const AccessRules &rules, const ResourcePath &path)
+{
+    return rules.allows(right, path.text()) ? std::nullopt : std::optional(named(right, path.text()));
+}
+
 std::optional<QByteArray> missingRightToPut(const AccessRules &rules, const ResourcePath &path)
 {
-    if (!rules.allows(Right::Write, path.text()))
-        return named(Right::Write, path.text());
+    if (auto missing = missingRightTo(Right::Write, rules, path))
+        return missing;
     // The refusal of a schema tells something about the configuration.
     const bool needsToRead = path.isOfHooks() || path.kind() == ResourceKind::Schema;
     return needsToRead ? missingRightToWatch(rules, path.subject()) : std::nullopt;

@@ -35,6 +35,8 @@ enum class Access : quint8 {
     Administrator, ///< `write` on all of /tokens. Such a client can give itself every right.
 };
 
+/// Returns this right on a resource if a client with these rules lacks it.
+[[nodiscard]] std::optional<QByteArray> missingRightTo(Right right, const AccessRules &rules, const ResourcePath &path);
 /// Returns the right that a client with these rules lacks for a PUT of a resource.
 [[nodiscard]] std::optional<QByteArray> missingRightToPut(const AccessRules &rules, const ResourcePath &path);
 /// Returns the Problem of a client without this right.

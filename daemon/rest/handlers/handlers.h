@@ -17,6 +17,7 @@ namespace nesoi
 
 class EventStreams;
 class LongPolls;
+class RequestBatches;
 class Searches;
 class Transfers;
 
@@ -24,6 +25,7 @@ class Transfers;
 struct WorkerContext {
     WriteListener &writes; ///< Responds to the writes of clients when they are on disk.
     Transfers &transfers;
+    RequestBatches &batches;
     Searches &searches;
     LongPolls &longPolls;
     EventStreams &streams;

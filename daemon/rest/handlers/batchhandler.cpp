@@ -1,0 +1,300 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/handlers/batchhandler.h"
+
+#include "config/format.h"
+#include "gossip/gossipservice.h"
+#include "gossip/writeservice.h"
+#include "http/httpworker.h"
+#include "resource/canonicaljson.h"
+#include "rest/access/accesscontrol.h"
+#include "rest/handlers/recordhandler.h"
+#include "rest/schemas/schemachecker.h"
+#include "store/batch.h"
+
+#include <algorithm>
+#include <memory>
+#include <set>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr size_t maxBatchRequests = 100;
+constexpr qint64 maxBatchTextBytes = 16 * 1024 * 1024; ///< Of the resources that a batch reads and writes.
+
+/// One request of a batch.
+struct BatchEntry {
+    QByteArray method;
+    ResourcePath path;
+    Precondition conditions{};
+    QByteArray body{};
+};
+
+/// The responses to the requests of a batch.
+struct BatchResponses {
+    Reply reply;
+    QByteArrayList texts{};
+    size_t missing = 0;
+
+    [[nodiscard]] Response print() const { return {.body = "{\"responses\": [\n" + texts.join(",\n") + "\n]}\n"}; }
+};
+
+Problem badBatch(const QByteArray &detail, const QByteArray &pointer)
+{
+    return {400, "bad-batch", detail, pointer};
+}
+
+/// Refuses unknown members. Otherwise a misspelt condition would overwrite changes that the client has never seen.
+std::optional<Problem> parseBatchMember(const ConfigValue &member, BatchEntry &entry)
+{
+    const QByteArray pointer = pointerStep(toByteArray(member.key));
+    if (member.type != ConfigValue::Type::String)
+        return badBatch("All members of a request are strings, also its body.", pointer);
+    if (member.key == "if_match" || member.key == "if_none_match") {
+        auto &list = member.key == "if_match" ? entry.conditions.ifMatch : entry.conditions.ifNoneMatch;
+        list = EntityTagList::parse(toByteArray(member.text));
+        if (!list)
+            return badBatch("A condition is * or a list of ETags in double quotes, as in responses.", pointer);
+    } else if (member.key == "body" && entry.method == "PUT") {
+        entry.body = toByteArray(member.text);
+    } else if (member.key != "method" && member.key != "path") {
+        return badBatch("A request has only `method`, `path`, `if_match`, `if_none_match`, and for a PUT `body`.",
+                        pointer);
+    }
+    return std::nullopt;
+}
+
+Result<BatchEntry, Problem> parseBatchEntry(const ConfigValue &request)
+{
+    const auto textOf = [&request](std::string_view key) {
+        const ConfigValue *member = request.find(key);
+        return member ? toByteArray(member->text) : QByteArray();
+    };
+    const QByteArray method = textOf("method");
+    if (method != "GET" && method != "PUT" && method != "DELETE")
+        return badBatch("The method must be GET, PUT or DELETE.", "/method");
+    const auto path = ResourcePath::fromKnownRecordText(textOf("path"));
+    if (!path || !path->traits().isExported || path->isOfHooks())
+        return badBatch("The path must be that of an application, a schema or a host.", "/path");
+    BatchEntry entry{method, *path};
+    for (const ConfigValue &member : request.children) {
+        if (auto problem = parseBatchMember(member, entry))
+            return *std::move(problem);
+    }
+    return entry;
+}
+
+/// Returns an empty value if the body is no JSON or has far too many values. Their tree would need much memory.
+ConfigValue parseBatchJson(QByteArrayView body)
+{
+    size_t commas = 0;
+    bool isInString = false;
+    for (qsizetype i = 0; i < body.size(); i += body[i] == '\\' ? 2 : 1) {
+        isInString = isInString != (body[i] == '"');
+        commas += !isInString && body[i] == ',' ? 1U : 0U;
+    }
+    if (commas > 100 * maxBatchRequests)
+        return {};
+    auto json = parseStrictJson(asStd(body), {.maxDepth = 8});
+    return json ? *std::move(json) : ConfigValue();
+}
+
+Result<std::vector<BatchEntry>, Problem> parseBatch(const ApiCall &call)
+{
+    // A client that sends these expects less to be written.
+    if (call.request.field("If-Match") || call.request.field("If-None-Match"))
+        return Problem{400, "bad-condition", "A batch has no condition: give each of its requests one."};
+    if (std::ranges::any_of(call.target.query, [](const auto &parameter) { return parameter.first != "copies"; }))
+        return Problem{400, "bad-query", "The only parameter of a batch is ?copies."};
+
+    const ConfigValue json = parseBatchJson(call.request.body);
+    const ConfigValue *requests = json.children.size() == 1 ? json.find("requests") : nullptr;
+    if (!requests || requests->type != ConfigValue::Type::Array || requests->children.size() > maxBatchRequests) {
+        return badBatch(R"(Send JSON such as {"requests": [{"method": "GET", "path": "/app/shop"}]}, with at most )"
+                            + QByteArray::number(maxBatchRequests) + " requests.",
+                        "");
+    }
+    std::vector<BatchEntry> entries;
+    std::set<ResourcePath> paths;
+    for (const ConfigValue &request : requests->children) {
+        const QByteArray pointer = "/requests/" + QByteArray::number(entries.size());
+        auto entry = parseBatchEntry(request);
+        if (!entry)
+            return badBatch(entry.error().detail, pointer + entry.error().pointer);
+        if (!paths.insert(entry->path).second)
+            return badBatch("The requests of a batch have no order, so each path may occur once.", pointer + "/path");
+        entries.push_back(*std::move(entry));
+    }
+    return entries;
+}
+
+/// textBytes: of the earlier requests of the batch.
+std::optional<Problem> checkBatchEntry(const BatchEntry &entry, const TokenPointer &access, qint64 textBytes)
+{
+    if (textBytes >= maxBatchTextBytes)
+        return Problem{413, "body-too-large", "The resources of this batch are too large: send this request again."};
+    if (!access)
+        return std::nullopt;
+    const auto missing = entry.method == "PUT"
+        ? missingRightToPut(access->rules, entry.path)
+        : missingRightTo(entry.method == "GET" ? Right::Read : Right::Write, access->rules, entry.path);
+    return missing ? std::optional(forbidden(*access, *missing)) : std::nullopt;
+}
+
+Result<WriteRequest, Problem> prepareBatchWrite(const ApiCall &call, const BatchEntry &entry)
+{
+    using enum WriteRequest::Operation;
+    auto write = entry.method == "PUT"
+        ? prepareWrite(call, Put, parseBody(call.node, entry.path, entry.body, documentLimits(call.node)))
+        : prepareWrite(call, Delete, Document{.path = entry.path, .text = {}});
+    if (write)
+        write->precondition = entry.conditions;
+    return write;
+}
+
+QByteArray printBatchResponse(const Response &response)
+{
+    QByteArray text = R"({"status": )" + QByteArray::number(response.status);
+    if (!response.entityTag.isEmpty())
+        text += R"(, "etag": )" + jsonString(response.entityTag);
+    for (const auto &[name, value] : response.fields) {
+        if (name == "Nesoi-Decided-By")
+            text += R"(, "decided_by": )" + jsonString(value);
+        else if (name == "Nesoi-Copies")
+            text += R"(, "copies": )" + value;
+    }
+    if (response.hasBody())
+        text += R"(, "body": )" + jsonString(response.body);
+    return text + '}';
+}
+
+/// Returns the guard of an application that only its new schema has checked. It refuses the application if the
+/// condition of the schema does not hold, because the old schema would stay.
+auto requireConditionOf(const WriteRequest &schema)
+{
+    return [path = schema.document.path,
+            conditions = schema.precondition](const Document &, const Batch &batch) -> std::optional<Problem> {
+        const RecordPointer current = batch.current(path);
+        if (conditions.allowsWrite(current && !current->isTombstone() ? entityTag(*current) : QByteArray()))
+            return std::nullopt;
+        return Problem{412, "precondition-failed",
+                       path.text() + " is not in the state that its condition asks for: read it again, then decide."};
+    };
+}
+
+} // namespace
+
+RequestBatches::RequestBatches(const NodeContext &node, HttpWorker &worker)
+    : m_node(node)
+    , m_worker(worker)
+{
+}
+
+std::optional<Response> RequestBatches::begin(const ApiCall &call)
+{
+    const auto entries = parseBatch(call);
+    if (!entries)
+        return Response::of(entries.error());
+    const auto responses = std::make_shared<BatchResponses>(BatchResponses{call.request.reply()});
+    std::map<ResourcePath, Write> writes;
+    qint64 textBytes = 0;
+    for (const BatchEntry &entry : *entries) {
+        const auto done = [responses, index = responses->texts.size()](const WriteOutcome &outcome) {
+            responses->texts[index] = printBatchResponse(responseTo(outcome));
+            if (--responses->missing == 0)
+                responses->reply.send(responses->print());
+        };
+        QByteArray &text = responses->texts.emplace_back();
+        if (const auto problem = checkBatchEntry(entry, call.access, textBytes)) {
+            text = printBatchResponse(Response::of(*problem));
+        } else if (entry.method == "GET") {
+            text = printBatchResponse(getRecord(m_node.store, {.path = entry.path, .conditions = entry.conditions}));
+            textBytes += text.size();
+        } else if (auto write = prepareBatchWrite(call, entry)) {
+            textBytes += write->document.text.size();
+            writes.emplace(entry.path, Write{*std::move(write), done});
+        } else {
+            text = printBatchResponse(Response::of(write.error()));
+        }
+    }
+    if (writes.empty())
+        return responses->print();
+    responses->missing = writes.size();
+    submitAll(std::move(writes));
+    return std::nullopt;
+}
+
+void RequestBatches::submitAll(std::map<ResourcePath, Write> &&writes)
+{
+    while (!writes.empty()) { // An application comes before its schema.
+        auto first = writes.extract(writes.begin());
+        const bool isApplication = first.key().kind() == ResourceKind::Application;
+        if (auto schema = isApplication ? writes.extract(first.key().part(ResourceKind::Schema)) : decltype(first)())
+            submitPair(std::move(first.mapped()), std::move(schema.mapped()));
+        else
+            submit(std::move(first.mapped()));
+    }
+}
+
+/// Writes an application and its schema in such a way that only the state after both has to be valid.
+void RequestBatches::submitPair(Write &&application, Write &&schema)
+{
+    if (application.request.isDeletion())
+        return submitInOrder(std::move(application), std::move(schema));
+    if (schema.request.isDeletion())
+        return submitInOrder(std::move(schema), std::move(application));
+    const SchemaCheck check = SchemaCheck::ofPair(schema.request.document, application.request.document);
+    const auto decide = [this, application = std::move(application), schema = std::move(schema)](bool isValid) {
+        if (!isValid) // The checks of the single writes say why.
+            return submitInOrder(schema, application);
+        Write checked = application;
+        checked.fitsNewSchema = true;
+        checked.request.guard = requireConditionOf(schema.request);
+        submitInOrder(std::move(checked), schema);
+    };
+    const auto done = [mailbox = m_worker.mailbox(), decide](const std::optional<Problem> &problem) {
+        mailbox->post([decide, isValid = !problem] { decide(isValid); });
+    };
+    if (const auto problem = m_node.schemaChecker->runLater(check.path.subject().text(), check, done))
+        done(problem);
+}
+
+void RequestBatches::submitInOrder(Write first, Write second)
+{
+    first.done = [this, done = std::move(first.done), second = std::move(second)](const WriteOutcome &outcome) {
+        done(outcome);
+        submit(second);
+    };
+    submit(std::move(first));
+}
+
+void RequestBatches::submit(Write write)
+{
+    constexpr auto mode = Writer::SubmitMode::Queued;
+    write.request.listener = this;
+    write.request.token = ++m_lastToken;
+    m_inFlight.emplace(m_lastToken, std::move(write.done));
+    if (auto outcome = write.fitsNewSchema ? m_node.gossip.writes().submit(std::move(write.request), mode)
+                                           : m_node.schemaChecker->submit(std::move(write.request), mode))
+        written({*std::move(outcome)});
+}
+
+void RequestBatches::written(std::vector<WriteOutcome> &&outcomes)
+{
+    m_worker.mailbox()->post([this, outcomes = std::move(outcomes)] {
+        for (const WriteOutcome &outcome : outcomes)
+            m_inFlight.extract(outcome.token).mapped()(outcome);
+    });
+}
+
+std::optional<Response> postBatch(const ApiCall &call)
+{
+    return call.worker.batches.begin(call);
+}
+
+} // namespace nesoi

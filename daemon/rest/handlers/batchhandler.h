@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rest/handlers/handlers.h"
+#include "store/writerequest.h"
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace nesoi
+{
+
+class HttpWorker;
+
+/// Runs the batches of a worker's clients (docs/rest-api.md#batches). Each write of a batch takes the same way as a
+/// single one: through the SchemaChecker and, if it has a condition, the leader.
+///
+/// Threads: the worker's. Only written() is called on others.
+class RequestBatches final : private WriteListener
+{
+public:
+    RequestBatches(const NodeContext &node, HttpWorker &worker);
+
+    /// Returns the result of the handler.
+    [[nodiscard]] std::optional<Response> begin(const ApiCall &call);
+
+private:
+    using Done = std::function<void(const WriteOutcome &outcome)>;
+    struct Write {
+        WriteRequest request;
+        Done done;
+        bool fitsNewSchema = false; ///< The stored schema does not apply, because the next write replaces it.
+    };
+
+    void submitAll(std::map<ResourcePath, Write> &&writes);
+    void submitPair(Write &&application, Write &&schema);
+    void submitInOrder(Write first, Write second);
+    void submit(Write write);
+    void written(std::vector<WriteOutcome> &&outcomes) override;
+
+    const NodeContext &m_node;
+    HttpWorker &m_worker;
+    std::map<quint64, Done> m_inFlight; ///< By WriteRequest::token.
+    quint64 m_lastToken = 0;
+};
+
+std::optional<Response> postBatch(const ApiCall &call);
+
+} // namespace nesoi
