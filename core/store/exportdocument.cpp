@@ -124,6 +124,8 @@ Result<ExportDocument, ExportError> ExportDocument::parse(QByteArrayView file, i
         return *std::move(error);
     document.cluster = reader.member("cluster").string;
     document.exportedAt = reader.member("exported_at").string;
+    const QByteArray gaps = reader.member("gaps").text;
+    document.hasGaps = !gaps.isEmpty() && gaps != "[]";
     return document;
 }
 

@@ -41,6 +41,7 @@ struct ExportDocument {
     QByteArray cluster{}; ///< For the reader. An import ignores it, like the time and unknown members.
     QByteArray exportedAt{};
     std::map<QByteArray, QByteArray> resources{}; ///< Canonical texts by path, without secrets and `updated_at`.
+    bool hasGaps = false; ///< The parsed file says that it is incomplete.
 
     void add(const Record &record);
     [[nodiscard]] QByteArray print() const;
