@@ -63,7 +63,7 @@ constexpr auto routeTable = [] {
         {Get, "/export", Access::WholeSelection, getExport},
         {Post, "/import", Access::SomeWrite, postImport, Route::upload},
         {Post, "/restore", Access::Administrator, postRestore, Route::upload},
-        {Post, "/batch", Access::SomeWrite, postBatch, large},
+        {Post, "/batch", Access::Selection, postBatch, large},
         {Get, "/search", Access::Selection, getSearch},
         {Get, "/cluster", Access::AnyToken, getCluster},
         {Post, "/cluster/leave", Access::Administrator, postLeave},

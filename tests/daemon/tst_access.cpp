@@ -206,7 +206,7 @@ std::map<QByteArray, Expectation> expectations()
         {"/history", fixed("/history", readers(200), readers(405), readers(405))},
         {"/export", fixed("/export", readers(200), readers(405), readers(405))},
         {"/import", fixed("/import", writers(405), writers(405), writers(400))},
-        {"/batch", fixed("/batch", writers(405), writers(405), writers(400))},
+        {"/batch", fixed("/batch", readers(405), readers(405), readers(400))},
         {"/restore", fixed("/restore", administrators(405), administrators(405), administrators(400))},
         {"/cluster/leave", leave},
         {"/cluster/members/{id}", member},

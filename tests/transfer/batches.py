@@ -111,6 +111,9 @@ class Rights(BatchTest):
         self.assertEqual(self.statuses(get("/app/a"), delete("/app/b"), get("/app/c"), put("/app/c/schema", True),
                                        put_application("new"), put_application("other"), token=token),
                          [200, 403, 403, 403, 201, 403])
+        reader = self.token("reader", {"/app/a": "read"})
+        self.assertEqual(self.statuses(get("/app/a"), get("/app/b"), token=reader), [200, 403])
+        self.assertEqual(self.statuses(put_application("a", 2), token=reader), [403])
         # A schema that the token may not write does not free the application from the stored one.
         self.assertEqual(self.statuses(put(SHOP, shop(2)), put(SCHEMA, True), token=token), [422, 403])
 

@@ -9,6 +9,7 @@
 
 #include <QHash>
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -81,7 +82,7 @@ void RequestQueue::makeBatches()
     std::optional<size_t> open;
     qsizetype bytes = 0;
     for (Entry &entry : std::exchange(m_added, {})) {
-        const auto path = m_client.isReadOnly() ? std::nullopt : pathInBatch(entry.request);
+        const auto path = pathInBatch(entry.request);
         const auto partner = path ? batchOfApplication.constFind(path->subject()) : batchOfApplication.cend();
         if (!path) {
             m_pending.push_back({std::move(entry)});
@@ -118,7 +119,8 @@ void RequestQueue::sendPending()
             request = {.method = ApiRequest::Method::Post,
                        .path = "/batch",
                        .body = R"({"requests":[)" + texts.join(',') + "]}",
-                       .reason = request.reason};
+                       .reason = request.reason,
+                       .isBatchOfReads = std::ranges::all_of(batch, &ApiRequest::isReading, &Entry::request)};
         }
         ++m_inFlight;
         const auto received = [this, batch](const ApiResponse &response) {
@@ -136,7 +138,7 @@ void RequestQueue::receive(const Batch &batch, const ApiResponse &response)
 {
     if (batch.size() == 1)
         return batch.first().callback(response);
-    // The node is older, or the token may only read. The node has done nothing of the batch.
+    // Older nodes have no batches. After such a status, nothing of the batch was done.
     const bool isRefused = response.status >= 400 && response.status < 500;
     m_usesBatches = m_usesBatches && !isRefused;
     const auto json = parseStrictJson(asStd(response.body));

@@ -31,6 +31,7 @@ struct ApiRequest {
     QByteArray ifMatch{}; ///< An entity tag with its quotes, or "*". Empty: no condition.
     QByteArray ifNoneMatch{};
     QByteArray reason{}; ///< Why the user makes a change, for the history: one line of UTF-8.
+    bool isBatchOfReads = false; ///< A POST that changes nothing.
 
     [[nodiscard]] static ApiRequest get(const ResourcePath &path, Query query = {});
     /// Creates a resource. The node responds with 412 if it exists.
@@ -46,7 +47,7 @@ struct ApiRequest {
     [[nodiscard]] static ApiRequest testHook(const ResourcePath &hook);
 
     /// Returns whether the request only reads. All others may change something.
-    [[nodiscard]] bool isReading() const { return method == Method::Get || method == Method::Head; }
+    [[nodiscard]] bool isReading() const { return method == Method::Get || method == Method::Head || isBatchOfReads; }
     [[nodiscard]] QUrl url(const NodeAddress &node) const;
     [[nodiscard]] QByteArray methodName() const; ///< "GET", …
 
