@@ -91,19 +91,6 @@ ConfigValue otherMembersOf(const ConfigValue &document)
     return others;
 }
 
-/// others: the result of otherMembersOf().
-void findSecretsOfDocument(Secrets &secrets, const ConfigValue &document, const ConfigValue &others,
-                           const DifferenceOptions &options)
-{
-    const ConfigValue &config = memberOf(document, "config");
-    secrets.findInConfig(config, options.schemas);
-    if (config.type == ConfigValue::Type::String && isSecretName(memberOf(document, "name").text))
-        secrets.add(config);
-    secrets.findInConfig(others);
-    for (const ConfigValue &patch : memberOf(others, "for").children)
-        secrets.findInConfig(patch, options.schemas);
-}
-
 bool areTextsWithSameLines(const ConfigFile &before, const ConfigFile &after)
 {
     return before.format == ConfigFormat::Text && after.format == ConfigFormat::Text
@@ -144,8 +131,8 @@ std::vector<std::string> describeDifferences(const ConfigValue &before, const Co
     const ConfigValue othersBefore = otherMembersOf(before);
     const ConfigValue othersAfter = otherMembersOf(after);
     Secrets found;
-    findSecretsOfDocument(found, before, othersBefore, options);
-    findSecretsOfDocument(found, after, othersAfter, options);
+    for (const ConfigValue *document : {&before, &after, &othersBefore, &othersAfter})
+        found.findInApplication(*document, options.schemas);
     const Secrets *secrets = options.showsSecrets ? nullptr : &found;
 
     std::vector<std::string> lines;

@@ -12,6 +12,7 @@
 #include <map>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 
 namespace nesoi
 {
@@ -88,6 +89,18 @@ std::vector<ItemPair> findChangedItems(const ItemTexts &before, const ItemTexts 
     return changed;
 }
 
+ItemTexts printElements(const std::vector<ConfigValue> &elements)
+{
+    ItemTexts texts;
+    std::ranges::transform(elements, std::back_inserter(texts), printCompact);
+    return texts;
+}
+
+std::string keyOfElement(const std::string &key, const ItemPair &pair)
+{
+    return key + '[' + std::to_string(pair.after == noItem ? pair.before : pair.after) + ']';
+}
+
 class DifferenceSearch
 {
 public:
@@ -140,26 +153,19 @@ private:
             old.emplace(member.key, &member);
         for (const ConfigValue &member : after.children) {
             const auto entry = old.extract(member.key);
-            compare(keyOfMember(key, member.key), entry ? entry.mapped() : nullptr, &member);
+            compare(keyOfMember(key, member.key, m_secrets != nullptr), entry ? entry.mapped() : nullptr, &member);
         }
         for (const ConfigValue &member : before.children) {
             if (old.contains(member.key))
-                compare(keyOfMember(key, member.key), &member, nullptr);
+                compare(keyOfMember(key, member.key, m_secrets != nullptr), &member, nullptr);
         }
     }
 
     void compareElements(const std::string &key, const std::vector<ConfigValue> &before,
                          const std::vector<ConfigValue> &after)
     {
-        const auto print = [](const std::vector<ConfigValue> &elements) {
-            ItemTexts texts;
-            std::ranges::transform(elements, std::back_inserter(texts), printCompact);
-            return texts;
-        };
-        for (const auto [b, a] : findChangedItems(print(before), print(after))) {
-            compare(key + '[' + std::to_string(a == noItem ? b : a) + ']', b == noItem ? nullptr : &before[b],
-                    a == noItem ? nullptr : &after[a]);
-        }
+        for (const auto [b, a] : findChangedItems(printElements(before), printElements(after)))
+            compare(keyOfElement(key, {b, a}), b == noItem ? nullptr : &before[b], a == noItem ? nullptr : &after[a]);
     }
 
     /// Returns false if no line differs.
@@ -177,25 +183,111 @@ private:
         return true;
     }
 
-    /// Quotes a name unless it is plain. Dots are plain at the top, as in a file of properties.
-    [[nodiscard]] std::string keyOfMember(std::string key, const std::string &name) const
-    {
-        const bool isPlain = !name.empty() && std::ranges::none_of(name, [&key](unsigned char c) {
-            return c <= ' ' || c == '"' || c == '[' || c == ':' || c == '\\' || (c == '.' && !key.empty());
-        });
-        const std::string shown = m_secrets ? maskSecretsInText(name) : name;
-        key += key.empty() ? "" : ".";
-        if (isPlain)
-            return key + shown;
-        appendJsonString(key, shown);
-        return key;
-    }
-
     const Secrets *m_secrets;
     std::vector<ConfigDifference> m_differences;
 };
 
+using MemberPair = std::pair<const ConfigValue *, const ConfigValue *>;
+
+/// Pairs the members of two objects in the order of the first. One that only the second has follows its predecessor.
+std::vector<MemberPair> pairMembers(const ConfigValue &first, const ConfigValue &second)
+{
+    std::map<std::string_view, std::size_t> places; // Count from 1
+    std::vector<std::vector<MemberPair>> groups(1);
+    for (const ConfigValue &member : first.children) {
+        places.emplace(member.key, groups.size());
+        groups.push_back({{&member, nullptr}});
+    }
+    std::size_t place = 0;
+    for (const ConfigValue &member : second.children) {
+        if (const auto found = places.find(member.key); found != places.end()) {
+            place = found->second;
+            groups[place].front().second = &member;
+        } else {
+            groups[place].emplace_back(nullptr, &member);
+        }
+    }
+    std::vector<MemberPair> pairs;
+    for (const std::vector<MemberPair> &group : groups)
+        pairs.insert(pairs.end(), group.begin(), group.end());
+    return pairs;
+}
+
+std::vector<ConfigValue> applyToMembers(ValueChange change, const ChangeChoice &choice)
+{
+    const ConfigValue none;
+    const ConfigValue &old = change.before ? *change.before : none;
+    std::vector<ConfigValue> members;
+    const ConfigValue *previous = nullptr;
+    const ConfigValue *previousCommon = nullptr;
+    for (const auto &[after, before] : pairMembers(*change.after, old)) {
+        const std::string key = keyOfMember(change.key, (after ? after : before)->key, true);
+        if (auto member = applyChosenChanges({key, before, after, change.before, previous}, choice))
+            members.push_back(*std::move(member));
+        previous = before ? before : previous;
+        if (before && after) {
+            change.isOrder = change.isOrder || (previousCommon && before < previousCommon);
+            previousCommon = before;
+        }
+    }
+    if (!change.isOrder || choice.isChosen(change))
+        return members;
+    const ConfigValue inNewOrder{.type = ConfigValue::Type::Object, .children = std::exchange(members, {})};
+    for (const auto &[before, member] : pairMembers(old, inNewOrder)) {
+        if (member)
+            members.push_back(*member);
+    }
+    return members;
+}
+
+std::vector<ConfigValue> applyToElements(const ValueChange &change, const ChangeChoice &choice)
+{
+    const ConfigValue none;
+    const std::vector<ConfigValue> &before = (change.before ? *change.before : none).children;
+    const std::vector<ConfigValue> &after = change.after->children;
+    std::vector<ConfigValue> elements;
+    ItemPair next{0, 0};
+    for (const auto [b, a] : findChangedItems(printElements(before), printElements(after))) {
+        for (; b == noItem ? next.after < a : next.before < b; ++next.after)
+            elements.push_back(before[next.before++]);
+        const ValueChange part{keyOfElement(change.key, {b, a}), b == noItem ? nullptr : &before[b],
+                               a == noItem ? nullptr : &after[a], change.before,
+                               next.before == 0 ? nullptr : &before[next.before - 1]};
+        if (auto element = applyChosenChanges(part, choice))
+            elements.push_back(*std::move(element));
+        next.before += b == noItem ? 0 : 1;
+        next.after += a == noItem ? 0 : 1;
+    }
+    elements.insert(elements.end(), before.begin() + static_cast<std::ptrdiff_t>(next.before), before.end());
+    return elements;
+}
+
+bool areIdentical(const ConfigValue &a, const ConfigValue &b)
+{
+    return a.type == b.type && a.key == b.key && a.text == b.text
+        && std::ranges::equal(a.children, b.children, areIdentical);
+}
+
 } // namespace
+
+std::optional<ConfigValue> applyChosenChanges(const ValueChange &change, const ChangeChoice &choice)
+{
+    const ConfigValue *before = change.before;
+    const ConfigValue *after = change.after;
+    if (before && after && areIdentical(*before, *after))
+        return *before;
+    const bool hasParts = after && (!before || before->type == after->type)
+        && (!after->children.empty() || (before && !before->children.empty()));
+    if (!hasParts || choice.isWhole(change)) {
+        const ConfigValue *value = choice.isChosen(change) ? after : before;
+        return value ? std::optional(*value) : std::nullopt;
+    }
+    const bool isObject = after->type == ConfigValue::Type::Object;
+    ConfigValue value{.type = after->type,
+                      .children = isObject ? applyToMembers(change, choice) : applyToElements(change, choice),
+                      .key = after->key};
+    return before || !value.children.empty() ? std::optional(std::move(value)) : std::nullopt;
+}
 
 std::vector<std::string> linesOfText(std::string_view text)
 {
@@ -206,6 +298,19 @@ std::vector<std::string> linesOfText(std::string_view text)
         text.remove_prefix(std::min(line.size() + 1, text.size()));
     }
     return lines;
+}
+
+std::string keyOfMember(std::string key, const std::string &name, bool masksSecrets)
+{
+    const bool isPlain = !name.empty() && std::ranges::none_of(name, [&key](unsigned char c) {
+        return c <= ' ' || c == '"' || c == '[' || c == ':' || c == '\\' || (c == '.' && !key.empty());
+    });
+    const std::string shown = masksSecrets ? maskSecretsInText(name) : name;
+    key += key.empty() ? "" : ".";
+    if (isPlain)
+        return key + shown;
+    appendJsonString(key, shown);
+    return key;
 }
 
 std::vector<ConfigDifference> findDifferences(const ConfigValue *before, const ConfigValue *after,

@@ -7,6 +7,7 @@
 #include "config/value.h"
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -29,11 +30,35 @@ struct ConfigDifference {
 /// Returns the lines of a text without their ends.
 [[nodiscard]] std::vector<std::string> linesOfText(std::string_view text);
 
+/// Appends the name of a member to a key. Quotes it unless it is plain. Dots are plain at the top, as in properties.
+[[nodiscard]] std::string keyOfMember(std::string key, const std::string &name, bool masksSecrets);
+
 /// Returns the differences by key. The order of members and the spelling of numbers do not count. Strings with several
 /// lines are compared line by line. A secret is compared as a whole, because keys below it can be secrets, too.
 ///
 /// before, after: null if there is no such value. secrets: those of both values, or null to mask nothing.
 [[nodiscard]] std::vector<ConfigDifference> findDifferences(const ConfigValue *before, const ConfigValue *after,
                                                             const Secrets *secrets);
+
+/// A difference that can be applied without the others.
+struct ValueChange {
+    std::string key; ///< As in ConfigDifference, with secrets masked.
+    const ConfigValue *before = nullptr; ///< Null if it is added.
+    const ConfigValue *after = nullptr; ///< Null if it is removed.
+    const ConfigValue *parent = nullptr; ///< The old container. Null if there is none.
+    const ConfigValue *previous = nullptr; ///< The old member or element after which it stands. Null if there is none.
+    bool isOrder = false; ///< Both are objects, and this change is the order of their common members.
+};
+
+struct ChangeChoice {
+    /// Returns whether a container is a single change, instead of one change for each of its values.
+    std::function<bool(const ValueChange &)> isWhole;
+    /// Returns whether to apply a change. The order of its calls does not depend on its results.
+    std::function<bool(const ValueChange &)> isChosen;
+};
+
+/// Returns `change.before` with the chosen parts of the change, or nothing if there is no value then. Unlike in
+/// findDifferences(), the order of members and the spelling of numbers count.
+[[nodiscard]] std::optional<ConfigValue> applyChosenChanges(const ValueChange &change, const ChangeChoice &choice);
 
 } // namespace nesoi

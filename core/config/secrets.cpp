@@ -3,10 +3,13 @@
 
 #include "config/secrets.h"
 
+#include "config/parsers.h"
 #include "config/writeonly.h"
 
 #include <algorithm>
+#include <bitset>
 #include <initializer_list>
+#include <utility>
 
 namespace nesoi
 {
@@ -15,7 +18,9 @@ namespace
 {
 
 using WordList = std::initializer_list<std::string_view>;
+using SecretNames = std::set<std::string_view>;
 
+constexpr std::size_t minDistinctBytes = 8; ///< Shorter texts are often equal by chance.
 constexpr std::string_view nameCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.";
 
 bool isListed(std::string_view word, WordList list)
@@ -26,6 +31,18 @@ bool isListed(std::string_view word, WordList list)
 bool hasPart(std::string_view text, std::string_view part)
 {
     return text.find(part) != std::string_view::npos;
+}
+
+/// Returns one part more than the text has line feeds.
+std::vector<std::string_view> splitAtLineFeeds(std::string_view text)
+{
+    std::vector<std::string_view> lines;
+    for (std::size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+        lines.push_back(text.substr(0, end));
+        text.remove_prefix(end + 1);
+    }
+    lines.push_back(text);
+    return lines;
 }
 
 /// Returns the words of a name in lower case: "db", "api" and "key" for "db2.APIKey".
@@ -113,6 +130,25 @@ std::size_t endOfSecretName(std::string_view line)
     }
 }
 
+/// Returns the position after the first of these names in a line, or npos. A name may have any characters.
+std::size_t endOfListedName(std::string_view line, const SecretNames &names)
+{
+    const auto isInWord = [line](std::size_t i) {
+        return i < line.size() && line[i] != '.' && nameCharacters.find(line[i]) != std::string_view::npos;
+    };
+    for (std::size_t begin = 0; begin < line.size() && !names.empty(); ++begin) {
+        for (std::size_t end = begin + 1; end <= line.size() && !isInWord(begin - 1); ++end) {
+            const std::string_view part = line.substr(begin, end - begin);
+            const auto name = names.lower_bound(part);
+            if (name == names.end() || !name->starts_with(part))
+                break;
+            if (*name == part && !isInWord(end))
+                return end;
+        }
+    }
+    return std::string_view::npos;
+}
+
 /// Returns whether a text is a full line of PEM. If a key is split into members or elements, its heading is elsewhere.
 bool isLineOfPem(std::string_view text)
 {
@@ -125,6 +161,12 @@ bool isLineOfPem(std::string_view text)
 class LineMasker
 {
 public:
+    /// names: further secret names. An empty one makes all lines secret.
+    explicit LineMasker(SecretNames names = {})
+        : m_names(std::move(names))
+    {
+    }
+
     std::string mask(std::string_view line)
     {
         const std::size_t indentation = line.find_first_not_of(" \t\r");
@@ -136,7 +178,7 @@ public:
         m_continues = isContinued && text.ends_with('\\');
         m_mayHaveValue = false;
         const std::size_t shown = isInBlock ? 0 : scan(text, indentation);
-        if (isContinued || isLineOfPem(text))
+        if (isContinued || isLineOfPem(text) || m_names.contains({}))
             return std::string(line.substr(0, indentation)).append(secretMask);
         if (shown >= text.size())
             return maskUserInfo(line);
@@ -155,7 +197,7 @@ private:
             return true;
         }
         if (text.starts_with('[') && text.ends_with(']')) {
-            m_isInSection = isSecretName(text);
+            m_isInSection = isSecretName(text) || endOfListedName(text, m_names) != std::string_view::npos;
             if (!m_continues && indentation <= m_indentation)
                 return false;
         }
@@ -173,7 +215,7 @@ private:
         if (pem != std::string_view::npos && hasPart(text.substr(pem), "PRIVATE KEY")
             && !hasPart(text.substr(pem), "-----END"))
             m_closing = "-----END";
-        const std::size_t end = endOfSecretName(text);
+        const std::size_t end = std::min(endOfSecretName(text), endOfListedName(text, m_names));
         if (end == std::string_view::npos)
             return end;
         const std::size_t value = std::min(text.find_first_not_of(" \t\"']:=>", end), text.size());
@@ -201,9 +243,11 @@ private:
             value.remove_prefix(std::min(value.find_first_not_of("<-~'\" "), value.size()));
             return std::string(value.substr(0, value.find_first_not_of(nameCharacters)));
         }
-        return value == "[" ? "]" : value == "{" ? "}" : "";
+        const std::string_view bracket = value.starts_with('[') ? "]" : value.starts_with('{') ? "}" : "";
+        return std::string(hasPart(value, bracket) ? "" : bracket);
     }
 
+    SecretNames m_names;
     std::string m_closing; ///< All lines up to the one with this text are secret.
     std::size_t m_indentation = std::string_view::npos; ///< Lines that are indented further are secret.
     bool m_mayBeList = false; ///< So are items of a YAML list with the same indentation.
@@ -211,6 +255,86 @@ private:
     bool m_mayHaveValue = false; ///< The next line is secret if it begins with "value".
     bool m_isInSection = false; ///< The last heading was one such as [credentials].
 };
+
+/// Masks a line from the first place at which it repeats the text of a secret.
+class CopyMasker
+{
+public:
+    void add(const ConfigValue &secret)
+    {
+        for (const std::string_view line : splitAtLineFeeds(secret.text)) {
+            const std::string_view text = trimBlanks(line.substr(0, line.find('\r')));
+            if (text.size() >= minDistinctBytes && !beginsWithSecret(text)) {
+                auto longer = m_texts.upper_bound(text);
+                while (longer != m_texts.end() && longer->starts_with(text))
+                    longer = m_texts.erase(longer);
+                m_texts.insert(text);
+                m_beginnings.set(beginningOf(text));
+            }
+        }
+        for (const ConfigValue &child : secret.children)
+            add(child);
+    }
+
+    [[nodiscard]] std::string mask(std::string line) const
+    {
+        for (std::size_t i = 0; !m_texts.empty() && i + minDistinctBytes <= line.size(); ++i) {
+            if (beginsWithSecret(std::string_view(line).substr(i)))
+                return line.erase(i).append(secretMask);
+        }
+        return line;
+    }
+
+private:
+    static std::size_t beginningOf(std::string_view text)
+    {
+        return std::size_t{static_cast<unsigned char>(text[0])} << 8U | static_cast<unsigned char>(text[1]);
+    }
+
+    [[nodiscard]] bool beginsWithSecret(std::string_view text) const
+    {
+        const auto next = m_beginnings[beginningOf(text)] ? m_texts.upper_bound(text) : m_texts.begin();
+        return next != m_texts.begin() && text.starts_with(*std::prev(next));
+    }
+
+    std::set<std::string_view> m_texts; ///< None begins with another one.
+    std::bitset<1U << 16U> m_beginnings; ///< Their first two bytes.
+};
+
+/// Adds the names of the properties that a schema may mark `writeOnly`. name: of the property that it describes.
+/// followsReferences: each `$ref` counts as such a mark.
+void collectWriteOnlyNames(const ConfigValue &schema, std::string_view name, bool followsReferences, SecretNames &names)
+{
+    for (const ConfigValue &child : schema.children) {
+        if (schema.key == "properties" || schema.key == "definitions" || schema.key == "$defs")
+            collectWriteOnlyNames(child, child.key, followsReferences, names);
+        else if ((child.key == "writeOnly" && child.text == "true") || (followsReferences && child.key == "$ref"))
+            names.insert(name);
+        else
+            collectWriteOnlyNames(child, name, followsReferences, names);
+    }
+}
+
+/// Adds the YAML anchors, such as "&base", to which the masked part of a line refers.
+void collectAnchors(std::string_view hidden, std::set<std::string> &anchors)
+{
+    for (std::size_t star = hidden.find('*'); star != std::string_view::npos; star = hidden.find('*')) {
+        hidden.remove_prefix(star + 1);
+        if (const std::string_view name = hidden.substr(0, hidden.find_first_not_of(nameCharacters)); !name.empty())
+            anchors.insert(std::string("&").append(name));
+    }
+}
+
+/// Restores the closing quotes, the comma and the CR that masking has cut off, so that highlighting still works.
+std::string withEndOfLine(std::string masked, std::string_view line)
+{
+    if (masked == line || !masked.ends_with(secretMask))
+        return masked;
+    const std::string_view start = std::string_view(masked).substr(0, masked.size() - secretMask.size());
+    const std::string quotes(start.substr(start.find_last_not_of("\"'") + 1));
+    const bool hasComma = line.ends_with(',') || line.ends_with(",\r");
+    return masked.append(quotes).append(hasComma ? "," : "").append(line.ends_with('\r') ? "\r" : "");
+}
 
 /// Returns whether an object is a pair such as {"name": "DB_PASSWORD", "value": …}.
 bool namesSecret(const ConfigValue &object)
@@ -259,7 +383,7 @@ std::string maskSecretsInText(std::string_view text)
 void Secrets::add(const ConfigValue &value)
 {
     m_values.insert(&value);
-    if (value.text.size() >= 8) // Shorter ones are often equal by chance.
+    if (value.text.size() >= minDistinctBytes)
         m_texts.insert(value.text);
 }
 
@@ -275,6 +399,20 @@ void Secrets::findInConfig(const ConfigValue &config, std::span<const ConfigValu
         for (const ConfigValue *value : findWriteOnlyValues(config, schema))
             add(*value);
     }
+}
+
+void Secrets::findInApplication(const ConfigValue &document, std::span<const ConfigValue> schemas)
+{
+    findByName(document);
+    if (const ConfigValue *config = document.find("config")) {
+        findInConfig(*config, schemas);
+        const ConfigValue *name = document.find("name");
+        if (config->type == ConfigValue::Type::String && name && isSecretName(name->text))
+            add(*config);
+    }
+    const ConfigValue *patches = document.find("for");
+    for (std::size_t i = 0; patches && i < patches->children.size(); ++i)
+        findInConfig(patches->children[i], schemas);
 }
 
 void Secrets::findByName(const ConfigValue &value)
@@ -321,6 +459,47 @@ ConfigValue Secrets::masked(const ConfigValue &value) const
     for (const ConfigValue &child : value.children)
         copy.children.push_back(masked(child));
     return copy;
+}
+
+/// Adds the names of the members that are secrets, or lists of them. name: of the member that has this value.
+void Secrets::collectNames(const ConfigValue &value, std::string_view name, SecretNames &names) const
+{
+    if (m_values.contains(&value)) {
+        names.insert(name);
+        return;
+    }
+    for (const ConfigValue &child : value.children)
+        collectNames(child, child.key.empty() ? name : std::string_view(child.key), names);
+}
+
+std::string Secrets::maskedFile(std::string_view text, const ConfigValue *values,
+                                std::span<const ConfigValue> schemas) const
+{
+    SecretNames names;
+    if (values)
+        collectNames(*values, {}, names);
+    for (std::size_t i = 0; !values && i < schemas.size(); ++i)
+        collectWriteOnlyNames(schemas[i], {}, hasPart(printCompact(schemas[i]), R"("writeOnly":true)"), names);
+    CopyMasker copies;
+    for (const ConfigValue *secret : m_values)
+        copies.add(*secret);
+
+    std::set<std::string> anchors;
+    const auto maskLines = [&] {
+        LineMasker masker(names);
+        std::string masked;
+        for (const std::string_view line : splitAtLineFeeds(text)) {
+            const std::string shown = copies.mask(masker.mask(line));
+            if (shown != line)
+                collectAnchors(line, anchors);
+            masked.append(withEndOfLine(shown, line)).append("\n");
+        }
+        masked.pop_back();
+        return masked;
+    };
+    std::string masked = maskLines();
+    names.insert(anchors.begin(), anchors.end());
+    return anchors.empty() ? masked : maskLines();
 }
 
 } // namespace nesoi

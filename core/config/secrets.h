@@ -5,6 +5,7 @@
 
 #include "config/value.h"
 
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -29,6 +30,8 @@ class Secrets
 public:
     /// Finds the secrets of a configuration: by their names, and by `writeOnly` in its JSON Schemas.
     void findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas = {});
+    /// Finds the secrets of an application: in its configuration, in the patches of `for`, and in its other members.
+    void findInApplication(const ConfigValue &document, std::span<const ConfigValue> schemas);
     /// Finds the values, such as `default`, that a JSON Schema has for secrets.
     void findInSchema(const ConfigValue &schema);
     void add(const ConfigValue &value);
@@ -37,8 +40,15 @@ public:
     [[nodiscard]] bool contains(const ConfigValue &value) const;
     /// Returns a copy in which all secrets are masked, also those inside of strings and keys.
     [[nodiscard]] ConfigValue masked(const ConfigValue &value) const;
+    /// Returns the text of a file with its secrets masked. It keeps its number of lines.
+    ///
+    /// values: those of the file, whose secrets were found. If it is null, as for an invalid file, each name that the
+    /// schemas may mark `writeOnly` counts as a secret name.
+    [[nodiscard]] std::string maskedFile(std::string_view text, const ConfigValue *values,
+                                         std::span<const ConfigValue> schemas) const;
 
 private:
+    void collectNames(const ConfigValue &value, std::string_view name, std::set<std::string_view> &names) const;
     void findByName(const ConfigValue &value);
     void findValuesInSchema(const ConfigValue &schema, bool describesSecret);
 
