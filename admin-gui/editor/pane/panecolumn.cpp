@@ -15,6 +15,8 @@ namespace nesoi
 namespace
 {
 
+constexpr int noteMark = 20; ///< An indicator for rows that are no part of the text.
+
 struct LookParts {
     int marker; ///< −1: none.
     CodePane::NumberStyle style;
@@ -35,6 +37,8 @@ LookParts partsOf(PaneColumn::Look look)
     case PaneColumn::Look::Resolved:
         return {-1, CodePane::PlainNumber, u'\u2713'};
     case PaneColumn::Look::Filler:
+    case PaneColumn::Look::Fold:
+    case PaneColumn::Look::Heading:
         return {CodePane::FillerLine, CodePane::PlainNumber, u' '};
     }
     return {-1, CodePane::PlainNumber, u' '};
@@ -64,6 +68,11 @@ PaneColumn::PaneColumn(QWidget *parent)
     column->addWidget(m_title);
     column->addWidget(m_pane, 1);
     setFocusProxy(m_pane);
+    m_pane->indicatorDefine(QsciScintilla::TextColorIndicator, noteMark);
+    connect(m_pane, &QsciScintillaBase::SCN_INDICATORRELEASE, this, [this](int position) {
+        if (m_pane->SendScintilla(QsciScintillaBase::SCI_INDICATORVALUEAT, noteMark, position) != 0)
+            Q_EMIT foldClicked(m_pane->lineAt(position));
+    });
 }
 
 void PaneColumn::setTitle(const QString &title)
@@ -101,6 +110,54 @@ void PaneColumn::markWords(int row, Look look, const std::vector<ByteRange> &wor
     for (const ByteRange &word : words)
         m_pane->mark(look == Look::Removed ? CodePane::RemovedMark : CodePane::AddedMark,
                      {begin + word.begin, word.size});
+}
+
+void PaneColumn::setRows(const std::vector<Row> &rows, const QString &widestNumber)
+{
+    QByteArray text;
+    for (const Row &row : rows)
+        text.append(row.text).append('\n');
+    text.chop(1); // Avoids an empty row at the end.
+    m_pane->clearAnnotations();
+    setText(text, widestNumber);
+    m_pane->setIndicatorForegroundColor(m_pane->theme().muted, noteMark);
+    int index = 0;
+    for (const Row &row : rows) {
+        setLook(index, row.look, row.number);
+        markWords(index, row.look, row.words);
+        if (row.look == Look::Fold || row.look == Look::Heading)
+            m_pane->fillIndicatorRange(index, 0, index, static_cast<int>(QString::fromUtf8(row.text).size()), noteMark);
+        ++index;
+    }
+}
+
+void PaneColumn::wrapBeside(PaneColumn &other)
+{
+    for (PaneColumn *column : {this, &other}) {
+        column->m_pane->setWrapMode(QsciScintilla::WrapWord);
+        column->m_pane->setWrapIndentMode(QsciScintilla::WrapIndentIndented);
+        column->m_pane->setAnnotationDisplay(QsciScintilla::AnnotationStandard);
+        connect(
+            column->m_pane, &QsciScintillaBase::SCN_PAINTED, this, [this, &other] { alignVisibleRows(other); },
+            Qt::QueuedConnection);
+    }
+}
+
+void PaneColumn::alignVisibleRows(PaneColumn &other)
+{
+    const auto height
+        = [](const CodePane *pane, int row) { return pane->SendScintilla(QsciScintillaBase::SCI_WRAPCOUNT, row); };
+    for (int row = 0; isVisible() && row < m_pane->lines(); ++row) {
+        const long difference = height(m_pane, row) - height(other.m_pane, row);
+        for (const auto &[pane, gap] : {std::pair(m_pane, -difference), std::pair(other.m_pane, difference)}) {
+            if (pane->SendScintilla(QsciScintillaBase::SCI_ANNOTATIONGETLINES, row) == std::max(gap, 0L))
+                continue;
+            if (gap > 0)
+                pane->annotate(row, u' ' + QString(gap - 1, u'\n'), QsciScintillaBase::STYLE_DEFAULT);
+            else
+                pane->clearAnnotations(row);
+        }
+    }
 }
 
 void PaneColumn::setCurrent(const LineRange &rows)

@@ -20,7 +20,14 @@ class PaneColumn : public QWidget
 
 public:
     /// The look of a line: its background and sign.
-    enum class Look : quint8 { Plain, Added, Removed, Conflict, Resolved, Filler };
+    enum class Look : quint8 { Plain, Added, Removed, Conflict, Resolved, Filler, Fold, Heading };
+
+    struct Row {
+        QByteArray text{};
+        Look look = Look::Plain;
+        QString number{};
+        std::vector<ByteRange> words{}; ///< Those that are marked.
+    };
 
     explicit PaneColumn(QWidget *parent = nullptr);
 
@@ -30,12 +37,20 @@ public:
     void setText(const QByteArray &text, const QString &widestNumber);
     void setLook(int row, Look look, const QString &number);
     void markWords(int row, Look look, const std::vector<ByteRange> &words);
+    void setRows(const std::vector<Row> &rows, const QString &widestNumber);
+    /// Wraps the long lines of both columns. Space below the shorter line of a row keeps the rows side by side.
+    void wrapBeside(PaneColumn &other);
     /// Marks the rows of the selected change or conflict and scrolls to them.
     void setCurrent(const LineRange &rows);
 
     [[nodiscard]] CodePane &pane() const { return *m_pane; }
 
+Q_SIGNALS:
+    void foldClicked(int row);
+
 private:
+    void alignVisibleRows(PaneColumn &other);
+
     QLabel *m_title;
     CodePane *m_pane;
 };

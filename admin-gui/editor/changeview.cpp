@@ -1,0 +1,196 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editor/changeview.h"
+
+#include "editor/diffview.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/label.h"
+
+#include <QAbstractTableModel>
+#include <QAction>
+#include <QHeaderView>
+#include <QTreeView>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+/// Returns a value on one line. If it is long, returns the part at which it begins to differ from the other one.
+QString shortValue(const QString &value, const QString &other)
+{
+    constexpr qsizetype context = 12;
+    constexpr qsizetype maxSize = 300;
+    const qsizetype same = value == other ? 0 : std::ranges::mismatch(value, other).in1 - value.begin();
+    const qsizetype begin = same > 2 * context ? same - context : 0;
+    const QString part = value.mid(begin, maxSize).trimmed().replace(u'\n', u" ⏎ "_s);
+    return (begin > 0 ? u"…"_s : QString()) + part + (begin + maxSize < value.size() ? u"…"_s : QString());
+}
+
+} // namespace
+
+class ChangeListModel : public QAbstractTableModel
+{
+public:
+    enum Column { Key, Values, Note, ColumnCount };
+
+    using QAbstractTableModel::QAbstractTableModel;
+
+    void reset(const ChangeSet &set, bool hasBoxes)
+    {
+        beginResetModel();
+        changes = set;
+        canChoose = hasBoxes;
+        endResetModel();
+    }
+
+    [[nodiscard]] int rowCount(const QModelIndex &parent) const override
+    {
+        return parent.isValid() ? 0 : static_cast<int>(changes.changes().size());
+    }
+    [[nodiscard]] int columnCount(const QModelIndex &) const override { return ColumnCount; }
+    [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override
+    {
+        return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsUserCheckable, canChoose && index.column() == Key);
+    }
+
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override
+    {
+        const ChangeSet::Change &change = changes.changes().at(index.row());
+        if (role == Qt::CheckStateRole && index.column() == Key && canChoose)
+            return change.isChosen ? Qt::Checked : Qt::Unchecked;
+        if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
+            return {};
+        if (index.column() == Key)
+            return change.label;
+        if (index.column() == Note) {
+            //: A note on a change: it has a password or a key.
+            const QString secret = change.isSecret ? ChangeView::tr("secret") : QString();
+            //: A note on a change: it only applies to certain hosts.
+            return change.isHostSpecific && !change.isSecret ? ChangeView::tr("for some hosts") : secret;
+        }
+        const QString &before = showsSecrets ? change.before : change.maskedBefore;
+        const QString &after = showsSecrets ? change.after : change.maskedAfter;
+        if (before.isNull() || after.isNull())
+            return before.isNull() ? u"+ "_s + shortValue(after, {}) : u"− "_s + shortValue(before, {});
+        constexpr qsizetype maxOldSize = 40; // Leaves room for the new value.
+        const QString old = shortValue(before, after);
+        return (old.size() > maxOldSize ? old.first(maxOldSize) + u'…' : old) + u" → "_s + shortValue(after, before);
+    }
+
+    bool setData(const QModelIndex &index, const QVariant &value, int role) override
+    {
+        if (role != Qt::CheckStateRole || !canChoose)
+            return false;
+        changes.setChosen(index.row(), value.toInt() == Qt::Checked);
+        Q_EMIT dataChanged(index, index, {role});
+        return true;
+    }
+
+    void setAllChosen(bool isChosen)
+    {
+        if (!canChoose || changes.changes().isEmpty())
+            return;
+        changes.setAllChosen(isChosen);
+        Q_EMIT dataChanged(index(0, Key), index(rowCount({}) - 1, Key), {Qt::CheckStateRole});
+    }
+
+    ChangeSet changes;
+    bool canChoose = true;
+    bool showsSecrets = false;
+};
+
+ChangeView::ChangeView(QWidget *parent)
+    : QWidget(parent)
+    , m_model(new ChangeListModel(this))
+    , m_list(new QTreeView(this))
+    , m_problem(new Label(Label::Rank::Problem, this))
+    , m_diff(new DiffView(this))
+{
+    m_list->setObjectName(u"changes"_s);
+    m_list->setModel(m_model);
+    m_list->setRootIsDecorated(false);
+    m_list->setUniformRowHeights(true);
+    m_list->setAllColumnsShowFocus(true);
+    m_list->setHeaderHidden(true);
+    m_list->header()->setStretchLastSection(false);
+    m_list->header()->setSectionResizeMode(ChangeListModel::Values, QHeaderView::Stretch);
+    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    QAction *all = m_list->addAction({}, this, [this] { m_model->setAllChosen(true); });
+    QAction *none = m_list->addAction({}, this, [this] { m_model->setAllChosen(false); });
+    m_problem->setObjectName(u"choiceProblem"_s);
+    m_problem->hide();
+    boxColumn(4, {m_list, m_problem, {m_diff, 1}}, this);
+    setFocusProxy(m_list);
+
+    connect(m_model, &QAbstractItemModel::dataChanged, this, [this] {
+        showResult();
+        Q_EMIT choiceChanged();
+    });
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &ChangeView::showCurrent);
+    connect(m_diff, &DiffView::showsSecretsChanged, this, [this] {
+        m_model->showsSecrets = m_diff->showsSecrets();
+        m_list->viewport()->update();
+    });
+    keepTranslated(*this, [this, all, none] {
+        m_list->setAccessibleName(tr("List of changes"));
+        all->setText(tr("Choose &All Changes"));
+        none->setText(tr("Choose &No Change"));
+    });
+}
+
+void ChangeView::setChanges(const ChangeSet &changes, bool canChoose)
+{
+    m_model->reset(changes, canChoose);
+    constexpr int maxRows = 8;
+    constexpr int maxKeyCharacters = 40;
+    const int rows = std::min(m_model->rowCount({}), maxRows);
+    m_list->setVisible(rows > 0);
+    m_list->setFixedHeight(rows * std::max(m_list->sizeHintForRow(0), 0) + 2 * m_list->frameWidth());
+    m_list->resizeColumnToContents(ChangeListModel::Key);
+    m_list->resizeColumnToContents(ChangeListModel::Note);
+    const int character = fontMetrics().averageCharWidth();
+    m_list->setColumnWidth(
+        ChangeListModel::Key,
+        std::min(m_list->columnWidth(ChangeListModel::Key) + 2 * character, maxKeyCharacters * character));
+    showResult();
+}
+
+const ChangeSet &ChangeView::changes() const
+{
+    return m_model->changes;
+}
+
+void ChangeView::showResult()
+{
+    const ChangeSet::Preview preview = changes().preview();
+    m_problem->setText(preview.problem);
+    m_problem->setVisible(!preview.problem.isEmpty());
+    m_diff->setDocuments(changes().path(), changes().before(), preview.text, changes().schemaText());
+    showCurrent();
+}
+
+/// Shows the current change of the list in the text.
+void ChangeView::showCurrent()
+{
+    const QModelIndex current = m_list->currentIndex();
+    if (!current.isValid())
+        return;
+    if (current.column() != ChangeListModel::Key) // Space toggles the box only from its own column.
+        return m_list->setCurrentIndex(current.siblingAtColumn(ChangeListModel::Key));
+    const QList<ChangeSet::Change> &all = changes().changes();
+    const bool isNew = changes().before().isEmpty();
+    LineRange lines = isNew ? all[current.row()].lines.after : all[current.row()].lines.before;
+    for (qsizetype i = 0; isNew && i < current.row(); ++i)
+        lines.begin -= all[i].isChosen ? 0 : all[i].lines.after.size;
+    m_diff->goToLines(lines, !isNew);
+}
+
+} // namespace nesoi

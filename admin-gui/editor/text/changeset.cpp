@@ -1,0 +1,293 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editor/text/changeset.h"
+
+#include "config/difference.h"
+#include "editor/text/fileblocks.h"
+#include "editor/text/jsontext.h"
+#include "resource/document.h"
+
+#include <algorithm>
+#include <set>
+#include <unordered_map>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+using enum VersionPair::Side;
+
+/// Returns whether the configuration is compared by lines. Otherwise, it is compared by key.
+bool comparesLines(const VersionPair &versions)
+{
+    const ParsedVersion &before = versions.version(Before);
+    const std::optional<ConfigFile> &file = versions.version(After).file;
+    return file && (!before.exists || (before.file && before.file->format == file->format));
+}
+
+/// Returns a value as compact JSON with its secrets masked.
+QString printMasked(const VersionMasker &masker, const ConfigValue &value, bool isSecret = false)
+{
+    return QString::fromStdString(isSecret || masker.secrets().contains(value) ? std::string(secretMask)
+                                                                               : printCompact(masker.masked(value)));
+}
+
+/// Returns the old document with the chosen changes, apart from those to the lines of a file.
+/// isChosen: also gets the name of the document's member. It is empty for the whole document.
+ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &versions,
+                            const std::function<bool(const std::string &member, const ValueChange &)> &isChosen)
+{
+    const ParsedVersion &before = versions.version(Before);
+    const ParsedVersion &after = versions.version(After);
+    const VersionMasker &masker = versions.masker();
+    const bool isByLines = comparesLines(versions);
+    std::string member;
+    const auto isWhole = [&](const ValueChange &change) {
+        if (masker.secrets().contains(*change.after) || (change.before && masker.secrets().contains(*change.before)))
+            return true;
+        if (change.key == "config_file" && member == "config_file")
+            return !isByLines;
+        // What is added is split as far as it has secrets, so that these can be left out.
+        return !change.before && !change.key.empty() && change.key != "for"
+            && printMasked(masker, *change.after).toStdString() == printCompact(*change.after);
+    };
+    const ChangeChoice choice{isWhole, [&](const ValueChange &change) { return isChosen(member, change); }};
+    const auto isObject
+        = [](const ParsedVersion &version) { return version.document.type == ConfigValue::Type::Object; };
+    if (path.kind() == ResourceKind::Schema || !isObject(after) || (before.exists && !isObject(before))) {
+        const auto root = [](const ParsedVersion &version) { return version.exists ? &version.document : nullptr; };
+        return applyChosenChanges({{}, root(before), root(after)}, choice).value_or(ConfigValue());
+    }
+
+    std::set<std::string> names;
+    for (const ParsedVersion *version : {&before, &after}) {
+        for (const ConfigValue &child : version->document.children)
+            names.insert(child.key);
+    }
+    ConfigValue document{ConfigValue::Type::Object};
+    const ConfigValue *previous = nullptr;
+    for (const std::string &name : names) {
+        member = name;
+        const bool isConfig = name == "config" && path.kind() == ResourceKind::Application;
+        const ConfigValue *value = after.document.find(name);
+        const bool isImplied = !before.exists && isByLines && name == "config_file";
+        const ValueChange change{isConfig ? "" : keyOfMember({}, name, true),
+                                 isImplied ? value : before.document.find(name), value, &before.document, previous};
+        if (auto result = isConfig && isByLines ? std::nullopt : applyChosenChanges(change, choice))
+            document.children.push_back(*std::move(result));
+        previous = change.before ? change.before : previous;
+    }
+    return document;
+}
+
+/// Turns the changes of values into the entries of a ChangeSet.
+class ChangeDescriber
+{
+public:
+    ChangeDescriber(const ResourcePath &path, const VersionPair &versions)
+        : m_isApplication(path.kind() == ResourceKind::Application)
+        , m_versions(versions)
+    {
+        for (const VersionPair::Side side : {Before, After}) {
+            const ParsedVersion &version = versions.version(side);
+            const ConfigValue *config = versions.hasFile() ? version.document.find("config") : nullptr;
+            if (config && !version.file)
+                numberLines(*config, 0, nullptr);
+            const auto fileLines = static_cast<int>(splitLines(versions.configuration(side).plain).size());
+            if (version.exists)
+                numberLines(version.document, versions.hasFile() ? fileLines + 1 : 0, config);
+        }
+    }
+
+    ChangeSet::Change describe(const std::string &member, const ValueChange &change)
+    {
+        ChangeSet::Change entry{.label = labelOf(member, change), .isHostSpecific = m_isApplication && member == "for"};
+        const int place = change.previous ? m_lines[change.previous].end() : m_lines[change.parent].begin + 1;
+        entry.lines = {change.before ? m_lines[change.before] : LineRange{place, 0}, m_lines[change.after]};
+        const Secrets &secrets = m_versions.masker().secrets();
+        const bool isSecret
+            = (change.before && secrets.contains(*change.before)) || (change.after && secrets.contains(*change.after));
+        const auto print = [&](VersionPair::Side side, const ConfigValue *value, QString &plain, QString &masked) {
+            if (!value)
+                return;
+            const bool isFile = change.key == "config_file" && member == change.key && m_versions.version(side).file;
+            const ConfigValue shown = change.isOrder ? namesOf(*value) : ConfigValue();
+            const ConfigValue &part = change.isOrder ? shown : isFile ? *value->find("format") : *value;
+            plain = QString::fromStdString(printCompact(part));
+            masked = printMasked(m_versions.masker(), part, isSecret);
+            entry.isSecret = entry.isSecret || masked != plain;
+            // A file that is added brings all of its secrets.
+            const MaskedText &file = m_versions.configuration(After);
+            entry.isSecret = entry.isSecret || (isFile && side == After && file.plain != file.masked);
+        };
+        print(Before, change.before, entry.before, entry.maskedBefore);
+        print(After, change.after, entry.after, entry.maskedAfter);
+        return entry;
+    }
+
+private:
+    /// Notes the lines of a value and its parts in indented JSON. Returns the line after them.
+    int numberLines(const ConfigValue &value, int begin, const ConfigValue *skipped)
+    {
+        int line = begin + 1;
+        for (const ConfigValue &child : value.children)
+            line = &child == skipped ? line : numberLines(child, line, nullptr);
+        line += value.children.empty() ? 0 : 1;
+        m_lines[&value] = {begin, line - begin};
+        return line;
+    }
+
+    static ConfigValue namesOf(const ConfigValue &object)
+    {
+        ConfigValue names{ConfigValue::Type::Array};
+        for (const ConfigValue &member : object.children)
+            names.children.push_back(ConfigValue::string(member.key));
+        return names;
+    }
+
+    [[nodiscard]] QString labelOf(const std::string &member, const ValueChange &change) const
+    {
+        const QString key = QString::fromStdString(change.key.empty() ? member : change.key);
+        if (change.isOrder)
+            return key.isEmpty() ? ChangeSet::tr("Order of the members") : ChangeSet::tr("Order in %1").arg(key);
+        if (key.isEmpty())
+            return ChangeSet::tr("The whole resource");
+        if (!m_isApplication || member == "config" || member == "for")
+            return key;
+        if (member != "config_file" || !m_versions.hasFile())
+            //: A key that is in the document of an application, but not in its configuration.
+            return ChangeSet::tr("%1 (document)").arg(key);
+        if (key.endsWith("encoding"_L1))
+            return ChangeSet::tr("Encoding of the file");
+        if (key.endsWith("last_line_end"_L1))
+            return ChangeSet::tr("Line break at the end");
+        return key.endsWith("line_ends"_L1) ? ChangeSet::tr("Line breaks") : ChangeSet::tr("File");
+    }
+
+    bool m_isApplication;
+    const VersionPair &m_versions;
+    std::unordered_map<const ConfigValue *, LineRange> m_lines;
+};
+
+/// Returns the lines of the old file with the chosen blocks.
+Lines applyToLines(const VersionPair &versions, std::span<const ChangeSet::Change> blocks)
+{
+    const Lines before = splitLines(versions.configuration(Before).plain);
+    const Lines after = splitLines(versions.configuration(After).plain);
+    Lines lines;
+    int next = 0;
+    for (const ChangeSet::Change &block : blocks) {
+        if (!block.isChosen)
+            continue;
+        lines.insert(lines.end(), before.begin() + next, before.begin() + block.lines.before.begin);
+        lines.insert(lines.end(), after.begin() + block.lines.after.begin, after.begin() + block.lines.after.end());
+        next = block.lines.before.end();
+    }
+    lines.insert(lines.end(), before.begin() + next, before.end());
+    return lines;
+}
+
+} // namespace
+
+ChangeSet::ChangeSet(const ResourcePath &path, const QByteArray &before, const QByteArray &after,
+                     const QByteArray &schemaText)
+    : m_path(path)
+    , m_before(before)
+    , m_after(after)
+    , m_schemaText(schemaText)
+{
+    if (before == after)
+        return;
+    m_versions = std::make_shared<VersionPair>(path, before, after, schemaText);
+    if (const std::optional<ConfigFile> &file = m_versions->version(After).file; file && comparesLines(*m_versions))
+        m_changes
+            = findChangedBlocks(m_versions->configuration(Before), m_versions->configuration(After), file->format);
+    m_blockCount = m_changes.size();
+    ChangeDescriber describer(path, *m_versions);
+    applyToDocument(path, *m_versions, [&](const std::string &member, const ValueChange &change) {
+        m_changes.append(describer.describe(member, change));
+        return true;
+    });
+}
+
+qsizetype ChangeSet::chosenCount() const
+{
+    return std::ranges::count(m_changes, true, &Change::isChosen);
+}
+
+void ChangeSet::setAllChosen(bool isChosen)
+{
+    for (Change &change : m_changes)
+        change.isChosen = isChosen;
+}
+
+qsizetype ChangeSet::leaveOutSecrets()
+{
+    const qsizetype chosen = chosenCount();
+    for (Change &change : m_changes)
+        change.isChosen = change.isChosen && !change.isSecret && !change.isHostSpecific;
+    return chosen - chosenCount();
+}
+
+ChangeSet::Preview ChangeSet::preview() const
+{
+    if (const qsizetype chosen = chosenCount(); chosen == m_changes.size() || chosen == 0)
+        return {chosen == m_changes.size() ? m_after : m_before};
+    qsizetype next = m_blockCount;
+    const ParsedVersion *source = &m_versions->version(Before); // Of the file
+    ConfigValue document = applyToDocument(m_path, *m_versions, [&](const std::string &member, const ValueChange &) {
+        if (member == "config_file" && m_changes[next].isChosen)
+            source = &m_versions->version(After);
+        return m_changes[next++].isChosen;
+    });
+    if (m_before.isEmpty() && m_path.kind() != ResourceKind::Schema)
+        document.set("name", ConfigValue::string(std::string(asStd(m_path.name()))));
+    if (m_path.kind() == ResourceKind::Application && !document.find("config"))
+        document.set("config", {ConfigValue::Type::Object});
+
+    Preview preview;
+    const bool isByLines = comparesLines(*m_versions);
+    if (isByLines) {
+        const Lines lines = applyToLines(*m_versions, {m_changes.constData(), static_cast<size_t>(m_blockCount)});
+        const ConfigFile file = VersionPair::joinFile(lines, *document.find("config_file"));
+        const auto values = parseConfig(file.format, file.text);
+        document.set("config_file", file.toMember(values ? *values : ConfigValue()));
+        std::erase_if(document.children, [](const ConfigValue &member) { return member.key == "config"; });
+        if (values) // The cause of an error is not shown, because it may quote a secret.
+            document.set("config", *values);
+        else
+            preview.problem = tr("With this choice, line %L1 of the file is invalid. Choose the changes around it, "
+                                 "too, or leave them all out.")
+                                  .arg(values.error().line);
+    } else if (source->file) {
+        const ConfigValue *values = source->document.find("config");
+        if (values && haveSameValues(*values, *document.find("config")))
+            document.set("config_file", source->file->toMember(*values));
+        else
+            preview.problem = tr("A file can only be replaced as a whole here. Choose all of its changes, or none.");
+        if (!preview.problem.isEmpty())
+            std::erase_if(document.children, [](const ConfigValue &member) { return member.key == "config_file"; });
+    }
+    preview.text = canonicalJson(toByteArray(printIndented(document)), m_path.text());
+    if (preview.problem.isEmpty() && m_path.kind() != ResourceKind::Token) {
+        const DocumentLimits limits{.maxDepth = maxStoredDepth, .acceptsMismatch = !isByLines && !source->file};
+        if (const auto parsed = parseDocument(m_path, preview.text, limits, {.currentSecret = "unknown"}); !parsed)
+            preview.problem = tr("This choice is not valid: %1").arg(QString::fromUtf8(parsed.error().detail));
+    }
+    return preview;
+}
+
+Result<QByteArray, Problem> ChangeSet::result() const
+{
+    const Preview result = preview();
+    if (!result.problem.isEmpty())
+        return Problem{400, "bad-choice", result.problem.toUtf8()};
+    return result.text;
+}
+
+} // namespace nesoi

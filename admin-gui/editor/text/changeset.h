@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "editor/text/linediff.h"
+#include "resource/problem.h"
+#include "resource/resourcepath.h"
+#include "result.h"
+
+#include <QByteArray>
+#include <QCoreApplication>
+#include <QList>
+#include <QString>
+
+#include <memory>
+
+namespace nesoi
+{
+
+class VersionPair;
+
+/// The changes between two versions of a resource, each of which can be left out.
+///
+/// JSON is compared by key, and a file by blocks of lines. Whatever else a node would store differently, such as the
+/// order of members or the ends of lines, is a change, too. `updated_at` is none. Copies of a set are cheap.
+class ChangeSet
+{
+    Q_DECLARE_TR_FUNCTIONS(nesoi::ChangeSet)
+
+public:
+    struct Change {
+        QString label{}; ///< Such as `database.pool.max`, without `config.`. It has no secret.
+        QString before{}; ///< JSON, or text of the file. Null if it is added.
+        QString after{}; ///< Null if it is removed.
+        QString maskedBefore{};
+        QString maskedAfter{};
+        bool isSecret = false; ///< One of the two sides has a secret.
+        bool isHostSpecific = false; ///< It is in `for`.
+        bool isChosen = true;
+        LineChange lines{}; ///< Its place in the texts that a DiffView shows of the two versions.
+    };
+
+    ChangeSet() = default;
+    /// before, after: documents. Null if the resource is missing. All changes are chosen.
+    ChangeSet(const ResourcePath &path, const QByteArray &before, const QByteArray &after,
+              const QByteArray &schemaText = {});
+
+    [[nodiscard]] const ResourcePath &path() const { return m_path; }
+    [[nodiscard]] const QByteArray &before() const { return m_before; }
+    [[nodiscard]] const QByteArray &after() const { return m_after; }
+    [[nodiscard]] const QByteArray &schemaText() const { return m_schemaText; }
+
+    [[nodiscard]] const QList<Change> &changes() const { return m_changes; }
+    [[nodiscard]] qsizetype chosenCount() const;
+    void setChosen(qsizetype index, bool isChosen) { m_changes[index].isChosen = isChosen; }
+    void setAllChosen(bool isChosen);
+    /// Leaves out the changes that are secret or specific to hosts. Returns their number.
+    qsizetype leaveOutSecrets();
+
+    /// Returns the document with only the chosen changes: after() if these are all, and before() if there are none.
+    /// Fails if the choice gives an invalid file or document. The Problem's detail is translated.
+    [[nodiscard]] Result<QByteArray, Problem> result() const;
+
+    struct Preview {
+        QByteArray text{};
+        QString problem{}; ///< Why the text is invalid, or empty.
+    };
+    /// Returns the same document for display, even if it is invalid.
+    [[nodiscard]] Preview preview() const;
+
+private:
+    ResourcePath m_path = ResourcePath::applications();
+    QByteArray m_before;
+    QByteArray m_after;
+    QByteArray m_schemaText;
+    std::shared_ptr<const VersionPair> m_versions;
+    QList<Change> m_changes;
+    qsizetype m_blockCount = 0; ///< The first changes are blocks of lines.
+};
+
+} // namespace nesoi

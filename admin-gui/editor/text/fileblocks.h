@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "editor/text/changeset.h"
+#include "editor/text/versionpair.h"
+
+namespace nesoi
+{
+
+/// Returns the blocks of lines in which two files of one format differ. A line that gives its key another value is a
+/// block of its own, and so is each secret. The labels are the keys that indentation and headings suggest.
+[[nodiscard]] QList<ChangeSet::Change> findChangedBlocks(const MaskedText &before, const MaskedText &after,
+                                                         ConfigFormat format);
+
+} // namespace nesoi

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/configfile.h"
+#include "config/secrets.h"
+#include "resource/resourcepath.h"
+
+#include <QByteArray>
+#include <QString>
+
+#include <optional>
+#include <vector>
+
+// How the console shows resources and masks their secrets. schemaText: the application's JSON Schema, or empty.
+
+namespace nesoi
+{
+
+/// Masks what follows a secret name, and passwords in URLs. text: a line, a URL or a message.
+[[nodiscard]] QString maskedText(const QString &text);
+
+/// Returns a document as indented JSON with its secrets masked. It has the lines of a document from a node, and the
+/// text in `config_file` keeps its lines, too. It is for display: it may have the key "***" twice.
+[[nodiscard]] QByteArray maskedDocument(const ResourcePath &path, const QByteArray &text,
+                                        const QByteArray &schemaText = {});
+
+struct ShownText {
+    ConfigFormat format = ConfigFormat::Json;
+    QByteArray text{};
+};
+
+/// Returns the file of an application that has one. Otherwise, returns the document as it is.
+[[nodiscard]] ShownText shownText(const ResourcePath &path, const QByteArray &document);
+/// Returns shownText() with the same lines, but with its secrets masked. document: as a node prints it.
+[[nodiscard]] ShownText maskedShownText(const ResourcePath &path, const QByteArray &document,
+                                        const QByteArray &schemaText = {});
+
+/// A version of a resource. Invalid JSON is a single string.
+struct ParsedVersion {
+    ParsedVersion(const ResourcePath &path, const QByteArray &text);
+
+    bool exists = false;
+    bool isValid = false;
+    ConfigValue document; ///< If it has a valid file, it has `config`, too.
+    std::optional<ConfigFile> file; ///< Nothing if it disagrees with `config`, because only `config` counts then.
+};
+
+/// Masks the secrets of some versions of a resource. A secret of one version is masked in the others, too.
+class VersionMasker
+{
+public:
+    /// The versions must outlive this object.
+    VersionMasker(const ResourcePath &path, std::initializer_list<const ParsedVersion *> versions,
+                  const QByteArray &schemaText);
+
+    [[nodiscard]] const Secrets &secrets() const { return m_secrets; }
+    /// Returns a part of a version with its secrets masked. As indented JSON, it has the same number of lines.
+    [[nodiscard]] ConfigValue masked(const ConfigValue &value, bool isInSecret = false) const;
+    [[nodiscard]] ConfigValue maskedDocument(const ParsedVersion &version) const;
+    /// Returns the text of the version's file with its secrets masked.
+    [[nodiscard]] std::string maskedFile(const ParsedVersion &version) const;
+
+private:
+    std::vector<ConfigValue> m_schemas;
+    Secrets m_secrets;
+};
+
+} // namespace nesoi

@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editor/text/versionpair.h"
+
+#include "editor/text/jsontext.h"
+#include "resource/canonicaljson.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns whether all lines end with CRLF. Otherwise, a CR counts as a part of its line.
+bool hasOnlyCrLf(const QByteArray &text)
+{
+    return text.contains('\n') && text.count("\r\n") == text.count('\n') && !text.contains("\r\r\n")
+        && !text.endsWith('\r');
+}
+
+ParsedVersion parseForComparing(const ResourcePath &path, const QByteArray &text)
+{
+    ParsedVersion version(path, canonicalJson(text, path.text()));
+    std::erase_if(version.document.children, [&path](const ConfigValue &member) {
+        return std::ranges::count(path.traits().addedMembers, QByteArrayView(member.key)) > 0;
+    });
+    if (const std::optional<ConfigFile> &file = version.file) {
+        const bool hasLastEnd = file->text.empty() || file->text.ends_with('\n');
+        ConfigValue description{ConfigValue::Type::Object};
+        description.set("encoding", ConfigValue::string(std::string(encodingName(file->encoding))));
+        description.set("format", ConfigValue::string(std::string(formatName(file->format))));
+        description.set("last_line_end", {ConfigValue::Type::Boolean, hasLastEnd ? "true" : "false"});
+        description.set("line_ends", ConfigValue::string(hasOnlyCrLf(toByteArray(file->text)) ? "CRLF" : "LF"));
+        version.document.set("config_file", std::move(description));
+    }
+    return version;
+}
+
+} // namespace
+
+VersionPair::VersionPair(const ResourcePath &path, const QByteArray &before, const QByteArray &after,
+                         const QByteArray &schemaText)
+    : m_versions{parseForComparing(path, before), parseForComparing(path, after)}
+    , m_masker(path, {&m_versions[Before], &m_versions[After]}, schemaText)
+{
+    for (const Side side : {Before, After}) {
+        const ParsedVersion &version = m_versions[side];
+        MaskedText &text = m_configurations[side];
+        if (version.file) {
+            text = {toByteArray(version.file->text), toByteArray(m_masker.maskedFile(version))};
+            if (hasOnlyCrLf(text.plain))
+                text = {text.plain.replace("\r\n", "\n"), text.masked.replace("\r\n", "\n")};
+        } else if (const ConfigValue *config = hasFile() ? version.document.find("config") : nullptr) {
+            text = {toByteArray(printIndented(*config)), toByteArray(printIndented(m_masker.masked(*config)))};
+        }
+    }
+}
+
+MaskedText VersionPair::members(Side side) const
+{
+    const ParsedVersion &version = m_versions[side];
+    const auto print = [&](ConfigValue document) {
+        if (hasFile())
+            std::erase_if(document.children, [](const ConfigValue &member) { return member.key == "config"; });
+        return toByteArray(version.isValid ? printIndented(document) : document.text);
+    };
+    return {print(version.document),
+            print(version.isValid ? m_masker.masked(version.document) : m_masker.maskedDocument(version))};
+}
+
+ConfigFile VersionPair::joinFile(const Lines &lines, const ConfigValue &description)
+{
+    ConfigFile file{parseFormat(description.find("format")->text).value_or(ConfigFormat::Text),
+                    parseEncoding(description.find("encoding")->text).value_or(Encoding::Utf8)};
+    const bool isCrLf = description.find("line_ends")->text == "CRLF";
+    for (const QByteArrayView &line : lines) {
+        file.text += asStd(line);
+        if (&line != &lines.back() || description.find("last_line_end")->text == "true")
+            file.text += isCrLf && !line.endsWith('\r') ? "\r\n" : "\n";
+    }
+    return file;
+}
+
+} // namespace nesoi
