@@ -3,14 +3,15 @@
 
 #include "models/hostmodel.h"
 
-#include "client/transport/timeparser.h"
+#include "config/secrets.h"
 #include "models/agetext.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QLocale>
+#include <QRegularExpression>
 
 #include <algorithm>
+#include <iterator>
 
 using namespace Qt::StringLiterals;
 
@@ -20,49 +21,66 @@ namespace nesoi
 namespace
 {
 
-/// Converts {"/app/shop": "2026-10-31 13:15:00.000000"} to "shop: 3 min ago". print: prints the time.
-template <typename Print>
-QStringList usedVersionTexts(const QByteArray &usedVersions, Print print)
+/// Converts {"admin": "http://h:1/"} to "admin: http://h:1/", with passwords masked. Returns one text per endpoint.
+QStringList endpointTexts(const QByteArray &endpoints)
 {
-    const QJsonObject object = QJsonDocument::fromJson(usedVersions).object();
+    const QJsonObject object = QJsonDocument::fromJson(endpoints).object();
     QStringList texts;
-    for (auto version = object.begin(); version != object.end(); ++version) {
-        const auto time = parseTime(version.value().toString().toLatin1());
-        if (time && version.key().startsWith("/app/"_L1)) // Otherwise, this member is the user's own.
-            texts.append(version.key().section(u'/', -1) + ": "_L1 + print(*time));
+    for (auto endpoint = object.begin(); endpoint != object.end(); ++endpoint) {
+        const QString uri = QString::fromStdString(maskSecretsInText(endpoint.value().toString().toStdString()));
+        texts.append(uri.startsWith(endpoint.key() + "://"_L1) ? uri : QString(endpoint.key() + ": "_L1 + uri));
     }
     return texts;
 }
 
+QString usedVersionsToolTip(const QList<ApplicationUse> &uses)
+{
+    QStringList lines;
+    for (const ApplicationUse &use : uses) {
+        const QString name = QString::fromLatin1(use.application);
+        if (use.version != 0)
+            //: About a host. %1: name of an application; %2: date and time.
+            lines << HostModel::tr("It uses %1 of %2.").arg(name, timeText(use.version));
+        if (use.refusedVersion != 0)
+            //: About a host. %1: name of an application; %2: date and time.
+            lines << HostModel::tr("It has refused %1 of %2.").arg(name, timeText(use.refusedVersion))
+                  << instanceFailureText(use.cause, use.detail);
+    }
+    return lines.join(u'\n');
+}
+
 } // namespace
 
-HostModel::HostModel(const SortedTable<HostRow> &table, QObject *parent)
+HostModel::HostModel(const SortedTable<HostRow> &table, const SortedTable<ApplicationRow> &applications,
+                     QObject *parent)
     : TableModel(parent)
     , m_table(table)
+    , m_applications(applications)
 {
     follow(m_rows);
     setAgeColumns({Configuration, Updated});
     connect(&table, &TableSignals::inserted, this, &HostModel::updateRows);
     connect(&table, &TableSignals::changed, this, &HostModel::updateRows);
     connect(&table, &TableSignals::aboutToRemove, this, &HostModel::removeHosts);
+    // A change of an application can make hosts old. One signal stands for all changes of an import.
+    auto *soon = new QTimer(this);
+    soon->setSingleShot(true);
+    for (const auto signal : {&TableSignals::inserted, &TableSignals::changed, &TableSignals::removed})
+        connect(&applications, signal, soon, qOverload<>(&QTimer::start));
+    connect(soon, &QTimer::timeout, this, [this] {
+        if (rowCount() > 0)
+            Q_EMIT dataChanged(index(0, Configuration), index(rowCount() - 1, Configuration));
+    });
 }
 
-void HostModel::setService(const QByteArray &service)
+void HostModel::setScope(const Scope &scope)
 {
-    if (service == m_service && !m_showsExpired)
+    if (scope == m_scope)
         return;
     m_rows.clear();
-    m_service = service;
-    m_showsExpired = false;
-    update();
-}
-
-void HostModel::showExpired()
-{
-    m_rows.clear();
-    m_service.clear();
-    m_showsExpired = true;
-    update();
+    m_scope = scope;
+    if (m_table.size() > 0)
+        updateRows(0, m_table.size() - 1);
 }
 
 int HostModel::rowOf(QByteArrayView service, QByteArrayView name) const
@@ -72,39 +90,24 @@ int HostModel::rowOf(QByteArrayView service, QByteArrayView name) const
 
 bool HostModel::isShown(const HostRow &row) const
 {
-    return m_showsExpired ? !row.isAlive : row.service == m_service;
-}
-
-void HostModel::update()
-{
-    QList<HostRow> shown;
-    // The hosts of a service are consecutive rows.
-    auto row = m_table.rows().begin() + (m_showsExpired ? 0 : m_table.lowerBound({m_service, {}}));
-    for (; row != m_table.rows().end() && (m_showsExpired || isShown(*row)); ++row) {
-        if (isShown(*row))
-            shown.append(*row);
-    }
-    m_rows.replace(0, m_rows.size(), std::move(shown));
+    if (!m_scope.application.isEmpty())
+        return row.useOf(m_scope.application) != nullptr;
+    return m_scope.isExpired ? !row.isAlive : row.service == m_scope.service;
 }
 
 void HostModel::updateRows(qsizetype first, qsizetype last)
 {
-    if (first != last) {
-        update();
-        return;
-    }
-    const HostRow &row = m_table.at(first);
-    if (isShown(row))
-        m_rows.put(row);
-    else if (const qsizetype at = m_rows.find(row.key()); at >= 0) // The host has come back.
-        m_rows.remove(at, at);
+    QList<HostRow> shown;
+    std::copy_if(m_table.rows().begin() + first, m_table.rows().begin() + last + 1, std::back_inserter(shown),
+                 [this](const HostRow &row) { return isShown(row); });
+    // Both tables have the same order.
+    m_rows.replace(m_rows.lowerBound(m_table.at(first).key()), upperBound(m_rows, m_table.at(last).key()),
+                   std::move(shown));
 }
 
 void HostModel::removeHosts(qsizetype first, qsizetype last)
 {
-    // Both tables have the same order.
-    const auto end = m_table.at(last).key();
-    m_rows.remove(m_rows.lowerBound(m_table.at(first).key()), m_rows.lowerBound(end) - (m_rows.find(end) < 0 ? 1 : 0));
+    m_rows.remove(m_rows.lowerBound(m_table.at(first).key()), upperBound(m_rows, m_table.at(last).key()) - 1);
 }
 
 int HostModel::rowCount(const QModelIndex &parent) const
@@ -135,20 +138,61 @@ QVariant HostModel::data(const QModelIndex &index, int role) const
     case PathRole:
         return row.path().text();
     case StateRole:
-        return static_cast<int>(stateOf(row));
+        return static_cast<int>(stateOf(row, column));
     default:
         return {};
     }
 }
 
-HostModel::State HostModel::stateOf(const HostRow &row)
+QList<ApplicationUse> HostModel::shownUses(const HostRow &row) const
+{
+    const ApplicationUse *use = row.useOf(m_scope.application);
+    return use ? QList{*use} : row.uses;
+}
+
+qint64 HostModel::currentVersion(const ApplicationUse &use) const
+{
+    const qsizetype at = m_applications.find(use.application);
+    return at < 0 ? 0 : m_applications.at(at).updatedAt;
+}
+
+HostModel::State HostModel::stateOf(const HostRow &row, int column) const
 {
     if (!row.isRead)
         return State::Unknown;
-    return row.isAlive ? State::Alive : State::Expired;
+    if (!row.isAlive)
+        return State::Expired;
+    State state = State::Alive;
+    for (const ApplicationUse &use : column == Configuration ? shownUses(row) : QList<ApplicationUse>()) {
+        const qint64 current = currentVersion(use);
+        if (use.version < current)
+            return State::Behind;
+        if (current != 0 && use.version > current)
+            state = State::Trying;
+    }
+    return state;
 }
 
-QString HostModel::textOf(const HostRow &row, int column)
+QString HostModel::versionText(const ApplicationUse &use) const
+{
+    const qint64 current = currentVersion(use);
+    if (use.refusedVersion > use.version)
+        //: Of a host: it uses the current version of a configuration, and has refused the change of a rollout.
+        return current != 0 && use.version == current ? tr("current, refused the change")
+                                                      //: Of a host: it has refused a new version of a configuration.
+                                                      : tr("refused");
+    if (current == 0)
+        return ageText(use.version, nowMicroseconds());
+    if (use.version == current)
+        //: Of a host: it uses the current version of a configuration.
+        return tr("current");
+    //: Of a host: it uses an old version of a configuration.
+    return use.version < current ? tr("old")
+                                 //: Of a host: it tries the new configuration of a rollout.
+                                 : tr("trying");
+}
+
+QString HostModel::textOf(const HostRow &row, int column) const
 {
     switch (column) {
     case Name:
@@ -170,9 +214,16 @@ QString HostModel::textOf(const HostRow &row, int column)
         return row.isMaster ? tr("outdated") : QString();
     case Ttl:
         return row.ttl > 0 ? durationText(row.ttl) : QString();
-    case Configuration:
-        return usedVersionTexts(row.usedVersions, [](qint64 time) { return ageText(time, nowMicroseconds()); })
-            .join(u", "_s);
+    case Configuration: {
+        QStringList texts;
+        for (const ApplicationUse &use : shownUses(row)) {
+            const bool needsName = m_scope.application.isEmpty();
+            texts << (needsName ? QString::fromLatin1(use.application + ": ") : QString()) + versionText(use);
+        }
+        return texts.join(u"; "_s);
+    }
+    case Labels:
+        return QString::fromUtf8(row.labels.join(", "));
     case Service:
         return QString::fromLatin1(row.service);
     default:
@@ -180,24 +231,24 @@ QString HostModel::textOf(const HostRow &row, int column)
     }
 }
 
-QString HostModel::toolTipOf(const HostRow &row, int column)
+QString HostModel::toolTipOf(const HostRow &row, int column) const
 {
     if (column == Updated)
         return timeText(row.updatedAt);
     if (column == Endpoints)
         return endpointTexts(row.endpoints).join(u'\n');
     if (column == Configuration)
-        return usedVersionTexts(row.usedVersions, timeText).join(u'\n');
+        return usedVersionsToolTip(shownUses(row));
     if (column == Master && row.isMaster && !row.isTrustedMaster)
         return tr("It says that it is the master, but another host said so later: clients trust that one.");
     return textOf(row, column);
 }
 
-QVariant HostModel::sortKeyOf(const HostRow &row, int column)
+QVariant HostModel::sortKeyOf(const HostRow &row, int column) const
 {
     switch (column) {
     case Status:
-        return static_cast<int>(stateOf(row));
+        return static_cast<int>(stateOf(row, column));
     case Master:
         return row.isTrustedMaster ? 0 : (row.isMaster ? 1 : 2);
     case Ttl:
@@ -232,8 +283,11 @@ QVariant HostModel::headerData(int section, Qt::Orientation orientation, int rol
         //: Title of a column: how long a host stays alive without a heartbeat (time to live).
         return tr("Lifetime");
     case Configuration:
-        //: Title of a column: which versions of which applications a host uses, such as "shop: 3 min ago".
+        //: Title of a column: which versions of which applications a host uses, such as "shop: current".
         return tr("Configuration");
+    case Labels:
+        //: Title of a column: the labels of a host, such as "canary".
+        return tr("Labels");
     case Service:
         //: Title of a column: the service to which a host belongs.
         return tr("Service");
@@ -247,16 +301,33 @@ bool HostModel::matches(int row, QByteArrayView folded) const
 {
     const HostRow &host = m_rows.at(row);
     return containsFolded(host.name, folded) || containsFolded(host.endpoints, folded)
-        || (m_showsExpired && containsFolded(host.service, folded));
+        || containsFolded(host.labels.join(' '), folded)
+        || (m_scope.service.isEmpty() && containsFolded(host.service, folded));
 }
 
-QStringList endpointTexts(const QByteArray &endpoints)
+QString instanceFailureText(const QByteArray &cause, const QByteArray &detail)
 {
-    const QJsonObject object = QJsonDocument::fromJson(endpoints).object();
-    QStringList texts;
-    for (auto endpoint = object.begin(); endpoint != object.end(); ++endpoint)
-        texts.append(endpoint.key() + ": "_L1 + endpoint.value().toString());
-    return texts;
+    static const QRegularExpression exitCode(u"exit code (\\d+)"_s);
+    const QString code = exitCode.match(QString::fromUtf8(detail)).captured(1);
+    if (cause == "verify")
+        return code.isEmpty() ? HostModel::tr("Its --verify command has not accepted the change.")
+                              : HostModel::tr("Its --verify command refuses the change with exit code %1.").arg(code);
+    if (cause == "exit")
+        return code.isEmpty() ? HostModel::tr("Its program cannot be started with the change.")
+                              : HostModel::tr("Its program has ended with exit code %1 since the change.").arg(code);
+    if (cause == "check")
+        //: The health check of an instance.
+        return HostModel::tr("Its check fails since the change.");
+    if (cause == "write")
+        return HostModel::tr("It cannot write the new file.");
+    if (cause == "expired")
+        return HostModel::tr("It has expired since the change.");
+    if (cause != "silent") // A later release may have more causes.
+        return QString::fromUtf8(detail.isEmpty() ? cause : detail);
+    if (detail.contains("again and again"))
+        return HostModel::tr("It has restarted again and again since the change.");
+    return detail.contains("has ended") ? HostModel::tr("It has ended, and has not registered again in time.")
+                                        : HostModel::tr("It has not become healthy with the change in time.");
 }
 
 } // namespace nesoi

@@ -9,22 +9,33 @@
 namespace nesoi
 {
 
-/// The hosts of one service, or the expired hosts of all services. The model has its own copy of these rows and updates
-/// it when the table changes.
+/// The hosts of one service, the expired hosts of all services, or the instances of an application. The model has its
+/// own copy of these rows and updates it when the table changes.
 class HostModel : public TableModel
 {
     Q_OBJECT
 
 public:
-    enum Column : quint8 { Name, Status, Endpoints, Master, Ttl, Configuration, Updated, Service, ColumnCount };
-    enum class State : quint8 { Unknown, Alive, Expired };
+    // Saved layouts have the numbers of the columns, so new ones come last.
+    enum Column : quint8 { Name, Status, Endpoints, Master, Ttl, Configuration, Updated, Service, Labels, ColumnCount };
+    /// Only the column Configuration has the last two. Behind: the host lacks the current version of an application.
+    enum class State : quint8 { Unknown, Alive, Expired, Behind, Trying };
 
-    explicit HostModel(const SortedTable<HostRow> &table, QObject *parent = nullptr);
+    /// Which hosts the model has. At most one member is set; with none, it has no rows.
+    struct Scope {
+        QByteArray service{};
+        QByteArray application{};
+        bool isExpired = false;
 
-    void setService(const QByteArray &service); ///< Empty: no service, so the model has no rows.
-    [[nodiscard]] const QByteArray &service() const { return m_service; }
-    void showExpired(); ///< Shows the expired hosts of all services.
-    [[nodiscard]] bool showsExpired() const { return m_showsExpired; }
+        bool operator==(const Scope &) const = default;
+    };
+
+    /// Both tables must outlive the model.
+    HostModel(const SortedTable<HostRow> &table, const SortedTable<ApplicationRow> &applications,
+              QObject *parent = nullptr);
+
+    void setScope(const Scope &scope);
+    [[nodiscard]] const Scope &scope() const { return m_scope; }
     [[nodiscard]] const HostRow &host(int row) const { return m_rows.at(row); }
     /// Returns −1 if there is none.
     [[nodiscard]] int rowOf(QByteArrayView service, QByteArrayView name) const;
@@ -36,22 +47,24 @@ public:
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
 
 private:
-    void update();
     void updateRows(qsizetype first, qsizetype last); ///< Copies rows of the table that are new or have changed.
     void removeHosts(qsizetype first, qsizetype last);
     [[nodiscard]] bool isShown(const HostRow &row) const;
-    [[nodiscard]] static State stateOf(const HostRow &row);
-    [[nodiscard]] static QString textOf(const HostRow &row, int column);
-    [[nodiscard]] static QVariant sortKeyOf(const HostRow &row, int column);
-    [[nodiscard]] static QString toolTipOf(const HostRow &row, int column);
+    [[nodiscard]] QList<ApplicationUse> shownUses(const HostRow &row) const;
+    [[nodiscard]] qint64 currentVersion(const ApplicationUse &use) const; ///< 0: the application is not known.
+    [[nodiscard]] State stateOf(const HostRow &row, int column) const;
+    [[nodiscard]] QString versionText(const ApplicationUse &use) const;
+    [[nodiscard]] QString textOf(const HostRow &row, int column) const;
+    [[nodiscard]] QVariant sortKeyOf(const HostRow &row, int column) const;
+    [[nodiscard]] QString toolTipOf(const HostRow &row, int column) const;
 
     const SortedTable<HostRow> &m_table;
-    QByteArray m_service;
-    bool m_showsExpired = false;
+    const SortedTable<ApplicationRow> &m_applications;
+    Scope m_scope;
     SortedTable<HostRow> m_rows;
 };
 
-/// Converts {"http": "http://h:1/"} to "http: http://h:1/". Returns one text per endpoint.
-[[nodiscard]] QStringList endpointTexts(const QByteArray &endpoints);
+/// Returns a sentence that says why an instance has failed with a version. cause, detail: as in docs/rollouts.md.
+[[nodiscard]] QString instanceFailureText(const QByteArray &cause, const QByteArray &detail);
 
 } // namespace nesoi

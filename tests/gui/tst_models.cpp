@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "client/catalog/rowparser.h"
+#include "client/transport/timeparser.h"
 #include "models/agetext.h"
 #include "models/applicationmodel.h"
 #include "models/changemodel.h"
@@ -109,6 +111,7 @@ private Q_SLOTS:
     void modelsFollowTheirTables();
     void hostModelContainsOneService();
     void hostModelContainsAllExpiredHosts();
+    void hostModelShowsLabelsAndVersions();
     void hostModelFollowsALargeService();
     void hookModelShowsStates();
     void memberModelKeepsRows();
@@ -179,21 +182,18 @@ void ModelsTest::modelsFollowTheirTables()
 void ModelsTest::hostModelContainsOneService()
 {
     SortedTable<HostRow> table;
-    HostModel model(table);
+    const SortedTable<ApplicationRow> applications;
+    HostModel model(table, applications);
     const QAbstractItemModelTester tester(&model, fatal);
-    model.setService("web");
-    table.put({.service = "web",
-               .name = "b",
-               .endpoints = R"({"http":"http://b/"})",
-               .usedVersions = R"({"/app/shop":"2026-10-31 13:15:00.000000","java":"17"})",
-               .isRead = true});
+    model.setScope({.service = "web"});
+    table.put(
+        {.service = "web", .name = "b", .endpoints = R"({"http":"http://b/"})", .uses = {{"shop", 1}}, .isRead = true});
     table.put({.service = "aaa", .name = "x"});
     table.put({.service = "web", .name = "a"});
     table.put({.service = "web2", .name = "c"});
     QCOMPARE(column(model, HostModel::Name), (QStringList{u"a"_s, u"b"_s}));
-    QCOMPARE(model.index(1, HostModel::Endpoints).data().toString(), u"http: http://b/"_s);
+    QCOMPARE(model.index(1, HostModel::Endpoints).data().toString(), u"http://b/"_s);
     QVERIFY(model.index(1, HostModel::Configuration).data().toString().startsWith(u"shop: "_s));
-    QVERIFY(!model.index(1, HostModel::Configuration).data().toString().contains(u"java"_s));
     QCOMPARE(model.index(0, HostModel::Configuration).data().toString(), QString());
     QCOMPARE(model.index(1, HostModel::Status).data(TableModel::StateRole).toInt(),
              static_cast<int>(HostModel::State::Alive));
@@ -209,24 +209,25 @@ void ModelsTest::hostModelContainsOneService()
     table.clear();
     QCOMPARE(model.rowCount(), 0);
     table.put({.service = "web2", .name = "c"});
-    model.setService("web2");
+    model.setScope({.service = "web2"});
     QCOMPARE(column(model, HostModel::Name), QStringList{u"c"_s});
-    model.setService({});
+    model.setScope({});
     QCOMPARE(model.rowCount(), 0);
 }
 
 void ModelsTest::hostModelContainsAllExpiredHosts()
 {
     SortedTable<HostRow> table;
-    HostModel model(table);
+    const SortedTable<ApplicationRow> applications;
+    HostModel model(table, applications);
     const QAbstractItemModelTester tester(&model, fatal);
     const auto services = [&model] { return column(model, HostModel::Service); };
     table.put({.service = "a", .name = "x", .isAlive = false});
     table.put({.service = "b", .name = "x"});
     table.put({.service = "c", .name = "x", .isAlive = false});
     table.put({.service = "c", .name = "y"});
-    model.setService("b");
-    model.showExpired();
+    model.setScope({.service = "b"});
+    model.setScope({.isExpired = true});
     QCOMPARE(services(), (QStringList{u"a"_s, u"c"_s}));
     QVERIFY(model.matches(1, "c") && !model.matches(1, "a"));
     table.put({.service = "b", .name = "x", .isAlive = false});
@@ -236,18 +237,63 @@ void ModelsTest::hostModelContainsAllExpiredHosts()
     QCOMPARE(services(), (QStringList{u"b"_s, u"c"_s}));
     table.remove(1, 2); // Both hosts of c. One of them is shown.
     QCOMPARE(services(), QStringList{u"b"_s});
-    model.setService("b");
+    model.setScope({.service = "b"});
     QCOMPARE(model.rowCount(), 1);
-    model.setService({});
+    model.setScope({});
     QCOMPARE(model.rowCount(), 0);
+}
+
+void ModelsTest::hostModelShowsLabelsAndVersions()
+{
+    const auto time = [](char second) { return QByteArray("2026-10-31 13:15:0") + second + ".000000"; };
+    SortedTable<ApplicationRow> applications;
+    applications.put({"shop", *parseTime(time('2'))});
+    SortedTable<HostRow> table;
+    HostModel model(table, applications);
+    const QAbstractItemModelTester tester(&model, fatal);
+    model.setScope({.application = "shop"});
+    const auto put = [&](const QByteArray &name, char used, const QByteArray &more = {}) {
+        const QByteArray uses = R"("using": {"java": "17", "/app/shop": ")" + time(used) + "\"}";
+        table.put(*parseHostRow("web", R"({"name": ")" + name + "\", " + uses + more + '}'));
+    };
+    const QByteArray refusal = R"(, "refused": {"/app/shop": {"version": ")" + time('3')
+        + R"(", "cause": "exit", "detail": "The program has ended with exit code 7."}})";
+    put("a", '2', R"(, "labels": ["Canary", "eu"], "endpoints": {"db": "postgres://ci:hunter2@db/"})");
+    put("b", '1');
+    put("c", '3');
+    put("d", '2', refusal);
+    put("e", '1', refusal);
+    table.put(*parseHostRow("web", R"({"name": "other", "using": {"/app/shop": "not a time"}})"));
+
+    QCOMPARE(instancesOf(table, "shop").size(), 5);
+    QCOMPARE(column(model, HostModel::Configuration),
+             (QStringList{u"current"_s, u"old"_s, u"trying"_s, u"current, refused the change"_s, u"refused"_s}));
+    const auto stateOf = [&model](int row) {
+        return HostModel::State(model.index(row, HostModel::Configuration).data(TableModel::StateRole).toInt());
+    };
+    using enum HostModel::State;
+    QVERIFY((QList{stateOf(0), stateOf(1), stateOf(2), stateOf(3), stateOf(4)}
+             == QList{Alive, Behind, Trying, Alive, Behind}));
+    QVERIFY(model.index(3, HostModel::Configuration).data(Qt::ToolTipRole).toString().contains(u"exit code 7"_s));
+    QCOMPARE(column(model, HostModel::Labels).first(), u"Canary, eu"_s);
+    QVERIFY(model.matches(0, "canary") && !model.matches(1, "canary"));
+    for (const int role : {Qt::DisplayRole, Qt::ToolTipRole})
+        QCOMPARE(model.index(0, HostModel::Endpoints).data(role).toString(), u"db: postgres://ci:***@db/"_s);
+
+    QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
+    applications.put({"shop", *parseTime(time('4'))});
+    QVERIFY(changed.wait(60'000));
+    model.setScope({.service = "web"});
+    QCOMPARE(column(model, HostModel::Configuration).first(), u"shop: old"_s);
 }
 
 void ModelsTest::hostModelFollowsALargeService()
 {
     constexpr int hosts = 10'000;
     SortedTable<HostRow> table;
-    HostModel model(table);
-    model.setService("web");
+    const SortedTable<ApplicationRow> applications;
+    HostModel model(table, applications);
+    model.setScope({.service = "web"});
     QList<HostRow> rows;
     for (int i = 0; i < hosts; ++i)
         rows << HostRow{.service = "web", .name = "host" + QByteArray::number(i), .updatedAt = 1};

@@ -146,11 +146,10 @@ void ReleasesTest::lookAndLayoutAreKept()
     QCOMPARE(header.sectionSize(HostModel::Name), 171);
     QCOMPARE(header.sectionResizeMode(HostModel::Updated), QHeaderView::ResizeToContents);
     QCOMPARE(header.visualIndex(HostModel::Service), 0);
-    QList<int> shown = shownColumns(header);
-    shown.removeAll(HostModel::Configuration); // The hosts decide whether it is shown.
-    QCOMPARE(
-        shown,
-        (QList<int>{HostModel::Name, HostModel::Master, HostModel::Status, HostModel::Endpoints, HostModel::Updated}));
+    QCOMPARE(shownColumns(header),
+             (QList<int>{HostModel::Name, HostModel::Status, HostModel::Endpoints, HostModel::Updated}));
+    // The hosts decide whether this column is shown.
+    QCOMPARE(header.visualIndex(HostModel::Master), header.visualIndex(HostModel::Name) + 1);
     appearance.setZoom(100);
 }
 

@@ -226,7 +226,7 @@ void ServicesPageTest::showsServicesAndTheirHosts()
     takePicture(f.window, u"services-none-selected"_s);
     QVERIFY(f.choose(u"dm"_s, 2));
     QCOMPARE(f.hostNames(), (QStringList{u"h1"_s, u"h2"_s}));
-    QCOMPARE(Fixture::column(f.hosts(), HostModel::Endpoints).first(), u"http: http://h1.example:8080/"_s);
+    QCOMPARE(Fixture::column(f.hosts(), HostModel::Endpoints).first(), u"http://h1.example:8080/"_s);
     QCOMPARE(Fixture::column(f.hosts(), HostModel::Ttl).first(), u"5 min"_s);
     QCOMPARE(f.header(u"resourceName"_s), u"dm"_s);
     QCOMPARE(f.header(u"path"_s), u"/srv/dm"_s);
@@ -292,8 +292,7 @@ void ServicesPageTest::followsChangesElsewhere()
     QVERIFY(waitFor([&] { return f.header(u"facts"_s).contains(u"2 of 2 host(s) alive"_s); }));
     f.rest().put("/srv/dm/h2", body("moved"));
     f.rest().put("/srv/dm/h2", R"({"name": "h2", "endpoints": {"http": "http://moved/"}})");
-    QVERIFY(
-        waitFor([&] { return Fixture::column(f.hosts(), HostModel::Endpoints).last() == u"http: http://moved/"_s; }));
+    QVERIFY(waitFor([&] { return Fixture::column(f.hosts(), HostModel::Endpoints).last() == u"http://moved/"_s; }));
     QVERIFY(waitFor([&] { return f.editor().json().text().contains("http://moved/"); }));
     // The selection does not change.
     QCOMPARE(f.page->browser().list().selected().first().text(), "/srv/dm/h2"_ba);
@@ -830,9 +829,8 @@ void ServicesPageTest::editsEndpoints()
     QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
     QVERIFY(f.waitForBanner(u"/srv/dm/h1 was saved"_s));
     QVERIFY(f.rest().get("/srv/dm/h1").body.contains("http://h1.example:9090/"));
-    QVERIFY(waitFor([&] {
-        return Fixture::column(f.hosts(), HostModel::Endpoints) == QStringList{u"http: http://h1.example:9090/"_s};
-    }));
+    QVERIFY(waitFor(
+        [&] { return Fixture::column(f.hosts(), HostModel::Endpoints) == QStringList{u"http://h1.example:9090/"_s}; }));
 }
 
 void ServicesPageTest::marksEditedResources()

@@ -7,8 +7,10 @@
 
 #include <QByteArray>
 #include <QByteArrayView>
+#include <QList>
 #include <QTypeInfo>
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -38,13 +40,25 @@ struct ServiceRow {
     bool operator==(const ServiceRow &) const = default;
 };
 
+/// What a host says about an application in its attributes `using` and `refused`.
+struct ApplicationUse {
+    QByteArray application; ///< Its name.
+    qint64 version = 0; ///< The version that the host uses: of the application or of a rollout. 0: none.
+    qint64 refusedVersion = 0;
+    QByteArray cause{}; ///< Of the refusal, such as "verify".
+    QByteArray detail{};
+
+    bool operator==(const ApplicationUse &) const = default;
+};
+
 struct HostRow {
     QByteArray service;
     QByteArray name;
     qint64 updatedAt = 0;
     double ttl = 0; ///< In seconds. 0: the host never expires.
     QByteArray endpoints{}; ///< Compact JSON object. Its values are strings.
-    QByteArray usedVersions{}; ///< Compact JSON object: `updated_at` of the applications that it uses, by path.
+    QList<QByteArray> labels{};
+    QList<ApplicationUse> uses{};
     bool isMaster = false; ///< Its document contains `"master": true`.
     bool isTrustedMaster = false; ///< Of the hosts with `"master": true`, this one was updated last.
     bool isAlive = true;
@@ -52,6 +66,12 @@ struct HostRow {
 
     [[nodiscard]] std::pair<QByteArrayView, QByteArrayView> key() const { return {service, name}; }
     [[nodiscard]] ResourcePath path() const { return *ResourcePath::services().member(service)->member(name); }
+    /// Returns null if the host neither uses the application with this name nor has refused a version of it.
+    [[nodiscard]] const ApplicationUse *useOf(QByteArrayView application) const
+    {
+        const auto use = std::ranges::find(uses, application, &ApplicationUse::application);
+        return use == uses.end() ? nullptr : &*use;
+    }
     bool operator==(const HostRow &) const = default;
 };
 

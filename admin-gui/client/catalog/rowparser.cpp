@@ -5,6 +5,7 @@
 
 #include "client/transport/timeparser.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -26,6 +27,28 @@ qint64 timeIn(const QJsonObject &object, QLatin1StringView key)
     return parseTime(object.value(key).toString().toLatin1()).value_or(0);
 }
 
+/// Ignores members that are no versions of applications: users may have attributes of their own with these names.
+QList<ApplicationUse> parseUses(const QJsonObject &host)
+{
+    const QJsonObject used = host.value("using"_L1).toObject();
+    const QJsonObject refused = host.value("refused"_L1).toObject();
+    QStringList paths = used.keys() + refused.keys();
+    paths.removeDuplicates();
+    QList<ApplicationUse> uses;
+    for (const QString &key : std::as_const(paths)) {
+        const auto path = ResourcePath::fromKnownRecordText(key.toUtf8());
+        if (!path || path->kind() != ResourceKind::Application)
+            continue;
+        const QJsonObject refusal = refused.value(key).toObject();
+        const ApplicationUse use{path->name().toByteArray(), timeIn(used, QLatin1StringView(path->text())),
+                                 timeIn(refusal, "version"_L1), refusal.value("cause"_L1).toString().toUtf8(),
+                                 refusal.value("detail"_L1).toString().toUtf8()};
+        if (use.version != 0 || use.refusedVersion != 0)
+            uses.append(use);
+    }
+    return uses;
+}
+
 } // namespace
 
 std::optional<HostRow> parseHostRow(const QByteArray &service, QByteArrayView json)
@@ -37,8 +60,12 @@ std::optional<HostRow> parseHostRow(const QByteArray &service, QByteArrayView js
     row.updatedAt = timeIn(object, "updated_at"_L1);
     row.ttl = object.value("ttl"_L1).toDouble();
     row.endpoints = QJsonDocument(object.value("endpoints"_L1).toObject()).toJson(QJsonDocument::Compact);
-    if (const QJsonObject used = object.value("using"_L1).toObject(); !used.isEmpty())
-        row.usedVersions = QJsonDocument(used).toJson(QJsonDocument::Compact);
+    const QJsonArray labels = object.value("labels"_L1).toArray();
+    for (const auto &label : labels) {
+        if (label.isString())
+            row.labels.append(label.toString().toUtf8());
+    }
+    row.uses = parseUses(object);
     row.isMaster = object.value("master"_L1).toBool();
     row.isRead = true;
     return row;

@@ -10,6 +10,7 @@
 #include <QJsonObject>
 
 #include <algorithm>
+#include <iterator>
 
 using namespace Qt::StringLiterals;
 
@@ -327,6 +328,14 @@ std::pair<qsizetype, qsizetype> ServiceCatalog::rangeOf(const QByteArray &servic
     const auto end = std::upper_bound(m_hosts.rows().begin() + first, m_hosts.rows().end(), service,
                                       [](const QByteArray &name, const HostRow &row) { return name < row.service; });
     return {first, end - m_hosts.rows().begin()};
+}
+
+QList<HostRow> instancesOf(const SortedTable<HostRow> &hosts, QByteArrayView application)
+{
+    QList<HostRow> instances;
+    std::ranges::copy_if(hosts.rows(), std::back_inserter(instances),
+                         [application](const HostRow &host) { return host.useOf(application) != nullptr; });
+    return instances;
 }
 
 } // namespace nesoi

@@ -91,4 +91,8 @@ private:
     bool m_isComplete = false;
 };
 
+/// Returns the hosts, in any service, that use an application or have refused a version of it. Some may have expired.
+/// application: its name. It looks at all hosts: for many applications, go through HostRow::uses once instead.
+[[nodiscard]] QList<HostRow> instancesOf(const SortedTable<HostRow> &hosts, QByteArrayView application);
+
 } // namespace nesoi

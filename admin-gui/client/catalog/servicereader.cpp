@@ -34,8 +34,13 @@ void ServiceReader::processPage(const CollectionPage &page)
     HostPage hostPage{page.after, page.last(), {}};
     hostPage.hosts.reserve(page.members.size());
     for (const CollectionMember &member : page.members) {
-        if (auto row = parseHostRow(m_service, member.text))
-            hostPage.hosts.append(*std::move(row));
+        auto row = parseHostRow(m_service, member.text);
+        if (!row)
+            continue;
+        // Most hosts of a service use the same versions. One list for all of them saves memory.
+        if (!hostPage.hosts.isEmpty() && hostPage.hosts.last().uses == row->uses)
+            row->uses = hostPage.hosts.last().uses;
+        hostPage.hosts.append(*std::move(row));
     }
     m_isAllRead = page.isLast;
     m_pages.push_back(std::move(hostPage));

@@ -4,7 +4,6 @@
 #include "pages/services/hostlist.h"
 
 #include "client/catalog/catalog.h"
-#include "models/hostmodel.h"
 #include "pages/services/statedelegate.h"
 #include "shell/look/symbol.h"
 #include "shell/window/windowlayout.h"
@@ -24,9 +23,13 @@ StateDelegate::Look lookOf(int state)
 {
     switch (static_cast<HostModel::State>(state)) {
     case HostModel::State::Alive:
-        return {u"good"_s, &Theme::good};
+        return {u"good"_s, &Theme::good, HostModel::Status};
     case HostModel::State::Expired:
-        return {u"offline"_s, &Theme::bad, true};
+        return {u"offline"_s, &Theme::bad, HostModel::Status, true};
+    case HostModel::State::Behind:
+        return {u"warning"_s, &Theme::warning, HostModel::Configuration};
+    case HostModel::State::Trying:
+        return {u"changes"_s, &Theme::info, HostModel::Configuration};
     case HostModel::State::Unknown:
         break;
     }
@@ -35,22 +38,19 @@ StateDelegate::Look lookOf(int state)
 
 } // namespace
 
-HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent)
-    : HostList(client, catalog, drafts, new HostModel(catalog.hosts()), parent)
-{
-}
-
-HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, HostModel *model, QWidget *parent)
-    : ResourceList(client, catalog, *model, symbol(u"services"_s), u"host"_s, parent)
+HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, const QString &prefix,
+                   QWidget *parent)
+    : ResourceList(client, catalog, *new HostModel(catalog.hosts(), catalog.applications()), symbol(u"services"_s),
+                   prefix, parent)
     , m_catalog(catalog)
-    , m_model(*model)
+    , m_model(static_cast<HostModel &>(model()))
 {
-    view().setItemDelegate(new StateDelegate(drafts, view(), HostModel::Status, lookOf));
-    setWidths(HostModel::Endpoints,
-              {HostModel::Status, HostModel::Master, HostModel::Configuration, HostModel::Updated});
+    view().setItemDelegate(new StateDelegate(drafts, view(), lookOf));
+    view().setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
+    view().header()->setMaximumSectionSize(400);
     view().setColumnHidden(HostModel::Ttl, true); // The host's JSON shows it.
-    view().setColumnHidden(HostModel::Service, true);
-    view().header()->moveSection(HostModel::Service, 0);
+    view().header()->moveSection(HostModel::Labels, HostModel::Endpoints);
+    view().header()->moveSection(view().header()->visualIndex(HostModel::Service), 0);
     for (const int column : {HostModel::Name, HostModel::Service})
         view().header()->resizeSection(column, 110);
     setEarlierColumns(*view().header(),
@@ -58,41 +58,46 @@ HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
                        HostModel::Updated});
     connect(this, &ResourceList::resourcesAdded, this, [this] { m_hadHosts = true; });
     connect(&m_model, &HostModel::rowsInserted, this,
-            [this](const QModelIndex &, int first, int last) { showConfigurations(first, last); });
+            [this](const QModelIndex &, int first, int last) { showUsedColumns(first, last); });
     connect(&m_model, &HostModel::dataChanged, this,
-            [this](const QModelIndex &first, const QModelIndex &last) { showConfigurations(first.row(), last.row()); });
-    retranslate();
+            [this](const QModelIndex &first, const QModelIndex &last) { showUsedColumns(first.row(), last.row()); });
+    setScope({});
 }
 
-/// Shows the column for configurations if one of these hosts says which one it uses.
-void HostList::showConfigurations(int first, int last)
-{
-    for (int row = first; row <= last && view().isColumnHidden(HostModel::Configuration); ++row)
-        view().setColumnHidden(HostModel::Configuration, m_model.host(row).usedVersions.isEmpty());
-}
-
-void HostList::setService(const QByteArray &service)
-{
-    prepareColumns(false);
-    m_model.setService(service);
-    setCreatable(true);
-    retranslate();
-}
-
-void HostList::showExpired()
-{
-    prepareColumns(true);
-    m_model.showExpired();
-    setCreatable(false);
-    retranslate();
-}
-
-void HostList::prepareColumns(bool showsServices)
+void HostList::setScope(const HostModel::Scope &scope)
 {
     m_hadHosts = false;
-    view().setColumnHidden(HostModel::Configuration, true);
-    view().setColumnHidden(HostModel::Service, !showsServices);
-    view().setColumnHidden(HostModel::Master, showsServices); // Clients trust no expired host.
+    // This is no part of the constructor, because a restored layout overwrites it. Endpoints are never squeezed: if the
+    // list is too narrow, it scrolls.
+    QHeaderView &header = *view().header();
+    for (const int column : {HostModel::Status, HostModel::Labels, HostModel::Endpoints, HostModel::Master,
+                             HostModel::Configuration, HostModel::Updated})
+        header.setSectionResizeMode(column, QHeaderView::ResizeToContents);
+    header.setStretchLastSection(true);
+    for (const int column : {HostModel::Labels, HostModel::Master, HostModel::Configuration})
+        header.hideSection(column);
+    const bool showsInstances = !scope.application.isEmpty();
+    header.setSectionHidden(HostModel::Service, !scope.isExpired && !showsInstances);
+    header.setSectionHidden(HostModel::Endpoints, showsInstances);
+    header.setSectionHidden(HostModel::Updated, showsInstances); // Heartbeats are followed only in one service.
+    m_model.setScope(scope);
+    showUsedColumns(0, m_model.rowCount() - 1);
+    setCreatable(!scope.isExpired && !showsInstances);
+    retranslate();
+}
+
+/// Shows the columns that most services do not need, if one of these hosts has something for them.
+void HostList::showUsedColumns(int first, int last)
+{
+    for (int row = first; row <= last; ++row) {
+        const HostRow &host = m_model.host(row);
+        if (!host.labels.isEmpty())
+            view().showColumn(HostModel::Labels);
+        if (!host.uses.isEmpty())
+            view().showColumn(HostModel::Configuration);
+        if (host.isMaster && !m_model.scope().isExpired) // Clients trust no expired host.
+            view().showColumn(HostModel::Master);
+    }
 }
 
 bool HostList::has(const ResourcePath &path) const
@@ -107,26 +112,37 @@ int HostList::sourceRowOf(const ResourcePath &path) const
 
 ResourceList::Texts HostList::texts() const
 {
-    const QString service = QString::fromLatin1(m_model.service());
+    const QString service = QString::fromLatin1(m_model.scope().service);
     Texts texts{
         //: %1: name of a service.
         .name = tr("Hosts of %1").arg(service),
-        .filter = tr("Filter by name or endpoint"),
+        .filter = tr("Filter by name, label or endpoint"),
         .create = tr("New Host…"),
         .count = tr("%Ln host(s)", nullptr, m_model.rowCount()),
         .nothing = {m_hadHosts ? tr("%1 has no hosts any more").arg(service) : tr("%1 has no hosts").arg(service),
                     tr("The service is back as soon as a host registers itself for it, or you create one.")},
-        .searched = tr("Names and endpoints are searched; in each host, all the words have to be found."),
+        .searched = tr("Names, labels and endpoints are searched; in each host, all the words have to be found."),
         .reading = tr("Reading hosts…"),
         .offline = tr("Hosts are shown as soon as a node answers."),
     };
-    if (m_model.showsExpired()) {
+    if (m_model.scope().service.isEmpty()) {
+        texts.filter = tr("Filter by service, name, label or endpoint");
+        texts.searched
+            = tr("Services, names, labels and endpoints are searched; in each host, all the words have to be found.");
+    }
+    if (m_model.scope().isExpired) {
         texts.name = tr("Expired hosts");
-        texts.filter = tr("Filter by service, name or endpoint");
         texts.count = tr("%Ln expired host(s)", nullptr, m_model.rowCount());
         texts.nothing = {tr("No host is expired"), tr("No host has missed its heartbeats."), false};
-        texts.searched
-            = tr("Services, names and endpoints are searched; in each host, all the words have to be found.");
+    } else if (const QString application = QString::fromLatin1(m_model.scope().application); !application.isEmpty()) {
+        //: The hosts that use an application.
+        texts.name = tr("Instances");
+        texts.count = tr("%Ln instance(s)", nullptr, m_model.rowCount());
+        texts.nothing = {tr("No instance is registered"),
+                         //: %1: a command.
+                         tr("A rollout needs instances. Start them with: %1")
+                             .arg(u"nesoi run --app %1=FILE --srv SERVICE -- PROGRAM"_s.arg(application)),
+                         false};
     }
     return texts;
 }

@@ -4,24 +4,25 @@
 #pragma once
 
 #include "editing/resource/resourcelist.h"
+#include "models/hostmodel.h"
 
 namespace nesoi
 {
 
 class Drafts;
-class HostModel;
 
-/// Lists the hosts of one service, or the expired hosts of all services.
+/// Lists the hosts of one service, the expired hosts of all services, or the instances of an application.
 class HostList : public ResourceList
 {
     Q_OBJECT
 
 public:
     /// client, catalog and drafts must outlive this object. Hosts in drafts are marked as edited.
-    HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent = nullptr);
+    /// prefix: for object names.
+    HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, const QString &prefix,
+             QWidget *parent = nullptr);
 
-    void setService(const QByteArray &service); ///< Shows the hosts of this service; empty: none.
-    void showExpired(); ///< Shows the expired hosts of all services.
+    void setScope(const HostModel::Scope &scope);
 
     [[nodiscard]] bool has(const ResourcePath &path) const override; ///< Finds the hosts of all services.
 
@@ -30,13 +31,11 @@ protected:
     [[nodiscard]] int sourceRowOf(const ResourcePath &path) const override;
 
 private:
-    void prepareColumns(bool showsServices);
-    void showConfigurations(int first, int last);
-    HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, HostModel *model, QWidget *parent);
+    void showUsedColumns(int first, int last);
 
     const Catalog &m_catalog;
     HostModel &m_model;
-    bool m_hadHosts = false; ///< The service has had hosts since setService().
+    bool m_hadHosts = false; ///< The service has had hosts since setScope().
 };
 
 } // namespace nesoi

@@ -47,7 +47,7 @@ ServiceList::ServiceList(ClusterClient &client, const Catalog &catalog, Drafts &
     : ResourceList(client, catalog, *model, symbol(u"services"_s), u"service"_s, parent)
     , m_model(*model)
 {
-    view().setItemDelegate(new StateDelegate(drafts, view(), ServiceModel::Name, lookOfService));
+    view().setItemDelegate(new StateDelegate(drafts, view(), lookOfService));
     setWidths(ServiceModel::Name, {ServiceModel::Hosts, ServiceModel::Alive});
     rows().setGroups([&catalog](int row) -> QByteArrayView { return catalog.services().at(row).name; });
     view().setColumnHidden(ServiceModel::Updated, true); // ServiceHeader shows it for the selected service.

@@ -15,6 +15,7 @@
 #include "pages/services/serviceheader.h"
 #include "pages/services/servicelist.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
@@ -28,7 +29,6 @@
 #include <QToolButton>
 #include <QTreeView>
 #include <QUrl>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -69,7 +69,7 @@ ServicesPage::ServicesPage(PageContext context, QWidget *parent)
     , m_right(new QStackedWidget(this))
     , m_nothing(new EmptyState(symbol(pageId::services), this))
     , m_header(new ServiceHeader(m_context.catalog, this))
-    , m_hosts(new HostList(m_context.client, m_context.catalog, m_context.drafts, this))
+    , m_hosts(new HostList(m_context.client, m_context.catalog, m_context.drafts, u"host"_s, this))
     , m_browser(new ResourceBrowser(m_context, m_hosts, hostBrowserTexts, u"hosts"_s, this))
 {
     m_browser->setForm([](JsonEditor &json) { return new HostForm(json); });
@@ -117,11 +117,7 @@ void ServicesPage::makeActions()
 void ServicesPage::createLayout()
 {
     auto *hosts = new QWidget(this);
-    auto *below = new QVBoxLayout(hosts);
-    below->setContentsMargins(0, 0, 0, 0);
-    below->setSpacing(10);
-    below->addWidget(m_header);
-    below->addWidget(m_browser, 1);
+    boxColumn(10, {m_header, {m_browser, 1}}, hosts);
     m_expired->setObjectName(u"expiredHosts"_s);
     m_expired->setDefaultAction(action(Action::ShowExpired));
     m_deleteExpired->setObjectName(u"deleteExpiredHosts"_s);
@@ -143,12 +139,10 @@ void ServicesPage::createLayout()
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setStretchFactor(0, 2);
     m_splitter->setStretchFactor(1, 3);
-    m_splitter->setSizes({400, 640});
+    m_splitter->setSizes({320, 720});
     m_browser->setEditorBelow();
     m_browser->setParentList(m_services);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 14, 8, 12);
-    column->addWidget(m_splitter);
+    boxColumn(0, {m_splitter}, this)->setContentsMargins(16, 14, 8, 12);
     new FocusForwarder(*this, *m_services);
 }
 
@@ -248,7 +242,7 @@ void ServicesPage::showService(const QByteArray &service)
     m_service = service;
     m_showsExpired = false;
     m_browser->showNothing();
-    m_hosts->setService(service);
+    m_hosts->setScope({.service = service});
     m_header->setService(service);
     m_right->setCurrentIndex(service.isEmpty() ? 0 : 1);
     showEditor();
@@ -262,7 +256,7 @@ void ServicesPage::showExpired()
     m_services->view().clearSelection();
     showService({});
     m_showsExpired = true;
-    m_hosts->showExpired();
+    m_hosts->setScope({.isExpired = true});
     m_header->showExpired();
     m_right->setCurrentIndex(1);
     showEditor();

@@ -12,9 +12,8 @@
 namespace nesoi
 {
 
-StateDelegate::StateDelegate(const Drafts &drafts, QAbstractItemView &view, int column, LookOf lookOf)
+StateDelegate::StateDelegate(const Drafts &drafts, QAbstractItemView &view, LookOf lookOf)
     : EditedDelegate(drafts, view)
-    , m_column(column)
     , m_lookOf(std::move(lookOf))
 {
 }
@@ -28,7 +27,7 @@ void StateDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
         option->text = MemberTexts::isolated(option->text);
     if (look.isFaint)
         option->palette.setColor(QPalette::Text, theme.mutedText);
-    if (index.column() != m_column || look.mark.isEmpty())
+    if (index.column() != look.column || look.mark.isEmpty())
         return;
     constexpr int size = 16;
     option->features |= QStyleOptionViewItem::HasDecoration;

@@ -21,18 +21,18 @@ public:
     struct Look {
         QString mark{}; ///< Name of the icon; empty: none.
         QColor Theme::*colour = &Theme::text; ///< Colour of the icon.
+        int column = 0; ///< The column that shows the icon.
         bool isFaint = false;
     };
     using LookOf = std::function<Look(int state)>;
 
-    /// drafts: must outlive this object. column: the column that shows the icon.
-    StateDelegate(const Drafts &drafts, QAbstractItemView &view, int column, LookOf lookOf);
+    /// drafts: must outlive this object.
+    StateDelegate(const Drafts &drafts, QAbstractItemView &view, LookOf lookOf);
 
 protected:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
 
 private:
-    const int m_column;
     const LookOf m_lookOf;
 };
 
