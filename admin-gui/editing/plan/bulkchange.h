@@ -4,7 +4,7 @@
 #pragma once
 
 #include "client/transport/clusterclient.h"
-#include "editing/resource/resourcewriter.h"
+#include "editing/plan/plan.h"
 
 #include <QList>
 #include <QObject>
@@ -14,14 +14,6 @@
 
 namespace nesoi
 {
-
-/// A change that can be undone.
-struct UndoableChange {
-    ResourcePath path;
-    QByteArray etag{}; ///< Of the version that was written. Empty: the resource was deleted.
-    bool existed = true; ///< The resource existed before. Otherwise, to undo the change means to delete it.
-    QByteArray before{}; ///< The version before, for ApiRequest::earlier(). Empty: unknown.
-};
 
 /// Changes many resources. First, prepare() finds out the new text of each one, without changing any. Then apply()
 /// writes those that the user has chosen. If another user has changed a resource meanwhile, it is not overwritten, and

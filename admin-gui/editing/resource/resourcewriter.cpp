@@ -4,6 +4,7 @@
 #include "editing/resource/resourcewriter.h"
 
 #include "client/jobs/applicationfile.h"
+#include "client/jobs/requestqueue.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 
@@ -12,65 +13,66 @@ namespace nesoi
 
 using Kind = WriteOutcome::Kind;
 
-ResourceWriter::ResourceWriter(ClusterClient &client, ResourcePath path, QByteArray text, ResourceSnapshot base,
-                               QObject *parent)
+ResourceWriter::ResourceWriter(RequestQueue &queue, ResourceWrite write)
+    : QObject(&queue)
+    , m_queue(&queue)
+    , m_write(std::move(write))
+{
+}
+
+ResourceWriter::ResourceWriter(ClusterClient &client, const ResourcePath &path, const QByteArray &text,
+                               const ResourceSnapshot &base, QObject *parent)
     : QObject(parent)
-    , m_client(client)
-    , m_path(std::move(path))
-    , m_text(std::move(text))
-    , m_base(std::move(base))
+    , m_queue(new RequestQueue(client, this))
+    , m_write{path, text, base}
 {
 }
 
 void ResourceWriter::start()
 {
     ++m_attempts;
-    const ApiRequest request
-        = m_text.isNull() ? ApiRequest::remove(m_path, m_base.etag) : makeWriteRequest(m_path, m_text, m_base.etag);
-    m_request = m_client.send(request, this, [this](const ApiResponse &response) { written(response); });
+    ApiRequest request
+        = m_write.request.value_or(text().isNull() ? ApiRequest::remove(path(), m_write.base.etag)
+                                                   : makeWriteRequest(path(), text(), m_write.base.etag));
+    request.reason = m_write.reason;
+    m_queue->add(request, [this](const ApiResponse &response) { written(response); });
 }
 
 void ResourceWriter::written(const ApiResponse &response)
 {
-    if (response.isConflict()) {
-        readTheirs();
+    if (response.status == 412) {
+        m_queue->add(ApiRequest::get(path()), [this](const ApiResponse &theirs) { theirsRead(theirs); });
         return;
     }
-    if (m_text.isNull() && (response.ok() || response.status == 404)) {
+    if ((text().isNull() && (response.ok() || response.status == 404)) || (m_write.request && response.ok())) {
         Q_EMIT finished({.kind = Kind::Written});
         return;
     }
-    const std::optional<ResourceSnapshot> now = response.ok() ? parseSnapshot(m_path, response) : std::nullopt;
+    const std::optional<ResourceSnapshot> now = response.ok() ? parseSnapshot(path(), response) : std::nullopt;
     if (!now) {
         fail(response);
         return;
     }
     const QByteArray secret
-        = m_path.traits().hasIssuedSecret ? plainText(topLevelMember(response.body, "token")) : QByteArray();
+        = path().traits().hasIssuedSecret ? plainText(topLevelMember(response.body, "token")) : QByteArray();
     Q_EMIT finished({.kind = Kind::Written, .now = *now, .secret = QString::fromLatin1(secret)});
-}
-
-void ResourceWriter::readTheirs()
-{
-    m_request
-        = m_client.send(ApiRequest::get(m_path), this, [this](const ApiResponse &response) { theirsRead(response); });
 }
 
 void ResourceWriter::theirsRead(const ApiResponse &response)
 {
     if (response.status == 404) {
-        Q_EMIT finished({.kind = m_text.isNull() ? Kind::Written : Kind::Gone});
+        Q_EMIT finished({.kind = text().isNull() ? Kind::Written : Kind::Gone});
         return;
     }
-    const std::optional<ResourceSnapshot> theirs = response.ok() ? parseSnapshot(m_path, response) : std::nullopt;
+    const std::optional<ResourceSnapshot> theirs = response.ok() ? parseSnapshot(path(), response) : std::nullopt;
     // The secret of a new token was in the lost response, so the user must create another one.
-    const bool isSecretLost = m_path.traits().hasIssuedSecret && m_base.etag.isEmpty();
+    const bool isSecretLost = path().traits().hasIssuedSecret && m_write.base.etag.isEmpty();
     if (!theirs) {
         fail(response);
-    } else if (theirs->text == canonicalJson(m_text, m_path.text()) && !isSecretLost) {
+    } else if (theirs->text == canonicalJson(text(), path().text()) && !isSecretLost) {
         Q_EMIT finished({.kind = Kind::Written, .now = *theirs});
-    } else if (theirs->text == m_base.text && m_attempts < maxAttempts) {
-        m_base = *theirs;
+    } else if (theirs->text == m_write.base.text && m_attempts < maxAttempts && !m_write.isExact && !m_write.request) {
+        m_write.base = *theirs;
         start();
     } else {
         Q_EMIT finished({.kind = Kind::Conflict, .now = *theirs});

@@ -14,6 +14,8 @@
 namespace nesoi
 {
 
+class RequestQueue;
+
 /// The result of writing or deleting a resource.
 struct WriteOutcome {
     enum class Kind : quint8 {
@@ -33,6 +35,16 @@ struct WriteOutcome {
     bool mayBeWritten = false;
 };
 
+/// What to write, and on which condition.
+struct ResourceWrite {
+    ResourcePath path;
+    QByteArray text; ///< Null deletes the resource.
+    ResourceSnapshot base{}; ///< The version to replace or delete. Without an ETag, the resource is created.
+    QByteArray reason{}; ///< See ApiRequest::reason.
+    bool isExact = false; ///< A heartbeat is a conflict, too.
+    std::optional<ApiRequest> request{}; ///< Sent once, instead of PUT or DELETE.
+};
+
 /// Writes or deletes a resource, but only if it still is the version that the user has seen.
 ///
 /// If the resource has a new ETag, it is read again:
@@ -47,33 +59,30 @@ class ResourceWriter : public QObject
     Q_OBJECT
 
 public:
-    /// text: null deletes the resource. base: the version to replace or delete; without an ETag, the resource is
-    /// created. client: must outlive this object.
-    ResourceWriter(ClusterClient &client, ResourcePath path, QByteArray text, ResourceSnapshot base,
-                   QObject *parent = nullptr);
+    /// Sends with this queue, which becomes the parent.
+    ResourceWriter(RequestQueue &queue, ResourceWrite write);
+    /// client: must outlive this object.
+    ResourceWriter(ClusterClient &client, const ResourcePath &path, const QByteArray &text,
+                   const ResourceSnapshot &base, QObject *parent = nullptr);
 
     void start();
 
-    [[nodiscard]] const ResourcePath &path() const { return m_path; }
-    [[nodiscard]] const QByteArray &text() const { return m_text; }
+    [[nodiscard]] const ResourcePath &path() const { return m_write.path; }
+    [[nodiscard]] const QByteArray &text() const { return m_write.text; }
 
 Q_SIGNALS:
     void finished(const nesoi::WriteOutcome &outcome);
 
 private:
     void written(const ApiResponse &response);
-    void readTheirs();
     void theirsRead(const ApiResponse &response);
     void fail(const ApiResponse &response);
 
     static constexpr int maxAttempts = 5;
 
-    ClusterClient &m_client;
-    const ResourcePath m_path;
-    const QByteArray m_text;
-    ResourceSnapshot m_base;
+    RequestQueue *m_queue;
+    ResourceWrite m_write;
     int m_attempts = 0;
-    RequestHandle m_request;
 };
 
 } // namespace nesoi

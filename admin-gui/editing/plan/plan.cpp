@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/plan/plan.h"
+
+#include "editing/plan/plandialog.h"
+#include "editing/resource/secretdialog.h"
+#include "shell/banner/bannerstack.h"
+#include "shell/window/mainwindow.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+/// Returns a banner that replaces the previous one of this cluster.
+Banner resultBanner(const PlanTarget &target, const QString &text)
+{
+    return {.severity = Banner::Severity::Good,
+            .text = text,
+            .reason = target.shown.title,
+            .key = u"plan:%1"_s.arg(quintptr(&target.client))};
+}
+
+void postWithUndo(const PlanTarget &target, Banner banner, const Plan &undo)
+{
+    // The banner stays if the user cancels the review.
+    banner.actions = {{undo.isUndo ? PlanDialog::tr("Undo…") : PlanDialog::tr("Redo…"),
+                       [target, undo] { review(target, undo, *target.banners.window()); }, false}};
+    target.banners.post(banner);
+    const auto remove = [&banners = target.banners, key = banner.key] { banners.remove(key); };
+    QObject::connect(&target.client, &ClusterClient::clusterLeft, &target.banners, remove, Qt::SingleShotConnection);
+    QObject::connect(&target.client, &QObject::destroyed, &target.banners, remove);
+}
+
+/// Returns the plan that takes back all that was written, or may have been. It needs no history.
+Plan inverseOf(const Plan &plan, const PlanResult &items)
+{
+    QList<UndoableChange> changes;
+    for (const PlanItem &item : items) {
+        if (item.isDone() || (item.outcome && item.outcome->mayBeWritten))
+            changes << UndoableChange{.path = item.path,
+                                      .existed = !item.before.text.isNull(),
+                                      .text = item.isDone() ? item.outcome->now.text : item.text,
+                                      .beforeText = item.before.text};
+    }
+    if (plan.isOrdered)
+        std::ranges::reverse(changes);
+    Plan inverse = undoPlan(changes);
+    inverse.isOrdered = plan.isOrdered;
+    inverse.schemas = plan.schemas;
+    inverse.changed = plan.changed;
+    if (plan.isUndo) {
+        inverse.title = PlanDialog::tr("Redo %Ln change(s)", nullptr, static_cast<int>(changes.size()));
+        inverse.doneText = [](int count) { return PlanDialog::tr("%Ln change(s) redone", nullptr, count); };
+        inverse.isUndo = false;
+    }
+    return inverse;
+}
+
+void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &items)
+{
+    const auto count = [&items](auto matches) { return static_cast<int>(std::ranges::count_if(items, matches)); };
+    const int done = count(&PlanItem::isDone);
+    const int kept
+        = count([](const PlanItem &item) { return item.outcome && item.state == PlanItem::State::Unchanged; });
+    const int missed = count([](const PlanItem &item) {
+        return item.isChosen && !item.isDone() && item.state != PlanItem::State::Unchanged;
+    });
+    const bool hasOwnText = plan.doneText && !(plan.isIndivisible && missed > 0);
+    const QString keptText
+        = kept == 0 ? QString() : PlanDialog::tr("%Ln host(s) came back and were kept", nullptr, kept);
+    if (done == 0 && kept > 0)
+        target.banners.post(resultBanner(target, keptText));
+    if (done == 0)
+        return;
+    Banner banner = resultBanner(
+        target, hasOwnText ? plan.doneText(done) : PlanDialog::tr("%Ln resource(s) changed", nullptr, done));
+    QStringList details{banner.reason, keptText};
+    if (missed > 0) {
+        banner.severity = Banner::Severity::Warning;
+        details << PlanDialog::tr("%Ln other(s) could not be changed.", nullptr, missed);
+    }
+    details.removeAll(QString());
+    banner.reason = details.join(u'\n');
+    if (!banner.text.isEmpty() && plan.request)
+        target.banners.post(banner);
+    else if (!banner.text.isEmpty())
+        postWithUndo(target, banner, inverseOf(plan, items));
+}
+
+} // namespace
+
+QDialog &review(const PlanTarget &target, Plan plan, QWidget &parent)
+{
+    PlanTarget named = target;
+    if (const auto *window = qobject_cast<MainWindow *>(target.banners.window()); window && named.shown.title.isEmpty())
+        named.shown = window->connectionState();
+    if (named.shown.title.isEmpty())
+        named.shown.title = target.client.state().node.toText();
+    plan.changed = [changed = plan.changed, guard = QPointer(&parent)] {
+        if (changed && guard)
+            changed();
+    };
+    auto *dialog = new PlanDialog(named, std::move(plan), &parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    QObject::connect(
+        dialog, &QDialog::finished, dialog,
+        [dialog, target, &parent] {
+            const Plan &ended = dialog->run().plan();
+            const PlanResult &items = dialog->run().items();
+            for (const PlanItem &item : items)
+                showSecret(item.path, item.outcome ? item.outcome->secret : QString(), &parent);
+            if (!dialog->hasLeftCluster())
+                reportResult(target, ended, items);
+            if (!dialog->hasLeftCluster() && std::ranges::any_of(items, &PlanItem::isDone))
+                ended.changed();
+            if (ended.finished)
+                ended.finished(items);
+        },
+        Qt::SingleShotConnection);
+    dialog->open();
+    return *dialog;
+}
+
+void offerUndo(const PlanTarget &target, const QString &text, const Plan &undo)
+{
+    postWithUndo(target, resultBanner(target, text), undo);
+}
+
+} // namespace nesoi

@@ -1,0 +1,302 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/plan/plandialog.h"
+
+#include "client/catalog/catalog.h"
+#include "editing/plan/planmodel.h"
+#include "editor/changeview.h"
+#include "editor/diffview.h"
+#include "shell/banner/bannerstack.h"
+#include "shell/connection/connectionband.h"
+#include "shell/look/label.h"
+#include "store/recordfields.h"
+
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QShortcut>
+#include <QSplitter>
+#include <QTreeView>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+constexpr qsizetype maxNoticeLines = 4;
+
+bool hasFailed(const PlanItem &item)
+{
+    return item.isChosen && item.state == PlanItem::State::Failed;
+}
+
+bool isBlocked(const PlanItem &item)
+{
+    return item.isChosen && item.state != PlanItem::State::Failed && !item.problem.isEmpty();
+}
+
+/// Nodes of 0.1.0 would drop a reason without a notice.
+bool keepsReasons(const ClusterStatus &status)
+{
+    const auto node = std::ranges::find(status.members, status.self, &MemberStatus::id);
+    return node == status.members.end() || !node->version.startsWith("0.1."_L1);
+}
+
+} // namespace
+
+PlanDialog::PlanDialog(PlanTarget target, Plan plan, QWidget *parent)
+    : Dialog(parent)
+    , m_target(std::move(target))
+    , m_run(m_target.client, std::move(plan))
+    , m_model(new PlanModel(m_run, m_effects, this))
+    , m_summary(new Label(Label::Rank::Body, this))
+    , m_list(new QTreeView(this))
+    , m_notices(new BannerStack(this))
+    , m_changes(new ChangeView(this))
+    , m_notes(new Label(Label::Rank::Body, this))
+    , m_reason(new QLineEdit(this))
+    , m_progress(new QProgressBar(this))
+    , m_send(addButton(u"send"_s))
+{
+    createLayout();
+    connectSignals();
+    setPhase(Phase::Reading);
+    m_run.prepare();
+}
+
+void PlanDialog::createLayout()
+{
+    const Plan &plan = m_run.plan();
+    setObjectName(u"plan"_s);
+    setHeading(plan.title);
+    m_summary->setObjectName(u"summary"_s);
+    m_notes->setObjectName(u"notes"_s);
+    m_list->setObjectName(u"items"_s);
+    m_list->setAccessibleName(tr("Resources"));
+    m_list->setModel(m_model);
+    m_list->setHeaderHidden(true);
+    m_list->setRootIsDecorated(false);
+    m_list->setUniformRowHeights(true);
+    m_list->setAllColumnsShowFocus(true);
+    m_list->setTextElideMode(Qt::ElideMiddle);
+    m_list->header()->setSectionResizeMode(PlanModel::Resource, QHeaderView::Stretch);
+    m_list->header()->setStretchLastSection(false);
+    m_list->header()->resizeSection(PlanModel::Result, 130);
+    m_list->setVisible(plan.paths.size() > 1);
+    //: Titles of two texts: the stored one, and the one after a change is sent.
+    m_changes->diff().setTitles(tr("Now"), tr("After sending"));
+    m_reason->setObjectName(u"reasonField"_s);
+    m_reason->setAccessibleName(tr("Reason"));
+    m_reason->setPlaceholderText(tr("Reason, for the history (optional)"));
+    m_reason->setMaxLength(maxReasonSize / 3); // One QChar takes up to three bytes.
+    m_reason->setVisible(keepsReasons(m_target.client.status()));
+    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->setTextVisible(false);
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_progress, m_changes}) {
+        QSizePolicy stays = widget->sizePolicy();
+        stays.setRetainSizeWhenHidden(true);
+        widget->setSizePolicy(stays);
+    }
+    m_send->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));
+    (plan.isDeletion ? &cancelButton() : m_send)->setDefault(true);
+
+    auto *splitter = new QSplitter(this);
+    auto *detail = new QWidget(splitter);
+    boxColumn(8, {{m_changes, 1}, m_notices}, detail);
+    splitter->insertWidget(0, m_list);
+    splitter->setChildrenCollapsible(false);
+    splitter->setSizes({320, 860});
+    QVBoxLayout *below = boxColumn(12, {m_notes, m_reason, m_progress});
+    if (plan.options)
+        below->insertWidget(1, plan.options);
+    addContent({m_summary, {splitter, 1}, below});
+    resize(plan.paths.size() > 1 ? 1240 : 1040, 660);
+    setSizeGripEnabled(true);
+    ConnectionBand::addTo(*this, m_target.shown);
+}
+
+void PlanDialog::connectSignals()
+{
+    connect(&m_run, &PlanRun::finished, this, &PlanDialog::stepFinished);
+    connect(&m_run, &PlanRun::progressed, this, [this](int done, int total) {
+        m_progress->setMaximum(total);
+        m_progress->setValue(done);
+    });
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &PlanDialog::showChanges);
+    connect(m_model, &PlanModel::chosen, this, &PlanDialog::showChanges);
+    connect(m_changes, &ChangeView::choiceChanged, this, [this] {
+        *m_run.changesOf(currentIndex()) = m_changes->changes();
+        m_run.applyChoice(currentIndex());
+        m_model->refresh();
+        updateTexts();
+    });
+    connect(m_send, &QPushButton::clicked, this, &PlanDialog::proceed);
+    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
+        connect(new QShortcut(Qt::CTRL | key, this), &QShortcut::activated, m_send, &QPushButton::click);
+
+    const auto updateEffects = [this] {
+        if (m_phase != Phase::Reviewing || !isVisible())
+            return;
+        m_effects = PlanEffects(m_target, m_run.items());
+        updateTexts();
+    };
+    connect(&m_target.catalog, &Catalog::countsChanged, this, updateEffects);
+    connect(&m_target.catalog, &Catalog::progressChanged, this, updateEffects);
+    const auto leave = [this] {
+        m_hasLeftCluster = true;
+        if (isVisible())
+            QDialog::reject();
+    };
+    connect(&m_target.client, &ClusterClient::clusterLeft, this, leave);
+    connect(&m_target.client, &QObject::destroyed, this, leave);
+    connect(this, &QDialog::finished, this, [this] { m_run.abandon(); });
+}
+
+// ---- Steps
+
+void PlanDialog::proceed()
+{
+    if (m_phase == Phase::Failed) {
+        setPhase(Phase::Reading);
+        return m_run.prepare();
+    }
+    setPhase(Phase::Sending);
+    if (m_run.plan().sending)
+        m_run.plan().sending();
+    static const QRegularExpression controls(u"\\p{Cc}"_s);
+    m_run.send(m_reason->text().replace(controls, u" "_s).trimmed().toUtf8());
+}
+
+void PlanDialog::stepFinished()
+{
+    const bool isComplete = count(hasFailed) + count(&PlanItem::isToSend) == 0;
+    if (isComplete && (m_phase == Phase::Sending || (count(&PlanItem::isDone) > 0 && count(isBlocked) == 0)))
+        accept();
+    else if (m_phase == Phase::Sending && m_run.plan().closesOnFailure)
+        QDialog::reject();
+    else
+        setPhase(m_phase == Phase::Reading && count(hasFailed) == 0 ? Phase::Reviewing : Phase::Failed);
+}
+
+void PlanDialog::reject()
+{
+    if (m_phase == Phase::Sending)
+        m_run.stop();
+    else
+        QDialog::reject();
+}
+
+void PlanDialog::setPhase(Phase phase)
+{
+    m_phase = phase;
+    const bool isBusy = phase == Phase::Reading || phase == Phase::Sending;
+    m_progress->setVisible(isBusy);
+    m_progress->setRange(0, 0);
+    for (QWidget *input : std::initializer_list<QWidget *>{m_list, m_changes, m_reason})
+        input->setEnabled(!isBusy);
+    if (!isBusy) {
+        m_effects = PlanEffects(m_target, m_run.items());
+        m_model->reload(phase == Phase::Reviewing && !m_run.plan().isIndivisible);
+        m_list->setCurrentIndex(m_model->index(0, PlanModel::Resource));
+    }
+    if (phase == Phase::Sending)
+        updateTexts();
+    else
+        showChanges();
+    (m_send->isEnabled() && !m_run.plan().isDeletion ? m_send : &cancelButton())->setFocus();
+}
+
+// ---- Texts
+
+qsizetype PlanDialog::currentIndex() const
+{
+    const QModelIndex current = m_list->currentIndex();
+    return current.isValid() && m_phase != Phase::Reading ? m_model->itemIndex(current.row()) : -1;
+}
+
+void PlanDialog::showChanges()
+{
+    const qsizetype index = currentIndex();
+    const PlanItem *item = index < 0 ? nullptr : &m_run.items().at(index);
+    const bool isKnown = item && (item->state == PlanItem::State::Ready || (m_phase == Phase::Failed && item->outcome));
+    if (isKnown)
+        m_changes->setChanges(*m_run.changesOf(index),
+                              m_phase == Phase::Reviewing && !m_run.plan().isIndivisible && !item->planned.isNull());
+    m_changes->setVisible(isKnown);
+    updateTexts();
+}
+
+void PlanDialog::showNotices()
+{
+    m_notices->clear();
+    QStringList notes = m_run.plan().notes;
+    if (m_phase == Phase::Reviewing)
+        notes << m_effects.instancesText(m_run.items());
+    if (currentIndex() >= 0) {
+        const PlanItem &item = m_run.items().at(currentIndex());
+        const auto post = [this](Banner::Severity severity, const QString &text) {
+            if (!text.isEmpty())
+                m_notices->post({.severity = severity, .text = text, .dismissible = false});
+        };
+        post(Banner::Severity::Warning, joinFirst(m_effects.warningsOf(item), u"\n"_s, maxNoticeLines));
+        if (!item.changes || item.changes->result()) // Otherwise, the list of changes says what is wrong.
+            post(Banner::Severity::Error, item.problem);
+        notes << joinFirst(m_effects.patchTexts(item), u"\n"_s, maxNoticeLines);
+    }
+    notes.removeAll(QString());
+    m_notes->setText(notes.join(u'\n'));
+    m_notes->setVisible(!notes.isEmpty());
+}
+
+QString PlanDialog::summary() const
+{
+    if (m_phase == Phase::Reading)
+        return tr("Reading the resources…");
+    if (m_phase == Phase::Sending)
+        return tr("Sending…");
+    if (m_phase == Phase::Failed) {
+        const int done = count(&PlanItem::isDone);
+        return done > 0 ? tr("%Ln resource(s) changed. The others are in the list.", nullptr, done)
+                        : tr("This has not worked.");
+    }
+    //: %1: name of a cluster.
+    QStringList texts{
+        tr("%Ln resource(s) will be changed on %1.", nullptr, count(&PlanItem::isToSend)).arg(m_target.shown.title)};
+    if (const int blocked = count(isBlocked); blocked > 0 && m_run.items().size() > 1)
+        texts << tr("%Ln cannot be changed: the list says why.", nullptr, blocked);
+    const auto isUnchanged = [this](const PlanItem &item) {
+        return item.state == PlanItem::State::Unchanged && !m_run.plan().isIndivisible;
+    };
+    if (const int unchanged = count(isUnchanged))
+        texts << tr("%Ln need(s) no change.", nullptr, unchanged);
+    const auto isPartial
+        = [](const PlanItem &item) { return item.state == PlanItem::State::Ready && item.text != item.planned; };
+    if (const int partial = count(isPartial); partial > 0 && m_run.plan().leavesSecretsOut)
+        texts << tr("In %Ln, changes are left out. Secrets and “for” are sent only if you choose them.", nullptr,
+                    partial);
+    return texts.join(u' ');
+}
+
+void PlanDialog::updateTexts()
+{
+    const Plan &plan = m_run.plan();
+    m_summary->setText(summary());
+    showNotices();
+    const bool canSend = count(&PlanItem::isToSend) > 0 && !(plan.isIndivisible && count(isBlocked) > 0);
+    m_send->setEnabled(m_phase == Phase::Failed || (m_phase == Phase::Reviewing && canSend));
+    //: Button: sends the displayed changes to the node.
+    const QString send = plan.button.isEmpty() ? tr("&Send") : plan.button;
+    //: Button: reads the resources again that could not be changed, and shows the differences.
+    m_send->setText(m_phase == Phase::Failed ? tr("&Review Again") : send);
+    const QString close = m_phase == Phase::Failed ? tr("&Close") : tr("Cancel");
+    //: Button: stops sending changes. Resources that were not changed yet stay as they are.
+    cancelButton().setText(m_phase == Phase::Sending ? tr("S&top") : close);
+}
+
+} // namespace nesoi

@@ -1,0 +1,224 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/plan/planeffects.h"
+
+#include "client/catalog/catalog.h"
+#include "client/jobs/resourcetexts.h"
+#include "config/configfile.h"
+#include "config/format.h"
+#include "resource/application.h"
+#include "resource/document.h"
+
+#include <QMap>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+constexpr qsizetype maxNamedInstances = 12;
+
+/// What an application gives to its instances.
+struct Delivered {
+    explicit Delivered(const ResourcePath &path, const QByteArray &text)
+    {
+        const auto stored = parseDocument(path, text, storedLimits); // Adds `config` if there is only a file.
+        auto document = parseStrictJson(asStd(stored ? stored->text : text));
+        if (!document)
+            return;
+        if (const auto effective = effectiveFile(*document))
+            file = effective->file.bytes();
+        if (const ConfigValue *member = document->find("config"))
+            config = *member;
+        if (const ConfigValue *member = document->find("for"); member && member->type == ConfigValue::Type::Object)
+            patches = *member;
+    }
+
+    /// Returns the patches that the host gets, in the order in which `nesoi run` applies them.
+    [[nodiscard]] QList<const ConfigValue *> patchesOf(const HostRow &host) const
+    {
+        QList<const ConfigValue *> found;
+        for (const QByteArray &name : QList{host.name}) {
+            if (const ConfigValue *patch = patches.find(asStd(name)))
+                found << patch;
+        }
+        return found;
+    }
+
+    [[nodiscard]] std::string fileWith(const QList<const ConfigValue *> &applied) const
+    {
+        ConfigValue patched = config;
+        for (const ConfigValue *patch : applied)
+            applyMergePatch(patched, *patch);
+        return applied.isEmpty() ? file : printIndented(patched);
+    }
+
+    std::string file;
+    ConfigValue config;
+    ConfigValue patches;
+};
+
+QString instanceName(const HostRow &host)
+{
+    return QString::fromLatin1(host.service + '/' + host.name);
+}
+
+bool changesApplication(const PlanItem &item)
+{
+    return item.path.kind() == ResourceKind::Application && item.state == PlanItem::State::Ready;
+}
+
+bool hasPatches(const PlanItem &item)
+{
+    return changesApplication(item) && !topLevelMember(item.text, "for").isNull();
+}
+
+} // namespace
+
+QString joinFirst(const QStringList &texts, const QString &separator, qsizetype max)
+{
+    if (texts.size() <= max)
+        return texts.join(separator);
+    //: Ends a list that does not show all entries.
+    return texts.first(max).join(separator) + separator
+        + PlanEffects::tr("…and %Ln more", nullptr, static_cast<int>(texts.size() - max));
+}
+
+PlanEffects::PlanEffects(const PlanTarget &target, const QList<PlanItem> &items)
+{
+    for (const PlanItem &item : items) {
+        if (changesApplication(item))
+            m_instances.insert(item.path.name().toByteArray(), {});
+    }
+    if (target.client.readable("/srv") != Readable::All)
+        m_gap = tr("Your token may not read all hosts, so it is not known which instances are affected.");
+    else if (!target.catalog.progress().isComplete)
+        m_gap = tr("The hosts are still being read, so it is not known yet which instances are affected.");
+}
+
+QStringList PlanEffects::affectedBy(const PlanItem &item) const
+{
+    const QList<HostRow> instances = m_instances.value(item.path.name().toByteArray());
+    if (instances.isEmpty())
+        return {};
+    const Delivered before(item.path, item.before.text);
+    const Delivered after(item.path, item.text);
+    QHash<QList<const ConfigValue *>, bool> differs; // By the patches. Most instances get the same ones.
+    QStringList names;
+    for (const HostRow &host : instances) {
+        const auto patches = before.patchesOf(host) + after.patchesOf(host);
+        if (!differs.contains(patches))
+            differs[patches] = before.fileWith(before.patchesOf(host)) != after.fileWith(after.patchesOf(host));
+        if (differs.value(patches))
+            names << instanceName(host);
+    }
+    return names;
+}
+
+QString PlanEffects::instancesText(const QList<PlanItem> &items) const
+{
+    QStringList changed;
+    QStringList orphaned;
+    bool hasApplications = false;
+    for (const PlanItem &item : items) {
+        if (changesApplication(item) && item.isChosen) {
+            hasApplications = true;
+            (item.text.isNull() ? orphaned : changed) << affectedBy(item);
+        }
+    }
+    changed.removeDuplicates();
+    orphaned.removeDuplicates();
+    QStringList texts;
+    if (!changed.isEmpty())
+        //: %1: names of hosts.
+        texts << tr("%Ln running instance(s) affected: %1", nullptr, static_cast<int>(changed.size()))
+                     .arg(joinFirst(changed, u", "_s, maxNamedInstances));
+    if (!orphaned.isEmpty())
+        //: %1: names of hosts.
+        texts << tr("%Ln running instance(s) use an application that will no longer exist: %1", nullptr,
+                    static_cast<int>(orphaned.size()))
+                     .arg(joinFirst(orphaned, u", "_s, maxNamedInstances));
+    if (hasApplications && (texts.isEmpty() || !m_gap.isEmpty()))
+        texts << (m_gap.isEmpty() ? tr("No instance that has a host is affected.") : m_gap);
+    return texts.join(u'\n');
+}
+
+QStringList PlanEffects::patchTexts(const PlanItem &item) const
+{
+    if (!hasPatches(item))
+        return {};
+    const Delivered after(item.path, item.text);
+    QMap<QString, QStringList> hosts; // By the patches that they get.
+    for (const HostRow &host : m_instances.value(item.path.name().toByteArray())) {
+        QStringList patches;
+        for (const ConfigValue *patch : after.patchesOf(host)) {
+            QStringList keys;
+            for (const ConfigValue &member : patch->children)
+                keys << QString::fromStdString(member.key);
+            const bool isPartial = patch->type == ConfigValue::Type::Object;
+            //: In parentheses after the name of a patch: it replaces the whole configuration.
+            patches << u"%1 (%2)"_s.arg(QString::fromStdString(patch->key),
+                                        isPartial ? joinFirst(keys, u", "_s, 3) : tr("everything"));
+        }
+        if (!patches.isEmpty())
+            hosts[patches.join(u" + "_s)] << instanceName(host);
+    }
+    QStringList texts;
+    for (auto group = hosts.cbegin(); group != hosts.cend(); ++group)
+        //: %1: names of hosts. %2: names of patches in the member “for”, each with the keys that it sets.
+        texts << tr("Patches for %1: %2").arg(joinFirst(group.value(), u", "_s, maxNamedInstances), group.key());
+    return texts;
+}
+
+QStringList PlanEffects::patchWarnings(const PlanItem &item) const
+{
+    const Delivered after(item.path, item.text);
+    if (after.patches.type != ConfigValue::Type::Object)
+        return {tr("“for” has no effect, because it is not an object.")};
+    const QList<HostRow> instances = m_instances.value(item.path.name().toByteArray());
+    QStringList warnings;
+    for (const ConfigValue &patch : after.patches.children) {
+        const QString name = QString::fromStdString(patch.key);
+        const auto getsIt = [key = toByteArray(patch.key)](const HostRow &host) {
+            return host.name == key;
+        };
+        if (patch.type != ConfigValue::Type::Object || after.config.type != ConfigValue::Type::Object)
+            //: %1: name of a host or a label.
+            warnings << tr("The patch “%1” replaces the whole configuration. Only an object can change single keys of "
+                           "an object.")
+                            .arg(name);
+        else if (patch.find("config") && !after.config.find("config"))
+            //: Do not translate “config”.
+            warnings
+                << tr("The patch “%1” adds a key “config”. Write its keys without “config” around them.").arg(name);
+        if (m_gap.isEmpty() && std::ranges::none_of(instances, getsIt))
+            warnings << tr("No running instance has the name or the label “%1”.").arg(name);
+    }
+    return warnings;
+}
+
+QStringList PlanEffects::warningsOf(const PlanItem &item) const
+{
+    QStringList warnings = item.warnings;
+    if (item.state != PlanItem::State::Ready)
+        return warnings;
+    if (hasPatches(item))
+        warnings << patchWarnings(item);
+    const QByteArray &before = item.before.text;
+    if (item.path.kind() == ResourceKind::Hook && hasHiddenSecret(before) && !hasHiddenSecret(item.text))
+        warnings << tr("The present secret of the web-hook is lost. Undo cannot bring it back.");
+    const auto has = [&before](QByteArrayView member) { return !topLevelMember(before, member).isNull(); };
+    if (item.path.kind() == ResourceKind::Host && !item.text.isNull() && (has("nesoi_files") || has("using")))
+        //: Do not translate “nesoi run”.
+        warnings << tr(
+            "“nesoi run” writes this host, so its next heartbeat reverts the change. Change its options instead.");
+    return warnings;
+}
+
+} // namespace nesoi

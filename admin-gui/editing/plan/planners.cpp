@@ -1,0 +1,260 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/plan/plan.h"
+
+#include "client/catalog/catalog.h"
+#include "client/jobs/resourcetexts.h"
+
+#include <QCoreApplication>
+#include <QMap>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Provides the translation context for the texts below.
+struct Planners {
+    Q_DECLARE_TR_FUNCTIONS(nesoi::Planners)
+};
+
+QString shownName(const ResourcePath &path)
+{
+    return QString::fromLatin1(path.isPart() ? QByteArrayView(path.text()) : path.name());
+}
+
+// ---- Undoing
+
+void bringBack(const PlanStep &step, const QByteArray &version, const QByteArray &text = {})
+{
+    if (step.now().etag.isEmpty() && step.path().traits().hasIssuedSecret)
+        step.warn(Planners::tr("The token gets a new secret, which is shown only once."));
+    if (!text.isNull())
+        return step.write(text);
+    if (step.now().etag.isEmpty() && step.path().kind() == ResourceKind::Hook)
+        step.warn(Planners::tr("If the web-hook had a secret, it comes back without it. Enter it again afterwards."));
+    step.readEarlier(version, [step](const QByteArray &earlier) { step.write(earlier); });
+}
+
+void decideUndo(const PlanStep &step, const UndoableChange &change)
+{
+    const auto undoIf = [step, change](bool isAsWritten) {
+        if (!isAsWritten)
+            step.refuse(Planners::tr("It has been changed since."));
+        else if (!change.existed)
+            step.remove();
+        else if (change.before.isEmpty() && change.beforeText.isNull())
+            step.refuse(Planners::tr("Its earlier content is not known."));
+        else
+            bringBack(step, change.before, change.beforeText);
+    };
+    const ResourceSnapshot &now = step.now();
+    if (now.text == change.beforeText && change.existed != now.etag.isEmpty())
+        step.write(now.text); // It is as before already.
+    else if (!change.text.isNull())
+        undoIf(now.text == change.text);
+    else if (isSameEtag(now.etag, change.etag) || now.etag.isEmpty() || change.etag.isEmpty())
+        undoIf(isSameEtag(now.etag, change.etag));
+    else // A host has a new ETag after each heartbeat.
+        step.readEarlier(change.etag, [undoIf, now](const QByteArray &written) { undoIf(written == now.text); });
+}
+
+// ---- Deleting
+
+QString deletionTitle(const ResourcePath &first, int count)
+{
+    const QString name = shownName(first);
+    const QString subject = shownName(first.subject());
+    switch (first.kind()) {
+    case ResourceKind::Application:
+        return count == 1 ? Planners::tr("Delete the application %1?").arg(name)
+                          : Planners::tr("Delete %Ln application(s)?", nullptr, count);
+    case ResourceKind::Host:
+        //: %1: name of a host, %2: name of a service.
+        return count == 1 ? Planners::tr("Delete the host %1 of %2?").arg(name, subject)
+                          : Planners::tr("Delete %Ln host(s)?", nullptr, count);
+    case ResourceKind::Token:
+        return Planners::tr("Delete the token %1?").arg(name);
+    case ResourceKind::Schema:
+        return Planners::tr("Delete the schema of %1?").arg(subject);
+    default:
+        return count == 1 ? Planners::tr("Remove the web-hook %1?").arg(name)
+                          : Planners::tr("Remove %Ln web-hook(s)?", nullptr, count);
+    }
+}
+
+QStringList hostDeletionNotes(const QList<ResourcePath> &paths, const Catalog &catalog, bool areExpired)
+{
+    QMap<QByteArray, qsizetype> hosts; // By service.
+    for (const ResourcePath &path : paths)
+        ++hosts[path.collection().name().toByteArray()];
+    hosts.removeIf([&services = catalog.services()](const QMap<QByteArray, qsizetype>::iterator &service) {
+        const qsizetype row = services.find(service.key());
+        return row < 0 || services.at(row).hosts != service.value();
+    });
+    QStringList notes;
+    if (hosts.size() == 1)
+        //: %1: name of a service.
+        notes << Planners::tr("The service %1 has no other hosts, so it is gone as well.")
+                     .arg(QString::fromLatin1(hosts.firstKey()));
+    else if (!hosts.isEmpty())
+        notes << Planners::tr("%Ln service(s) have no other hosts, so they are gone as well.", nullptr,
+                              static_cast<int>(hosts.size()));
+    if (areExpired)
+        return notes << Planners::tr("Hosts that come back before they are deleted are kept.");
+    return notes
+        << (paths.size() == 1
+                ? Planners::tr("Clients no longer find it. If it is still running, it may register itself again.")
+                : Planners::tr(
+                    "Clients no longer find them. Those that are still running may register themselves again."));
+}
+
+int countHooks(const QList<ResourcePath> &applications, const SortedTable<HookRow> &hooks)
+{
+    int count = 0;
+    for (const ResourcePath &path : applications) {
+        const QByteArray prefix = path.hooks().text() + '/';
+        for (auto row = hooks.lowerBound({prefix}); row < hooks.size() && hooks.at(row).path.startsWith(prefix); ++row)
+            ++count;
+    }
+    return count;
+}
+
+QStringList deletionNotes(const QList<ResourcePath> &paths, const Catalog &catalog, bool areExpired)
+{
+    switch (paths.first().kind()) {
+    case ResourceKind::Application:
+        if (const int hooks = countHooks(paths, catalog.hooks()))
+            return {Planners::tr("%Ln web-hook(s) stay, and are notified of the deletion.", nullptr, hooks)};
+        return {};
+    case ResourceKind::Host:
+        return hostDeletionNotes(paths, catalog, areExpired);
+    case ResourceKind::Token:
+        return {Planners::tr("Its users lose access at once. A new token of this name has another secret.")};
+    case ResourceKind::Hook:
+        return {Planners::tr("Its receiver will no longer be notified.")};
+    default:
+        return {};
+    }
+}
+
+// ---- Renaming
+
+/// The plan lists the new resources, and then the old ones in reverse order. So partner is the same from both ends.
+void decideRename(const PlanStep &step, const PlanItem &partner, bool isNew)
+{
+    const PlanItem &old = isNew ? partner : step.item(step.index());
+    const bool isSchema = old.path.kind() == ResourceKind::Schema;
+    const QByteArray &text = old.before.text;
+    const ResourcePath &to = isNew ? step.path() : partner.path;
+    const QByteArray renamed = isSchema ? text : renamedText(to, text).value_or(text);
+    if (old.state == PlanItem::State::Failed)
+        step.refuse(old.problem);
+    else if (text.isNull() && isSchema)
+        step.write(step.now().text);
+    else if (text.isNull())
+        step.refuse(Planners::tr("It has been deleted."));
+    else if (old.path.kind() == ResourceKind::Hook && hasHiddenSecret(text))
+        step.refuse(
+            Planners::tr("This web-hook has a secret, which nodes do not show: create the new one with its secret."));
+    else if (!isNew && partner.isDone() && partner.text != renamed)
+        step.refuse(Planners::tr("It was changed after it was copied, so both exist now."));
+    else if (isNew && !step.now().etag.isEmpty() && !(isSchema && step.now().text == text))
+        step.refuse(Planners::tr("%1 exists already.").arg(QString::fromLatin1(to.text())));
+    else
+        step.write(isNew ? renamed : QByteArray());
+}
+
+} // namespace
+
+Plan undoPlan(const QList<UndoableChange> &changes)
+{
+    Plan plan{.title = Planners::tr("Undo %Ln change(s)", nullptr, static_cast<int>(changes.size())), .isUndo = true};
+    plan.doneText = [](int count) { return Planners::tr("%Ln change(s) undone", nullptr, count); };
+    for (const UndoableChange &change : changes)
+        plan.paths << change.path;
+    plan.decide = [changes](const PlanStep &step) { decideUndo(step, changes.at(step.index())); };
+    return plan;
+}
+
+Plan restorePlan(const ResourcePath &path, const QByteArray &version)
+{
+    const QString name = QString::fromLatin1(path.text());
+    //: %1: path of a resource.
+    return {.title = Planners::tr("Restore %1").arg(name),
+            //: %1: path of a resource.
+            .doneText = [name](int) { return Planners::tr("%1 was restored").arg(name); },
+            .paths = {path},
+            .decide = [version](const PlanStep &step) { bringBack(step, version); }};
+}
+
+Plan writePlan(const ResourcePath &path, const QByteArray &text, const ResourceSnapshot &seen)
+{
+    const QString name = QString::fromLatin1(path.text());
+    //: %1: path of a resource.
+    return {.title = Planners::tr("Save %1").arg(name),
+            //: %1: path of a resource.
+            .doneText = [name](int) { return Planners::tr("%1 was saved").arg(name); },
+            .paths = {path},
+            .decide = [text](const PlanStep &step) { step.write(text); },
+            .seen = {{path, seen}}};
+}
+
+Plan deletePlan(const QList<ResourcePath> &paths, const Catalog &catalog)
+{
+    QHash<ResourcePath, qint64> expired; // With the times of their last heartbeats.
+    for (const ResourcePath &path : paths) {
+        const bool isHost = path.kind() == ResourceKind::Host;
+        const qsizetype row = isHost ? catalog.hosts().find({path.collection().name(), path.name()}) : -1;
+        if (row >= 0 && !catalog.hosts().at(row).isAlive)
+            expired.insert(path, catalog.hosts().at(row).updatedAt);
+    }
+    Plan plan{.title = deletionTitle(paths.first(), static_cast<int>(paths.size())),
+              .button = Planners::tr("&Delete"),
+              .paths = paths,
+              .notes = deletionNotes(paths, catalog, expired.size() == paths.size()),
+              .isDeletion = true};
+    plan.doneText = [name = shownName(paths.first()), isSingle = paths.size() == 1](int count) {
+        //: %1: name of a resource.
+        return isSingle ? Planners::tr("%1 was deleted").arg(name)
+                        //: Number of applications, hosts or web-hooks.
+                        : Planners::tr("%Ln resource(s) deleted", nullptr, count);
+    };
+    plan.decide = [expired](const PlanStep &step) {
+        if (!expired.contains(step.path()) || step.now().etag.isEmpty())
+            step.remove();
+        else if (step.now().updatedAt == expired.value(step.path()))
+            step.removeExpired();
+        else
+            step.refuse(Planners::tr("It has come back, and is kept."));
+    };
+    return plan;
+}
+
+Plan renamePlan(const ResourcePath &from, const ResourcePath &to)
+{
+    //: %1: the old name of a resource, %2: the new one.
+    Plan plan{.title = Planners::tr("Rename %1 to %2").arg(shownName(from), shownName(to)),
+              //: Button: changes the name of the resource.
+              .button = Planners::tr("&Rename"),
+              .paths = {to, from},
+              .isOrdered = true,
+              .isIndivisible = true};
+    if (from.kind() == ResourceKind::Application) {
+        plan.paths = {to.part(ResourceKind::Schema), to, from, from.part(ResourceKind::Schema)};
+        plan.notes << Planners::tr("Web-hooks, the rules of tokens and the history stay with the old name.");
+    }
+    //: %1: the old name of a resource, %2: the new one.
+    const QString done = Planners::tr("%1 is now called %2").arg(shownName(from), shownName(to));
+    plan.doneText = [done](int) { return done; };
+    plan.decide = [count = plan.paths.size()](const PlanStep &step) {
+        decideRename(step, step.item(count - 1 - step.index()), step.index() < count / 2);
+    };
+    return plan;
+}
+
+} // namespace nesoi

@@ -1,0 +1,350 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/plan/planrun.h"
+
+#include "client/jobs/resourcetexts.h"
+#include "editor/errortext.h"
+#include "editor/text/changeset.h"
+#include "resource/document.h"
+#include "resource/schemaviolations.h"
+
+#include <QDeadlineTimer>
+#include <QTimer>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Applies the same rules as the node. If the check cannot be finished here, the node decides.
+std::optional<Problem> findSchemaViolation(const ResourcePath &path, const QByteArray &text, const QByteArray &schema)
+{
+    const auto compiled = compileSchemaText(schema);
+    const auto document = parseDocument(path, text, storedLimits);
+    SchemaBudget budget;
+    const auto problem = compiled && document ? findViolations(*compiled, path, document->text, budget) : std::nullopt;
+    return problem && problem->type == "schema-violation" ? problem : std::nullopt;
+}
+
+/// Keeps what the user has left out in an earlier review.
+void copyChoice(const ChangeSet &from, ChangeSet &to)
+{
+    QHash<QString, bool> choices;
+    for (const ChangeSet::Change &change : from.changes())
+        choices[change.label] = change.isChosen && choices.value(change.label, true);
+    for (qsizetype i = 0; i < to.changes().size(); ++i)
+        to.setChosen(i, choices.value(to.changes().at(i).label, to.changes().at(i).isChosen));
+}
+
+} // namespace
+
+PlanRun::PlanRun(ClusterClient &client, Plan plan)
+    : m_client(client)
+    , m_plan(std::move(plan))
+    , m_queue(std::make_unique<RequestQueue>(client))
+{
+    for (const ResourcePath &path : m_plan.paths) {
+        m_indexes.insert(path, m_items.size());
+        m_items.append(PlanItem{path});
+    }
+}
+
+void PlanRun::runSteps(Step step, std::function<void()> then)
+{
+    m_done = -1; // The start of all steps counts as one.
+    m_then = std::move(then);
+    QTimer::singleShot(0, m_queue.get(), [this, step] { continueSteps(step, 0); });
+}
+
+void PlanRun::continueSteps(Step step, qsizetype first)
+{
+    const QDeadlineTimer slice(10);
+    while (first < m_selected.size() && !slice.hasExpired())
+        (this->*step)(m_selected.at(first++));
+    if (first < m_selected.size())
+        QTimer::singleShot(0, m_queue.get(), [this, step, first] { continueSteps(step, first); });
+    else
+        endStep();
+}
+
+void PlanRun::endStep()
+{
+    Q_EMIT progressed(++m_done, static_cast<int>(m_selected.size()));
+    if (m_done == m_selected.size())
+        QTimer::singleShot(0, m_queue.get(), std::exchange(m_then, {}));
+}
+
+// ---- Preparing
+
+void PlanRun::prepare()
+{
+    m_selected.clear();
+    for (qsizetype i = 0; i < m_items.size(); ++i) {
+        if (m_items.at(i).isChosen && !m_items.at(i).isDone())
+            m_selected << i;
+    }
+    runSteps(&PlanRun::read, [this] {
+        runSteps(&PlanRun::decide, [this] { runSteps(&PlanRun::finishItem, [this] { Q_EMIT finished(); }); });
+    });
+}
+
+void PlanRun::read(qsizetype index)
+{
+    PlanItem &item = m_items[index];
+    item.state = State::Unread;
+    item.problem.clear();
+    item.warnings.clear();
+    const auto readVersion = [this, index, &item] {
+        if (m_plan.seen.contains(item.path) && !item.outcome) {
+            item.before = m_plan.seen.value(item.path);
+            return endStep();
+        }
+        m_queue->add(ApiRequest::get(item.path), [this, index](const ApiResponse &now) { takeVersion(index, now); });
+    };
+    if (item.path.kind() != ResourceKind::Application)
+        return readVersion();
+    const auto takeSchema = [this, index, &item, readVersion](const ApiResponse &response) {
+        if (response.error || response.status >= 500) // Without the schema, secrets might be shown or copied.
+            return decided(index, State::Failed, response.reason());
+        item.schema = response.ok() ? response.body : QByteArray();
+        readVersion();
+    };
+    m_queue->add(ApiRequest::get(item.path.part(ResourceKind::Schema)), takeSchema);
+}
+
+void PlanRun::takeVersion(qsizetype index, const ApiResponse &response)
+{
+    PlanItem &item = m_items[index];
+    const auto now = response.status == 404 ? ResourceSnapshot() : parseSnapshot(item.path, response);
+    if (!now || (!response.ok() && response.status != 404))
+        return decided(index, State::Failed, response.reason());
+    if (item.outcome && item.outcome->mayBeWritten && now->text == item.text && !m_plan.request) {
+        item.outcome = {.kind = WriteOutcome::Kind::Written, .now = *now}; // Only the response was lost.
+        return decided(index, State::Done);
+    }
+    if (item.outcome)
+        item.outcome->mayBeWritten = false;
+    item.before = *now;
+    endStep();
+}
+
+void PlanRun::decide(qsizetype index)
+{
+    if (m_items.at(index).state == State::Unread)
+        m_plan.decide(PlanStep(*this, index));
+    else
+        endStep();
+}
+
+void PlanRun::decided(qsizetype index, State state, const QString &problem)
+{
+    m_items[index].state = state;
+    m_items[index].problem = problem;
+    endStep();
+}
+
+void PlanRun::finishItem(qsizetype index)
+{
+    PlanItem &item = m_items[index];
+    const std::shared_ptr<ChangeSet> earlier = std::exchange(item.changes, {});
+    if (item.state == State::Ready && (earlier || m_plan.leavesSecretsOut)) {
+        if (m_plan.leavesSecretsOut)
+            changesOf(index)->leaveOutSecrets();
+        if (earlier)
+            copyChoice(*earlier, *changesOf(index));
+        applyChoice(index);
+    } else if (item.state == State::Ready) {
+        item.problem = problemOf(item);
+    }
+    endStep();
+}
+
+const PlanItem *PlanRun::plannedSchemaOf(const PlanItem &item) const
+{
+    const qsizetype index = m_indexes.value(item.path.part(ResourceKind::Schema), -1);
+    return index >= 0 && m_items.at(index).isToSend() ? &m_items.at(index) : nullptr;
+}
+
+QString PlanRun::problemOf(const PlanItem &item) const
+{
+    if (m_client.isReadOnly())
+        return tr("This connection is read-only.");
+    if (!m_client.mayWrite(item.path))
+        return tr("Your token has no right to change it.");
+    if (item.path.kind() != ResourceKind::Application || item.text.isNull() || item.text == item.before.text)
+        return {};
+    const PlanItem *planned = plannedSchemaOf(item);
+    const QByteArray &schema = planned ? planned->text : item.schema;
+    const auto violation = schema.isNull() ? std::nullopt : findSchemaViolation(item.path, item.text, schema);
+    return violation ? problemText(*violation) : QString();
+}
+
+// ---- Choosing
+
+std::shared_ptr<ChangeSet> PlanRun::changesOf(qsizetype index)
+{
+    PlanItem &item = m_items[index];
+    if (item.changes)
+        return item.changes;
+    const PlanItem *planned = item.path.kind() == ResourceKind::Application ? plannedSchemaOf(item) : nullptr;
+    QByteArrayList own{item.schema, planned ? planned->text : QByteArray()};
+    own.removeAll(QByteArray());
+    const QByteArray schema
+        = m_plan.schemas.value(item.path, own.size() > 1 ? '[' + own.join(',') + ']' : own.value(0));
+    return item.changes = std::make_shared<ChangeSet>(item.path, item.before.text, item.planned, schema);
+}
+
+void PlanRun::setChosen(qsizetype index, bool isChosen)
+{
+    PlanItem &item = m_items[index];
+    if (isChosen && item.changes && item.changes->chosenCount() == 0) {
+        item.changes->setAllChosen(true);
+        return applyChoice(index);
+    }
+    item.isChosen = isChosen;
+    const qsizetype application = m_indexes.value(item.path.subject(), -1);
+    if (item.path.kind() != ResourceKind::Schema || application < 0 || m_items.at(application).state != State::Ready)
+        return;
+    PlanItem &checked = m_items[application];
+    if (!checked.changes || checked.changes->result())
+        checked.problem = problemOf(checked);
+}
+
+void PlanRun::applyChoice(qsizetype index)
+{
+    PlanItem &item = m_items[index];
+    const Result<QByteArray, Problem> chosen = item.changes->result();
+    item.text = chosen ? *chosen : item.changes->preview().text;
+    item.problem = chosen ? problemOf(item) : problemText(chosen.error());
+    setChosen(index, item.changes->chosenCount() > 0);
+}
+
+// ---- Sending
+
+void PlanRun::send(const QByteArray &reason)
+{
+    m_reason = reason;
+    m_selected.clear();
+    for (qsizetype i = 0; i < m_items.size(); ++i) {
+        if (m_items.at(i).isToSend())
+            m_selected << i;
+    }
+    m_done = 0;
+    m_unsent = m_selected;
+    // The queue tells when all has ended, because stopped writes have no outcome.
+    connect(m_queue.get(), &RequestQueue::finished, this, &PlanRun::finished, Qt::SingleShotConnection);
+    do // The queue needs all writes at once, so that it can send each application with its schema.
+        write(m_unsent.takeFirst());
+    while (!m_unsent.isEmpty() && !m_plan.isOrdered);
+    if (m_queue->isIdle()) // The plan has made no request.
+        Q_EMIT m_queue->finished();
+}
+
+void PlanRun::stop()
+{
+    m_unsent.clear();
+    m_queue->dropPending();
+}
+
+void PlanRun::write(qsizetype index)
+{
+    const PlanItem &item = m_items.at(index);
+    ResourceWrite write{item.path, item.text, item.before, m_reason, item.keepsRevived};
+    if (m_plan.request) {
+        const Result<ApiRequest, QString> request = m_plan.request(item);
+        if (!request)
+            return takeOutcome(index, {.kind = WriteOutcome::Kind::Refused, .reason = request.error()});
+        write.request = *request;
+    }
+    auto *writer = new ResourceWriter(*m_queue, std::move(write));
+    connect(writer, &ResourceWriter::finished, this, [this, writer, index](const WriteOutcome &outcome) {
+        writer->deleteLater();
+        takeOutcome(index, outcome);
+        if (m_plan.isOrdered && m_items.at(index).isDone() && !m_unsent.isEmpty())
+            this->write(m_unsent.takeFirst());
+    });
+    writer->start();
+}
+
+void PlanRun::takeOutcome(qsizetype index, const WriteOutcome &outcome)
+{
+    using Kind = WriteOutcome::Kind;
+    PlanItem &item = m_items[index];
+    item.outcome = outcome;
+    item.state = outcome.kind == Kind::Written ? State::Done : State::Failed;
+    if (outcome.kind == Kind::Conflict && item.keepsRevived)
+        item.state = State::Unchanged;
+    else if (outcome.kind == Kind::Conflict || outcome.kind == Kind::Gone)
+        item.problem = tr("Another user has just changed it.");
+    else if (outcome.mayBeWritten)
+        item.problem = outcome.reason + u' ' + tr("It is not known whether it was changed: review it again.");
+    else
+        item.problem = outcome.problem ? problemText(*outcome.problem) : outcome.reason;
+    Q_EMIT progressed(++m_done, static_cast<int>(m_selected.size()));
+}
+
+// ---- PlanStep
+
+PlanStep::PlanStep(PlanRun &run, qsizetype index)
+    : m_guard(run.m_queue.get())
+    , m_run(&run)
+    , m_index(index)
+{
+}
+
+const PlanItem &PlanStep::item(qsizetype index) const
+{
+    return m_run->m_items.at(index);
+}
+
+void PlanStep::write(const QByteArray &text) const
+{
+    if (!m_guard)
+        return;
+    PlanItem &item = m_run->m_items[m_index];
+    item.planned = text.isNull() ? text : storedText(path().kind(), text).value_or(text);
+    if (path().kind() == ResourceKind::Hook && hasHiddenSecret(item.planned) && !hasHiddenSecret(now().text)) {
+        auto members = parseCanonicalObject(item.planned, maxStoredDepth);
+        members->remove("secret"); // It means "keep the present one", so the node would refuse it.
+        item.planned = members->print();
+        warn(PlanRun::tr("The web-hook loses its secret, because nodes never show it. Enter it again afterwards."));
+    }
+    item.text = item.planned;
+    const bool isChange = item.planned != item.before.text || m_run->m_plan.request;
+    m_run->decided(m_index, isChange ? PlanItem::State::Ready : PlanItem::State::Unchanged);
+}
+
+void PlanStep::removeExpired() const
+{
+    if (m_guard)
+        m_run->m_items[m_index].keepsRevived = true;
+    remove();
+}
+
+void PlanStep::refuse(const QString &why) const
+{
+    if (m_guard)
+        m_run->decided(m_index, PlanItem::State::Refused, why);
+}
+
+void PlanStep::warn(const QString &text) const
+{
+    if (m_guard)
+        m_run->m_items[m_index].warnings << text;
+}
+
+void PlanStep::readEarlier(const QByteArray &version, const std::function<void(const QByteArray &)> &read) const
+{
+    m_run->m_queue->add(ApiRequest::earlier(path(), version), [step = *this, read](const ApiResponse &response) {
+        if (const auto text = response.ok() ? storedText(step.path().kind(), response.body) : std::nullopt)
+            read(*text);
+        else if (response.status == 404)
+            step.refuse(PlanRun::tr("Its earlier content is no longer known."));
+        else
+            step.m_run->decided(step.m_index, PlanItem::State::Failed, response.reason());
+    });
+}
+
+} // namespace nesoi

@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "client/jobs/requestqueue.h"
+#include "editing/plan/plan.h"
+
+#include <QObject>
+
+namespace nesoi
+{
+
+/// Carries out a Plan. First, prepare() finds out the new text of each resource, without changing any. Then send()
+/// writes those that the user has chosen. A resource that another user has changed meanwhile is not overwritten.
+///
+/// Threads: one, with Qt's event loop.
+class PlanRun : public QObject
+{
+    Q_OBJECT
+
+public:
+    using State = PlanItem::State;
+
+    PlanRun(ClusterClient &client, Plan plan); ///< client: must live until abandon() or the destructor.
+
+    void prepare(); ///< Reads all chosen resources that have not been changed yet, and lets the plan decide.
+    void send(const QByteArray &reason);
+    void stop(); ///< Ends send() after the requests in flight.
+    void abandon() { m_queue.reset(); } ///< Cancels all work for ever. No signal follows.
+
+    [[nodiscard]] const Plan &plan() const { return m_plan; }
+    [[nodiscard]] const QList<PlanItem> &items() const { return m_items; }
+    void setChosen(qsizetype index, bool isChosen);
+    /// Returns the changes of an item that is Ready. Call applyChoice() after choosing among them.
+    [[nodiscard]] std::shared_ptr<ChangeSet> changesOf(qsizetype index);
+    void applyChoice(qsizetype index);
+
+Q_SIGNALS:
+    void progressed(int done, int total);
+    void finished(); ///< Emitted at the end of prepare() and of send().
+
+private:
+    friend class PlanStep;
+    using Step = void (PlanRun::*)(qsizetype index);
+
+    /// Calls step for each item in m_selected, with pauses for the event loop. Then waits until all have called
+    /// endStep(), and calls then.
+    void runSteps(Step step, std::function<void()> then);
+    void continueSteps(Step step, qsizetype first);
+    void endStep();
+
+    void read(qsizetype index);
+    void takeVersion(qsizetype index, const ApiResponse &response);
+    void decide(qsizetype index);
+    void decided(qsizetype index, State state, const QString &problem = {});
+    void finishItem(qsizetype index);
+    [[nodiscard]] QString problemOf(const PlanItem &item) const;
+    [[nodiscard]] const PlanItem *plannedSchemaOf(const PlanItem &item) const;
+    void write(qsizetype index);
+    void takeOutcome(qsizetype index, const WriteOutcome &outcome);
+
+    ClusterClient &m_client;
+    const Plan m_plan;
+    QList<PlanItem> m_items; ///< Never resized or shared while there is work, so callbacks may refer to its items.
+    QHash<ResourcePath, qsizetype> m_indexes;
+    std::unique_ptr<RequestQueue> m_queue; ///< Also the context of all other work.
+    QList<qsizetype> m_selected; ///< The items that are being prepared or sent.
+    std::function<void()> m_then;
+    int m_done = 0;
+    QList<qsizetype> m_unsent; ///< Of an ordered plan.
+    QByteArray m_reason;
+};
+
+} // namespace nesoi
