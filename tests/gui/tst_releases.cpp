@@ -146,9 +146,10 @@ void ReleasesTest::lookAndLayoutAreKept()
     QCOMPARE(header.sectionSize(HostModel::Name), 171);
     QCOMPARE(header.sectionResizeMode(HostModel::Updated), QHeaderView::ResizeToContents);
     QCOMPARE(header.visualIndex(HostModel::Service), 0);
-    QCOMPARE(shownColumns(header),
-             (QList<int>{HostModel::Name, HostModel::Status, HostModel::Endpoints, HostModel::Updated}));
-    // The hosts decide whether this column is shown.
+    QList<int> shown = shownColumns(header);
+    for (const int column : {HostModel::Labels, HostModel::Master, HostModel::Configuration})
+        shown.removeAll(column); // The hosts decide whether it is shown.
+    QCOMPARE(shown, (QList<int>{HostModel::Name, HostModel::Status, HostModel::Endpoints, HostModel::Updated}));
     QCOMPARE(header.visualIndex(HostModel::Master), header.visualIndex(HostModel::Name) + 1);
     appearance.setZoom(100);
 }
