@@ -7,9 +7,11 @@
 #include <QFontDatabase>
 #include <QGuiApplication>
 #include <QKeyEvent>
+#include <QStringDecoder>
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace nesoi
 {
@@ -51,20 +53,67 @@ bool movesFocus(const QKeyEvent &event)
         && (event.modifiers() & Qt::ControlModifier) != 0;
 }
 
+/// A lexer of Scintilla, and the colours of its styles. All other styles have the colour of plain text.
+struct PaneSyntax {
+    int lexer;
+    const char *keywords;
+    std::vector<std::pair<QColor, std::vector<int>>> styles;
+};
+
+PaneSyntax paneSyntax(ConfigFormat format, const EditorTheme &theme)
+{
+    using Json = QsciLexerJSON;
+    using Yaml = QsciLexerYAML;
+    using Ini = QsciLexerProperties;
+    switch (format) {
+    case ConfigFormat::Json:
+        return {QsciScintilla::SCLEX_JSON,
+                "false true null",
+                {{theme.name, {Json::Property}},
+                 {theme.string, {Json::String, Json::IRI, Json::IRICompact}},
+                 {theme.number, {Json::Number}},
+                 {theme.word, {Json::Keyword}},
+                 {theme.escape, {Json::EscapeSequence}},
+                 {theme.muted, {Json::Operator, Json::CommentLine, Json::CommentBlock}},
+                 {theme.error, {Json::Error, Json::UnclosedString}}}};
+    case ConfigFormat::Yaml:
+        return {QsciScintilla::SCLEX_YAML,
+                "false true null",
+                {{theme.name, {Yaml::Identifier}},
+                 {theme.string, {Yaml::Default, Yaml::TextBlockMarker}},
+                 {theme.number, {Yaml::Number}},
+                 {theme.word, {Yaml::Keyword}},
+                 {theme.escape, {Yaml::Reference}},
+                 {theme.muted, {Yaml::Operator, Yaml::Comment, Yaml::DocumentDelimiter}}}};
+    case ConfigFormat::Text:
+        return {QsciScintilla::SCLEX_NULL, "", {}};
+    default:
+        return {QsciScintilla::SCLEX_PROPERTIES,
+                "",
+                {{theme.name, {Ini::Key}},
+                 {theme.string, {Ini::Default}},
+                 {theme.word, {Ini::Section}},
+                 {theme.muted, {Ini::Assignment, Ini::Comment}}}};
+    }
+}
+
 } // namespace
 
 CodePane::CodePane(QWidget *parent)
     : QsciScintilla(parent)
-    , m_lexer(new QsciLexerJSON(this))
 {
     setFrameShape(QFrame::NoFrame);
     setLayoutDirection(Qt::LeftToRight);
     setUpText();
     setUpMarks();
-    setLexer(m_lexer);
-    applyTheme();
+    setFormat(ConfigFormat::Json);
     setKeyBindings(*standardCommands());
-    connect(this, &QsciScintilla::linesChanged, this, &CodePane::fitMargins);
+    connect(this, &QsciScintilla::linesChanged, this, [this] {
+        fitMargins();
+        if (lines() > 1)
+            adoptLineEnd(QsciScintilla::bytes(static_cast<int>(sendQuery(SCI_GETLINEENDPOSITION, 0)),
+                                              static_cast<int>(lineBegin(1))));
+    });
     connect(this, &QsciScintillaBase::SCN_ZOOM, this, [this] {
         fitMargins();
         Q_EMIT zoomed(static_cast<int>(sendQuery(SCI_GETZOOM)));
@@ -78,9 +127,9 @@ void CodePane::setUpText()
     setEolMode(QsciScintilla::EolUnix);
     setTabWidth(2);
     setIndentationsUseTabs(false);
-    setIndentationGuides(true);
+    send(SCI_SETINDENTATIONGUIDES, SC_IV_LOOKBOTH);
     setBraceMatching(QsciScintilla::SloppyBraceMatch);
-    setWrapMode(QsciScintilla::WrapNone);
+    setWrapIndentMode(QsciScintilla::WrapIndentIndented);
     setScrollWidth(1);
     setScrollWidthTracking(true);
     setExtraAscent(2);
@@ -90,8 +139,26 @@ void CodePane::setUpText()
     send(SCI_SETLAYOUTCACHE, SC_CACHE_PAGE);
     // Scintilla's context menu is not translated. The owners of panes have their own.
     send(SCI_USEPOPUP, SC_POPUP_NEVER);
-    m_lexer->setHighlightEscapeSequences(true);
-    m_lexer->setFoldCompact(false);
+}
+
+void CodePane::setFormat(ConfigFormat format)
+{
+    m_format = format;
+    const PaneSyntax syntax = paneSyntax(format, m_theme);
+    // Without a QsciLexer object, which would reset the styles of the margins and bring colours and fonts of its own.
+    send(SCI_CLEARDOCUMENTSTYLE);
+    send(SCI_SETLEXER, static_cast<quintptr>(syntax.lexer));
+    send(SCI_SETKEYWORDS, 0, reinterpret_cast<qintptr>(syntax.keywords));
+    for (const char *property : {"fold", "lexer.json.escape.sequence", "lexer.json.allow.comments"})
+        SendScintilla(SCI_SETPROPERTY, property, "1");
+    SendScintilla(SCI_SETPROPERTY, "fold.compact", "0");
+    applyTheme();
+    recolor();
+}
+
+void CodePane::setWrapping(bool on)
+{
+    setWrapMode(on ? WrapWord : WrapNone);
 }
 
 void CodePane::setUpMarks()
@@ -121,30 +188,7 @@ void CodePane::applyTheme()
 {
     m_theme = EditorTheme::from(palette());
     const QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
-    const auto colour = [&](int style, const QColor &text) { m_lexer->setColor(text, style); };
-    m_lexer->setDefaultFont(font);
-    m_lexer->setDefaultPaper(m_theme.paper);
-    m_lexer->setDefaultColor(m_theme.text);
-    m_lexer->setFont(font);
-    m_lexer->setPaper(m_theme.paper);
-    m_lexer->setColor(m_theme.text);
-    colour(QsciLexerJSON::Number, m_theme.number);
-    for (const int style : {QsciLexerJSON::String, QsciLexerJSON::IRI, QsciLexerJSON::IRICompact})
-        colour(style, m_theme.string);
-    colour(QsciLexerJSON::Property, m_theme.name);
-    colour(QsciLexerJSON::EscapeSequence, m_theme.escape);
-    colour(QsciLexerJSON::Operator, m_theme.muted);
-    for (const int style : {QsciLexerJSON::Keyword, QsciLexerJSON::KeywordLD})
-        colour(style, m_theme.word);
-    for (const int style : {QsciLexerJSON::Error, QsciLexerJSON::UnclosedString})
-        colour(style, m_theme.error);
-    for (const int style : {QsciLexerJSON::CommentLine, QsciLexerJSON::CommentBlock})
-        colour(style, m_theme.muted);
-    for (int style = 0; style <= QsciLexerJSON::Error; ++style)
-        m_lexer->setEolFill(false, style);
-
-    setPaper(m_theme.paper);
-    setColor(m_theme.text);
+    styleText(font);
     setCaretForegroundColor(m_theme.text);
     setCaretLineBackgroundColor(m_theme.caretLine);
     setSelectionBackgroundColor(palette().color(QPalette::Highlight));
@@ -155,7 +199,6 @@ void CodePane::applyTheme()
     setUnmatchedBraceForegroundColor(m_theme.error);
     setIndentationGuidesBackgroundColor(m_theme.paper);
     setIndentationGuidesForegroundColor(m_theme.guide);
-    styleLineNumbers();
     setMarginsFont(font);
     setMarginsBackgroundColor(m_theme.margin);
     setMarginsForegroundColor(m_theme.muted);
@@ -180,14 +223,20 @@ void CodePane::applyTheme()
     fitMargins();
 }
 
-void CodePane::styleLineNumbers()
+void CodePane::styleText(const QFont &font)
 {
-    const auto setLineNumberStyle = [this](NumberStyle style, const QColor &text, const QColor &paper) {
-        QsciStyle(style, {}, text, paper, QFontDatabase::systemFont(QFontDatabase::FixedFont)).apply(this);
+    const auto setTextStyle = [&](int style, const QColor &text, const QColor &paper) {
+        QsciStyle(style, {}, text, paper, font).apply(this);
     };
-    setLineNumberStyle(AddedNumber, m_theme.added, m_theme.addedLine);
-    setLineNumberStyle(RemovedNumber, m_theme.removed, m_theme.removedLine);
-    setLineNumberStyle(ConflictNumber, m_theme.conflict, m_theme.conflictLine);
+    setTextStyle(STYLE_DEFAULT, m_theme.text, m_theme.paper);
+    send(SCI_STYLECLEARALL); // Copies the default style to all others.
+    for (const auto &[colour, styles] : paneSyntax(m_format, m_theme).styles) {
+        for (const int style : styles)
+            setTextStyle(style, colour, m_theme.paper);
+    }
+    setTextStyle(AddedNumber, m_theme.added, m_theme.addedLine);
+    setTextStyle(RemovedNumber, m_theme.removed, m_theme.removedLine);
+    setTextStyle(ConflictNumber, m_theme.conflict, m_theme.conflictLine);
 }
 
 void CodePane::setBytes(const QByteArray &utf8)
@@ -198,7 +247,10 @@ void CodePane::setBytes(const QByteArray &utf8)
     send(SCI_ADDTEXT, static_cast<quintptr>(utf8.size()), reinterpret_cast<qintptr>(utf8.constData()));
     send(SCI_EMPTYUNDOBUFFER);
     setModified(false);
+    adoptLineEnd(utf8);
+    setIndentationsUseTabs(utf8.contains("\n\t"));
     send(SCI_SETSCROLLWIDTH, 1);
+    send(SCI_SETXOFFSET, 0);
     goTo(0);
     setReadOnly(wasReadOnly);
 }
@@ -210,6 +262,29 @@ QByteArray CodePane::bytes() const
     static_cast<void>(sendQuery(SCI_GETTEXT, static_cast<quintptr>(size + 1), reinterpret_cast<qintptr>(utf8.data())));
     utf8.truncate(size);
     return utf8;
+}
+
+QByteArray CodePane::lineEnd() const
+{
+    return eolMode() == EolWindows ? "\r\n" : eolMode() == EolMac ? "\r" : "\n";
+}
+
+/// Makes new lines end like the first line of this text.
+void CodePane::adoptLineEnd(QByteArrayView text) const
+{
+    const auto *const end = std::ranges::find_if(text, [](char c) { return c == '\r' || c == '\n'; });
+    const QByteArrayView rest(end, text.end());
+    const EolMode mode = rest.startsWith("\r\n") ? EolWindows : rest.startsWith('\r') ? EolMac : EolUnix;
+    SendScintilla(SCI_SETEOLMODE, mode);
+}
+
+QByteArray CodePane::fromMimeData(const QMimeData *source, bool &rectangular) const
+{
+    QByteArray pasted = QsciScintilla::fromMimeData(source, rectangular);
+    // Scintilla converts the line ends of what is pasted. A file that replaces the whole text keeps its own.
+    if (selection().size == length())
+        adoptLineEnd(pasted);
+    return pasted;
 }
 
 void CodePane::replaceRange(const TextRange &range, const QByteArray &utf8)
@@ -285,7 +360,8 @@ std::vector<TextRange> CodePane::findAll(const QString &query, bool matchCase, s
     std::vector<TextRange> found;
     if (query.isEmpty())
         return found;
-    const QString text = QString::fromUtf8(bytes());
+    const QByteArray utf8 = bytes();
+    const QString text = QStringDecoder(QStringDecoder::Utf8, QStringDecoder::Flag::ConvertInitialBom)(utf8);
     const auto sensitivity = matchCase ? Qt::CaseSensitive : Qt::CaseInsensitive;
     qsizetype at = 0;
     qsizetype offset = 0; // Same position as `at`, but in bytes.

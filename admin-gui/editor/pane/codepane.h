@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/format.h"
 #include "editor/pane/editortheme.h"
 #include "editor/pane/scintilla.h"
 #include "editor/text/jsontext.h"
@@ -14,10 +15,11 @@
 namespace nesoi
 {
 
-/// A QScintilla widget with the look of the console: JSON colours that match the palette, a fixed-width font, and text
-/// from left to right in every language. The editor, the difference view and the merge view use it.
+/// A QScintilla widget with the look of the console: syntax colours that match the palette, a fixed-width font, and
+/// text from left to right in every language. The editor, the difference view and the merge view use it.
 ///
-/// Texts are UTF-8. Positions are offsets in bytes. Line numbers begin with 0.
+/// Texts are UTF-8. Positions are offsets in bytes. Line numbers begin with 0. The pane keeps every byte of a text.
+/// Typed and pasted lines end like its first line.
 class CodePane : public QsciScintilla
 {
     Q_OBJECT
@@ -33,9 +35,16 @@ public:
 
     explicit CodePane(QWidget *parent = nullptr);
 
+    /// Chooses the syntax for colours and folding. It is JSON at first.
+    void setFormat(ConfigFormat format);
+    [[nodiscard]] ConfigFormat format() const { return m_format; }
+    void setWrapping(bool on);
+    [[nodiscard]] bool isWrapping() const { return wrapMode() != WrapNone; }
+
     /// Replaces the text, clears the undo history and marks the text as unmodified. A read-only pane stays read-only.
     void setBytes(const QByteArray &utf8);
     [[nodiscard]] QByteArray bytes() const;
+    [[nodiscard]] QByteArray lineEnd() const; ///< Returns the bytes that Enter types.
     /// Replaces a range as if the user had typed it. This is a single undo step.
     void replaceRange(const TextRange &range, const QByteArray &utf8);
     /// Inserts a text, which must not contain a NUL character. If it follows the last insertion, both are undone in one
@@ -77,18 +86,20 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     bool event(QEvent *event) override;
+    QByteArray fromMimeData(const QMimeData *source, bool &rectangular) const override;
 
 private:
     void setUpText();
     void setUpMarks();
     void applyTheme();
-    void styleLineNumbers();
+    void styleText(const QFont &font);
+    void adoptLineEnd(QByteArrayView text) const;
     void fitMargins();
     [[nodiscard]] TextRange clamped(const TextRange &range) const;
     void send(unsigned int message, quintptr wParam = 0, qintptr lParam = 0);
     [[nodiscard]] long sendQuery(unsigned int message, quintptr wParam = 0, qintptr lParam = 0) const;
 
-    QsciLexerJSON *m_lexer;
+    ConfigFormat m_format = ConfigFormat::Json;
     EditorTheme m_theme;
     QString m_widestNumber; ///< Null: the width follows from the number of lines.
 };

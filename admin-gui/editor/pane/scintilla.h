@@ -9,6 +9,8 @@
 #define slots Q_SLOTS
 #include <Qsci/qscicommandset.h>
 #include <Qsci/qscilexerjson.h>
+#include <Qsci/qscilexerproperties.h>
+#include <Qsci/qscilexeryaml.h>
 #include <Qsci/qsciscintilla.h>
 #include <Qsci/qscistyle.h>
 #undef signals
