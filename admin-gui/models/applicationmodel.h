@@ -4,13 +4,13 @@
 #pragma once
 
 #include "client/catalog/applicationcatalog.h"
-#include "models/tablemodel.h"
+#include "models/rowmodel.h"
 
 namespace nesoi
 {
 
 /// All applications.
-class ApplicationModel : public TableModel
+class ApplicationModel : public RowModel<ApplicationRow>
 {
     Q_OBJECT
 
@@ -19,17 +19,7 @@ public:
 
     explicit ApplicationModel(const SortedTable<ApplicationRow> &table, QObject *parent = nullptr);
 
-    /// Returns −1 if there is none.
-    [[nodiscard]] int rowOf(const QByteArray &name) const { return static_cast<int>(m_table.find(name)); }
-
-    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
-
-private:
-    const SortedTable<ApplicationRow> &m_table;
 };
 
 } // namespace nesoi

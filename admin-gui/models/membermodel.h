@@ -5,13 +5,22 @@
 
 #include "client/catalog/sortedtable.h"
 #include "client/transport/clusterstatus.h"
-#include "models/tablemodel.h"
+#include "models/rowmodel.h"
 
 namespace nesoi
 {
 
+struct MemberRow : MemberStatus {
+    bool isLeader = false;
+    bool isEntry = false; ///< The console is connected to this member.
+    Comparison comparison = Comparison::Unknown;
+
+    [[nodiscard]] QByteArrayView key() const { return id; }
+    bool operator==(const MemberRow &) const = default;
+};
+
 /// The members of the cluster, sorted by id. PathRole returns the id of the member.
-class MemberModel : public TableModel
+class MemberModel : public RowModel<MemberRow>
 {
     Q_OBJECT
 
@@ -22,30 +31,14 @@ public:
     explicit MemberModel(QObject *parent = nullptr);
 
     void setStatus(const ClusterStatus &status); ///< Called once a second. Rows that have not changed stay as they are.
-    [[nodiscard]] const MemberStatus &member(int row) const { return m_rows.at(row).member; }
-    /// Returns −1 if there is none.
-    [[nodiscard]] int rowOf(const QByteArray &id) const { return static_cast<int>(m_rows.find(id)); }
+    [[nodiscard]] const MemberStatus &member(int row) const { return at(row); }
 
-    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
 
 private:
-    struct Row {
-        MemberStatus member{};
-        bool isLeader = false;
-        bool isEntry = false; ///< The console is connected to this member.
-        Comparison comparison = Comparison::Unknown;
-
-        [[nodiscard]] QByteArrayView key() const { return member.id; }
-        bool operator==(const Row &) const = default;
-    };
-    [[nodiscard]] static QString textOf(const Row &row, int column);
-    [[nodiscard]] static QVariant sortKeyOf(const Row &row, int column);
-
-    SortedTable<Row> m_rows;
+    [[nodiscard]] static QString roleText(const MemberRow &row);
+    [[nodiscard]] static QString comparedText(const MemberRow &row);
+    [[nodiscard]] static QString clockText(const MemberRow &row);
 };
 
 /// Returns "alive", "suspect", …, in the user's language.

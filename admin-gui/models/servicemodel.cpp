@@ -3,81 +3,38 @@
 
 #include "models/servicemodel.h"
 
-#include "models/agetext.h"
-
 #include <QLocale>
 
 namespace nesoi
 {
 
 ServiceModel::ServiceModel(const SortedTable<ServiceRow> &table, QObject *parent)
-    : TableModel(parent)
-    , m_table(table)
+    : RowModel(table, parent)
 {
-    follow(table);
-    setAgeColumns({Updated});
-}
-
-int ServiceModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : static_cast<int>(m_table.size());
-}
-
-int ServiceModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant ServiceModel::data(const QModelIndex &index, int role) const
-{
-    if (!index.isValid())
-        return {};
-    const ServiceRow &row = m_table.at(index.row());
-    const int column = index.column();
-    switch (role) {
-    case Qt::DisplayRole:
-        return textOf(row, column);
-    case Qt::ToolTipRole:
-        return toolTipOf(row, column);
-    case Qt::AccessibleDescriptionRole:
-        return column == Name ? stateText(row) : QString();
-    case Qt::TextAlignmentRole:
-        return column == Hosts || column == Alive ? QVariant(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
-    case SortRole:
-        return sortKeyOf(row, column);
-    case PathRole:
-        return row.path().text();
-    case StateRole:
-        return static_cast<int>(stateOf(row));
-    default:
-        return {};
-    }
-}
-
-QString ServiceModel::textOf(const ServiceRow &row, int column)
-{
-    switch (column) {
-    case Name:
-        return QString::fromLatin1(row.name);
-    case Hosts:
-        return QLocale().toString(row.hosts);
-    case Alive:
-        return row.isRead ? QLocale().toString(row.hosts - row.expired) : QString();
-    case Master:
-        return QString::fromLatin1(row.master);
-    case Updated:
-        return ageText(row.updatedAt, nowMicroseconds());
-    default:
-        return {};
-    }
-}
-
-QString ServiceModel::toolTipOf(const ServiceRow &row, int column)
-{
-    if (column == Updated)
-        return timeText(row.updatedAt);
-    const QString state = stateText(row);
-    return column == Name && !state.isEmpty() ? textOf(row, column) + u'\n' + state : textOf(row, column);
+    using Row = ServiceRow;
+    const auto name = [](const Row &row) { return QString::fromLatin1(row.name); };
+    const auto alive = [](const Row &row) { return row.hosts - row.expired; };
+    //: Title of a column: the name of a service.
+    addColumn({.title = QT_TR_NOOP("Service"), .text = name, .toolTip = [name](const Row &row) {
+                   return row.isRead ? name(row) + u'\n' + stateText(row) : name(row);
+               }});
+    //: Title of a column: how many hosts a service has.
+    addColumn({.title = QT_TR_NOOP("Hosts"),
+               .text = [](const Row &row) { return QLocale().toString(row.hosts); },
+               .sortKey = &Row::hosts,
+               .isNumber = true});
+    //: Title of a column: how many of a service's hosts are alive.
+    addColumn({.title = QT_TR_NOOP("Alive"),
+               .text = [alive](const Row &row) { return row.isRead ? QLocale().toString(alive(row)) : QString(); },
+               .sortKey = alive,
+               .isNumber = true});
+    //: Title of a column: the host that is the master of a service.
+    addColumn({QT_TR_NOOP("Master"), [](const Row &row) { return QString::fromLatin1(row.master); }});
+    //: Title of a column: when a host of the service was last changed.
+    addAgeColumn(QT_TR_NOOP("Updated"), &Row::updatedAt);
+    setRole(PathRole, [](const Row &row) { return row.path().text(); });
+    setRole(StateRole, [](const Row &row) { return static_cast<int>(stateOf(row)); });
+    setRole(Qt::AccessibleDescriptionRole, stateText);
 }
 
 QString ServiceModel::stateText(const ServiceRow &row)
@@ -98,20 +55,6 @@ QString ServiceModel::stateText(const ServiceRow &row)
     return {};
 }
 
-QVariant ServiceModel::sortKeyOf(const ServiceRow &row, int column)
-{
-    switch (column) {
-    case Hosts:
-        return row.hosts;
-    case Alive:
-        return row.hosts - row.expired;
-    case Updated:
-        return row.updatedAt;
-    default:
-        return textOf(row, column);
-    }
-}
-
 ServiceModel::State ServiceModel::stateOf(const ServiceRow &row)
 {
     if (!row.isRead)
@@ -121,34 +64,9 @@ ServiceModel::State ServiceModel::stateOf(const ServiceRow &row)
     return row.expired < row.hosts ? State::SomeExpired : State::AllExpired;
 }
 
-QVariant ServiceModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation == Qt::Horizontal && role == Qt::TextAlignmentRole && (section == Hosts || section == Alive))
-        return QVariant(Qt::AlignRight | Qt::AlignVCenter); // Same alignment as the cells below.
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
-        return {};
-    switch (section) {
-    case Name:
-        //: Title of a column: the name of a service.
-        return tr("Service");
-    case Hosts:
-        //: Title of a column: how many hosts a service has.
-        return tr("Hosts");
-    case Alive:
-        //: Title of a column: how many of a service's hosts are alive.
-        return tr("Alive");
-    case Master:
-        //: Title of a column: the host that is the master of a service.
-        return tr("Master");
-    default:
-        //: Title of a column: when a host of the service was last changed.
-        return tr("Updated");
-    }
-}
-
 bool ServiceModel::matches(int row, QByteArrayView folded) const
 {
-    return containsFolded(m_table.at(row).name, folded);
+    return containsFolded(at(row).name, folded);
 }
 
 } // namespace nesoi

@@ -41,7 +41,7 @@ void TableModel::updateAges()
 {
     if (rowCount() == 0)
         return;
-    for (const int column : m_ageColumns)
+    for (const int column : std::as_const(m_ageColumns))
         Q_EMIT dataChanged(index(0, column), index(rowCount() - 1, column), {Qt::DisplayRole});
 }
 

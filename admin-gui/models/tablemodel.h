@@ -43,11 +43,12 @@ protected:
     void follow(const TableSignals &table);
     void setAgeColumns(QList<int> columns) { m_ageColumns = std::move(columns); }
 
+    QList<int> m_ageColumns; ///< Their texts are updated as time passes.
+
 private:
     void updateAges();
 
     QTimer m_ageTimer;
-    QList<int> m_ageColumns;
 };
 
 /// Returns whether text contains folded (lower case). Ignores the case of ASCII letters only.
