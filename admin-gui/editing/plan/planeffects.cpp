@@ -44,7 +44,7 @@ struct Delivered {
     [[nodiscard]] QList<const ConfigValue *> patchesOf(const HostRow &host) const
     {
         QList<const ConfigValue *> found;
-        for (const QByteArray &name : QList{host.name}) {
+        for (const QByteArray &name : host.labels + QList{host.name}) {
             if (const ConfigValue *patch = patches.find(asStd(name)))
                 found << patch;
         }
@@ -95,6 +95,13 @@ PlanEffects::PlanEffects(const PlanTarget &target, const QList<PlanItem> &items)
     for (const PlanItem &item : items) {
         if (changesApplication(item))
             m_instances.insert(item.path.name().toByteArray(), {});
+    }
+    const SortedTable<HostRow> &hosts = target.catalog.hosts();
+    for (qsizetype row = 0; row < hosts.size() && !m_instances.isEmpty(); ++row) {
+        for (const ApplicationUse &use : hosts.at(row).uses) {
+            if (hosts.at(row).isAlive && m_instances.contains(use.application))
+                m_instances[use.application] << hosts.at(row);
+        }
     }
     if (target.client.readable("/srv") != Readable::All)
         m_gap = tr("Your token may not read all hosts, so it is not known which instances are affected.");
@@ -186,7 +193,7 @@ QStringList PlanEffects::patchWarnings(const PlanItem &item) const
     for (const ConfigValue &patch : after.patches.children) {
         const QString name = QString::fromStdString(patch.key);
         const auto getsIt = [key = toByteArray(patch.key)](const HostRow &host) {
-            return host.name == key;
+            return host.name == key || host.labels.contains(key);
         };
         if (patch.type != ConfigValue::Type::Object || after.config.type != ConfigValue::Type::Object)
             //: %1: name of a host or a label.
