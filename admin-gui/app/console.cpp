@@ -5,6 +5,7 @@
 
 #include "editing/pagecontext.h"
 #include "editing/places.h"
+#include "editing/rightsnotice.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/changes/changespage.h"
 #include "pages/hooks/hookspage.h"
@@ -39,6 +40,7 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
             [this](const QString &text) {
                 m_window.open({pageId::search, text});
             },
+        .warning = [this] { return RightsNotice::text(m_client, "/"); },
     });
     m_window.setLeaveConfirmation([this](const std::function<void()> &leave) { m_unsaved.confirmDiscard(leave); });
     addPages();

@@ -4,7 +4,9 @@
 #include "editing/resource/resourcelist.h"
 
 #include "client/catalog/catalog.h"
+#include "editing/rightsnotice.h"
 #include "models/filtermodel.h"
+#include "shell/look/boxes.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
@@ -12,7 +14,6 @@
 
 #include <QApplication>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -21,7 +22,6 @@
 #include <QStackedWidget>
 #include <QToolButton>
 #include <QTreeView>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -52,7 +52,7 @@ ResourceList::ResourceList(ClusterClient &client, const Catalog &catalog, TableM
     , m_catalog(catalog)
     , m_model(model)
     , m_filtered(new FilterModel(m_model, this))
-    , m_top(new QVBoxLayout)
+    , m_top(boxColumn(8, {}))
     , m_filter(new QLineEdit(this))
     , m_create(new QToolButton(this))
     , m_stack(new QStackedWidget(this))
@@ -60,7 +60,9 @@ ResourceList::ResourceList(ClusterClient &client, const Catalog &catalog, TableM
     , m_empty(new EmptyState(symbol, this))
     , m_createFirst(m_empty->addButton())
     , m_clearFilter(m_empty->addButton())
+    , m_signIn(m_empty->addButton())
     , m_count(new Label(Label::Rank::Hint, this))
+    , m_rights(new RightsNotice(client, {}, this))
 {
     m_model.setParent(this);
     m_filter->setObjectName(prefix + u"Filter"_s);
@@ -96,20 +98,10 @@ void ResourceList::createLayout()
     m_create->setFocusPolicy(Qt::StrongFocus);
     m_createFirst->setIcon(symbol(u"add"_s));
 
-    auto *first = new QHBoxLayout;
-    first->setSpacing(8);
-    first->addWidget(m_filter, 1);
-    first->addWidget(m_create);
-    m_top->setSpacing(8);
-    m_top->addLayout(first);
+    m_top->addLayout(boxRow(8, {{m_filter, 1}, m_create}));
     m_stack->addWidget(m_view);
     m_stack->addWidget(m_empty);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
-    column->addLayout(m_top);
-    column->addWidget(m_stack, 1);
-    column->addWidget(m_count);
+    boxColumn(8, {m_top, {m_stack, 1}, m_count, m_rights}, this);
     new FocusForwarder(*this, *m_view);
 }
 
@@ -136,6 +128,7 @@ void ResourceList::connectSignals()
     });
     connect(m_create, &QToolButton::clicked, this, &ResourceList::createRequested);
     connect(m_createFirst, &QPushButton::clicked, this, &ResourceList::createRequested);
+    connect(m_signIn, &QPushButton::clicked, &m_client, &ClusterClient::requestSignIn);
     connect(m_clearFilter, &QPushButton::clicked, this, [this] {
         showAll();
         m_filter->setFocus();
@@ -321,6 +314,15 @@ void ResourceList::filterKey(int key)
         Q_EMIT opened();
 }
 
+/// Says that there are no resources only if the token could see them.
+ResourceList::Notice ResourceList::emptyNotice(const Texts &texts) const
+{
+    const Readable readable = m_client.readable(texts.scope);
+    if (readable == Readable::Nothing)
+        return {tr("No access"), RightsNotice::text(m_client, texts.scope), false};
+    return readable == Readable::Some ? Notice{tr("None that you may read")} : texts.nothing;
+}
+
 void ResourceList::showState()
 {
     const Texts texts = this->texts();
@@ -329,9 +331,13 @@ void ResourceList::showState()
     const int shown = m_filtered->matchCount();
     const bool isFiltered = shown < all || !m_filter->text().isEmpty();
     const bool isReading = all == 0 && m_client.isOnline() && !m_catalog.progress().isComplete;
+    const bool isForbidden = all == 0 && m_client.readable(texts.scope) == Readable::Nothing;
+    m_rights->setPath(isForbidden ? QByteArray() : texts.scope);
+    m_signIn->setVisible(isForbidden);
+    m_signIn->setText(RightsNotice::buttonText(m_client));
     m_stack->setCurrentWidget(shown > 0 ? static_cast<QWidget *>(m_view) : m_empty);
     const bool isTyped = !m_filter->text().isEmpty();
-    const Notice &notice = all > 0 ? texts.noneMatching : texts.nothing;
+    const Notice notice = all > 0 ? texts.noneMatching : emptyNotice(texts);
     m_create->setEnabled(!m_client.isReadOnly());
     m_create->setToolTip(m_client.isReadOnly() ? tr("This connection is read-only") : texts.create);
     m_createFirst->setVisible(m_isCreatable && !m_client.isReadOnly() && (all == 0 || !isTyped) && notice.offersCreation

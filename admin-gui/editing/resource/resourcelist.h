@@ -27,6 +27,7 @@ class ClusterClient;
 class EmptyState;
 class FilterModel;
 class Label;
+class RightsNotice;
 class TableModel;
 
 /// A list of resources with a filter. If it has nothing to show, it says what the user can do. Each kind of resource
@@ -80,6 +81,7 @@ protected:
         QString reading; ///< "Reading applications…"
         QString offline; ///< Shown while no node answers.
         Notice noneMatching{}; ///< Shown if hasCondition() and no resource meets the condition.
+        QByteArray scope{}; ///< What the list shows, as a path for ClusterClient::readable()
     };
 
     /// client and catalog must outlive this object. model: becomes a child of this widget. prefix: for object names.
@@ -109,6 +111,7 @@ protected:
 private:
     void createLayout();
     void connectSignals();
+    [[nodiscard]] Notice emptyNotice(const Texts &texts) const;
     void filterKey(int key);
     [[nodiscard]] bool groupKey(int key);
     void toggleGroup(const QModelIndex &group);
@@ -129,7 +132,9 @@ private:
     EmptyState *m_empty;
     QPushButton *m_createFirst;
     QPushButton *m_clearFilter;
+    QPushButton *m_signIn;
     Label *m_count;
+    RightsNotice *m_rights;
 };
 
 } // namespace nesoi

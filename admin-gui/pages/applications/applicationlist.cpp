@@ -49,6 +49,7 @@ ResourceList::Texts ApplicationList::texts() const
         .searched = tr("Only names are searched; in each, all the words have to be found."),
         .reading = tr("Reading applications…"),
         .offline = tr("Applications are shown as soon as a node answers."),
+        .scope = "/app",
     };
 }
 

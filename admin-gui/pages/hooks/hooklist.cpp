@@ -178,6 +178,7 @@ ResourceList::Texts HookList::texts() const
         .searched = tr("What is watched, names and endpoints are searched; in each, all the words have to be found."),
         .reading = tr("Reading web-hooks…"),
         .offline = tr("Web-hooks are shown as soon as a node answers."),
+        .scope = "/web-hooks",
     };
     if (m_failing->isChecked())
         texts.noneMatching = {tr("No web-hook is failing"), tr("All receivers accept their notifications."), false};

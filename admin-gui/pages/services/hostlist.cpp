@@ -124,6 +124,7 @@ ResourceList::Texts HostList::texts() const
         .searched = tr("Names, labels and endpoints are searched; in each host, all the words have to be found."),
         .reading = tr("Reading hosts…"),
         .offline = tr("Hosts are shown as soon as a node answers."),
+        .scope = service.isEmpty() ? QByteArray("/srv") : "/srv/" + service.toLatin1(),
     };
     if (m_model.scope().service.isEmpty()) {
         texts.filter = tr("Filter by service, name, label or endpoint");

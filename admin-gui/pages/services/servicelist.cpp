@@ -83,6 +83,7 @@ ResourceList::Texts ServiceList::texts() const
         .searched = tr("Only names of services are searched; in each, all the words have to be found."),
         .reading = tr("Reading services…"),
         .offline = tr("Services are shown as soon as a node answers."),
+        .scope = "/srv",
     };
 }
 

@@ -11,12 +11,14 @@
 #include "editing/resource/createdialog.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
+#include "editing/rightsnotice.h"
 #include "editor/jsoneditor.h"
 #include "editor/text/jsontext.h"
 #include "models/agetext.h"
 #include "pages/tokens/tokenform.h"
 #include "resource/canonicaljson.h"
 #include "resource/token.h"
+#include "shell/look/boxes.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
@@ -31,7 +33,6 @@
 #include <QStackedWidget>
 #include <QToolButton>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 #include <limits>
 #include <utility>
@@ -56,8 +57,8 @@ QString summaryOf(const AccessRules &rules)
     return texts.join(", "_L1);
 }
 
-/// Asks for the application that will use a new token. Fills in the name and a rule: the token may read the
-/// configuration of this application. The user can change both.
+/// Asks for the application that will use a new token. Fills in the name and a rule: the token may read this
+/// application. The user can change both.
 class ApplicationField : public NameField
 {
 public:
@@ -65,14 +66,21 @@ public:
         : NameField(
             ResourcePath::applications(), [](const ResourcePath &) { return false; }, &dialog)
         , m_hint(new Label(Label::Rank::Hint, this))
+        , m_unknown(new Label(Label::Rank::Warning, this))
     {
         setObjectName(u"application"_s);
+        m_unknown->setObjectName(u"unknownApplication"_s);
+        m_unknown->hide();
+        layout()->addWidget(m_unknown);
         layout()->addWidget(m_hint);
         QStringList names;
         for (const ApplicationRow &row : catalog.applications().rows())
             names << QString::fromLatin1(row.name);
         suggest(names);
-        connect(this, &CheckedField::edited, &dialog, [this, &dialog] { fillIn(dialog); });
+        connect(this, &CheckedField::edited, &dialog, [this, &dialog, names] {
+            m_unknown->setVisible(path() && !names.contains(text()));
+            fillIn(dialog);
+        });
         dialog.addAbove(this);
         retranslate();
     }
@@ -98,11 +106,13 @@ private:
     void retranslate()
     {
         setLabel(TokensPage::tr("For the &application"));
-        m_hint->setText(TokensPage::tr("The token may then read the configuration of this application, and nothing "
-                                       "else. Leave this empty to choose other rules."));
+        m_unknown->setText(TokensPage::tr("The console knows no application with this name. Check the spelling."));
+        m_hint->setText(TokensPage::tr("The token may then read this application with its history, schema, rollout and "
+                                       "web-hooks, and change nothing. Leave this empty to choose other rules."));
     }
 
     Label *m_hint;
+    Label *m_unknown;
 };
 
 } // namespace
@@ -116,6 +126,7 @@ TokensPage::TokensPage(PageContext context, QWidget *parent)
     , m_stack(new QStackedWidget(this))
     , m_nothing(new EmptyState(symbol(pageId::tokens), this))
     , m_createFirst(m_nothing->addButton())
+    , m_signIn(m_nothing->addButton())
     , m_list(new QTreeWidget(this))
     , m_editor(new ResourceEditor(m_context, this))
     , m_operations(new ResourceOperations(
@@ -160,7 +171,7 @@ void TokensPage::createLayout()
     m_list->addActions({m_actions.begin(), m_actions.end()});
     m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
 
-    auto *buttons = new QHBoxLayout;
+    auto *buttons = boxRow(6, {});
     for (QAction *one : m_actions) {
         auto *button = new QToolButton(this);
         button->setDefaultAction(one);
@@ -176,20 +187,10 @@ void TokensPage::createLayout()
     splitter->addWidget(m_editor);
     splitter->setSizes({180, 420});
     auto *content = new QWidget(this);
-    auto *inner = new QVBoxLayout(content);
-    inner->setContentsMargins(0, 0, 0, 0);
-    inner->setSpacing(10);
-    inner->addLayout(buttons);
-    inner->addWidget(splitter, 1);
+    boxColumn(10, {buttons, {splitter, 1}}, content);
     m_stack->addWidget(m_nothing);
     m_stack->addWidget(content);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 16, 20, 16);
-    column->setSpacing(4);
-    column->addWidget(m_title);
-    column->addWidget(m_hint);
-    column->addSpacing(8);
-    column->addWidget(m_stack, 1);
+    boxColumn(12, {boxColumn(4, {m_title, m_hint}), {m_stack, 1}}, this)->setContentsMargins(20, 16, 20, 16);
     new FocusForwarder(*this, *m_list);
 }
 
@@ -200,6 +201,8 @@ void TokensPage::connectSignals()
     connect(&client, &ClusterClient::rightsChanged, this, &TokensPage::showState);
     connect(&client, &ClusterClient::clusterLeft, this, [this] {
         m_isRead = false;
+        m_request.cancel();
+        m_problem.clear();
         m_list->clear();
         m_editor->close();
         showState();
@@ -211,6 +214,7 @@ void TokensPage::connectSignals()
     connect(action(Action::New), &QAction::triggered, this, [this] { create(); });
     connect(action(Action::Delete), &QAction::triggered, this, &TokensPage::remove);
     connect(m_createFirst, &QPushButton::clicked, this, [this] { create(); });
+    connect(m_signIn, &QPushButton::clicked, &client, &ClusterClient::requestSignIn);
     connect(m_list, &QTreeWidget::itemActivated, m_editor, qOverload<>(&QWidget::setFocus));
     connect(m_list, &QTreeWidget::currentItemChanged, this, &TokensPage::showCurrent);
     connect(m_operations, &ResourceOperations::created, this,
@@ -301,6 +305,9 @@ void TokensPage::showState()
     const bool mayWrite = client.ownToken() && client.mayWrite(ResourcePath::tokens());
     action(Action::New)->setEnabled(mayWrite);
     m_createFirst->setVisible(mayWrite && m_isRead);
+    const bool isForbidden = client.readable("/tokens") == Readable::Nothing;
+    m_signIn->setVisible(isForbidden);
+    m_signIn->setText(RightsNotice::buttonText(client));
     m_hint->setText(client.ownToken()
                         //: %1: name of a token.
                         ? tr("You use the token “%1”.").arg(QString::fromUtf8(client.ownToken()->name))
@@ -311,8 +318,12 @@ void TokensPage::showState()
             tr("Everybody who reaches a node may read and change everything, without a token. To protect "
                "the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes "
                "one."));
+    else if (isForbidden)
+        m_nothing->setTexts(tr("No access"), tr("Your token may not read tokens. An administrator’s token may."));
     else if (!m_problem.isEmpty())
         m_nothing->setTexts(tr("The tokens cannot be shown"), m_problem);
+    else if (!m_isRead)
+        m_nothing->setTexts(tr("Reading tokens…"), {});
     else
         m_nothing->setTexts(tr("There are no tokens yet"),
                             tr("Create one for each application or person. It says what its owner may read and "

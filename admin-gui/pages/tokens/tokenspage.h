@@ -73,6 +73,7 @@ private:
     QStackedWidget *m_stack;
     EmptyState *m_nothing; ///< Shown if there are no tokens, or if this user may not see them.
     QPushButton *m_createFirst;
+    QPushButton *m_signIn;
     QTreeWidget *m_list;
     ResourceEditor *m_editor;
     ResourceOperations *m_operations;

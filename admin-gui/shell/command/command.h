@@ -26,6 +26,7 @@ struct Command {
 struct TextCommand {
     std::function<QString(const QString &text)> title; ///< Returns an empty text if the command is not available.
     std::function<void(const QString &text)> run;
+    std::function<QString()> warning{}; ///< Returns why the matches are incomplete, or an empty text.
 };
 
 /// Provides commands for the palette, which calls commands() each time it opens. A source with many commands should

@@ -43,6 +43,7 @@ CommandPalette::CommandPalette(QSettings &settings, QWidget *window)
     , m_query(new QLineEdit(this))
     , m_list(new QListView(this))
     , m_noMatches(new Label(Label::Rank::Hint, this))
+    , m_warning(new Label(Label::Rank::Warning, this))
 {
     setObjectName(u"commandPalette"_s);
     setStyleSheet(
@@ -73,6 +74,7 @@ CommandPalette::CommandPalette(QSettings &settings, QWidget *window)
     column->addWidget(m_query);
     column->addWidget(m_list);
     column->addWidget(m_noMatches);
+    column->addWidget(m_warning);
 
     connect(m_query, &QLineEdit::textChanged, this, &CommandPalette::find);
     connect(m_list, &QListView::clicked, this, &CommandPalette::runCurrent);
@@ -91,6 +93,8 @@ void CommandPalette::open()
     if (!isVisible())
         m_previousFocus = window()->focusWidget();
     m_model->setIndex(CommandIndex(m_sources));
+    m_warning->setText(m_textCommand.warning ? m_textCommand.warning() : QString());
+    m_warning->setVisible(!m_warning->text().isEmpty());
     m_query->clear();
     find();
     show();

@@ -56,6 +56,7 @@ private:
     QLineEdit *m_query;
     QListView *m_list;
     QLabel *m_noMatches;
+    QLabel *m_warning;
     QPointer<QWidget> m_previousFocus{};
 };
 
