@@ -4,6 +4,7 @@
 #include "app/connectioncontrol.h"
 
 #include "shell/banner/bannerstack.h"
+#include "shell/connection/savedconnections.h"
 #include "shell/window/mainwindow.h"
 
 #include <utility>
@@ -41,6 +42,7 @@ ConnectionControl::ConnectionControl(MainWindow &window, ClusterClient &client, 
     : QObject(parent)
     , m_window(window)
     , m_client(client)
+    , m_settings(settings)
     , m_connector(client, settings, window)
 {
     connect(&window, &MainWindow::connectRequested, this, [this](const Connection &connection) {
@@ -51,7 +53,15 @@ ConnectionControl::ConnectionControl(MainWindow &window, ClusterClient &client, 
         m_connector.update(saved);
         updateWindow();
     });
-    connect(&window, &MainWindow::disconnectRequested, &client, &ClusterClient::disconnectFromCluster);
+    connect(&window, &MainWindow::disconnectRequested, &m_connector, &Connector::disconnectFromCluster);
+    connect(&window, &MainWindow::signInRequested, this, &ConnectionControl::signIn);
+    connect(&window, &MainWindow::signOutRequested, this, &ConnectionControl::signOut);
+    connect(&window, &MainWindow::httpsRequested, this, &ConnectionControl::useHttps);
+    connect(&m_connector, &Connector::tokenChanged, &window, &MainWindow::clearHistory);
+    connect(&m_connector, &Connector::warned, this, [this](const QString &text) {
+        m_window.banners().post({.severity = Banner::Severity::Warning, .text = text});
+    });
+    connect(&client, &ClusterClient::rightsChanged, this, &ConnectionControl::updateWindow);
     connect(&window, &MainWindow::retryRequested, &m_connector, &Connector::retry);
     connect(&client, &ClusterClient::stateChanged, this, [this](const ConnectionState &state) {
         updateWindow();
@@ -62,6 +72,42 @@ ConnectionControl::ConnectionControl(MainWindow &window, ClusterClient &client, 
     connect(&client, &ClusterClient::statusRead, this, &ConnectionControl::showCutOffBanner);
     connect(&client, &ClusterClient::statusRead, this,
             &ConnectionControl::updateWindow); // Provides the cluster's name.
+}
+
+void ConnectionControl::signIn(const Connection &connection)
+{
+    if (connection.addresses.isEmpty() || m_connector.isCurrent(connection)) {
+        m_connector.signIn();
+        return;
+    }
+    m_window.confirmLeave([this, connection] {
+        m_window.connectTo(connection);
+        m_connector.signIn();
+    });
+}
+
+void ConnectionControl::signOut(const Connection &connection)
+{
+    if (connection.addresses.isEmpty() || m_connector.isCurrent(connection))
+        m_window.confirmLeave([this] { m_connector.signOut(m_connector.connection()); });
+    else
+        m_connector.signOut(connection);
+}
+
+void ConnectionControl::useHttps()
+{
+    const Connection plain = m_connector.connection();
+    Connection secure = plain;
+    for (QString &address : secure.addresses) {
+        if (!address.startsWith("https://"_L1))
+            address.prepend("https://"_L1);
+    }
+    secure.members.clear(); // They are plain addresses, too.
+    const QList<Connection> saved = savedConnections(m_settings);
+    const bool isSavedAlready = !plain.isMarked() && saved.contains(findSaved(saved, secure));
+    replaceConnection(m_settings, plain, isSavedAlready ? std::nullopt : std::optional(secure));
+    Q_EMIT m_window.connectionsSaved();
+    m_window.connectTo(secure);
 }
 
 ShownConnection ConnectionControl::shown(const ConnectionState &state, const Connection &requested,
@@ -78,13 +124,26 @@ ShownConnection ConnectionControl::shown(const ConnectionState &state, const Con
         shown.knownAt = lastContact;
     shown.colour = requested.colour;
     shown.isReadOnly = requested.isReadOnly;
+    shown.needsToken = state.needsToken;
+    shown.needsHttps = state.needsHttps;
     return shown;
 }
 
 void ConnectionControl::updateWindow()
 {
-    const ShownConnection now
-        = shown(m_client.state(), m_connector.connection(), m_client.status().cluster, m_client.lastContact());
+    const Connection connection = m_connector.connection();
+    ConnectionState state = m_client.state();
+    if (state.phase == ConnectionState::Phase::Idle && !connection.addresses.isEmpty())
+        state = {.phase = ConnectionState::Phase::Connecting}; // The connector waits for the keyring.
+    ShownConnection now = shown(state, connection, m_client.status().cluster, m_client.lastContact());
+    now.token = m_client.ownToken() && !state.needsToken ? QString::fromUtf8(m_client.ownToken()->name) : QString();
+    now.isSignedIn = !m_client.credentials().token.isEmpty();
+    now.isOpen = m_client.status().isOpen && !state.needsToken;
+    if (state.needsToken) // The text of the node is meant for programs.
+        now.reason
+            = now.isSignedIn ? tr("The cluster doesn’t accept your token any more.") : tr("Sign in to see its data.");
+    else if (state.needsHttps)
+        now.reason = tr("The node accepts only HTTPS.");
     if (now != m_window.connectionState())
         m_window.setConnectionState(now);
 }

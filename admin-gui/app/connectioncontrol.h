@@ -29,12 +29,16 @@ public:
                                                const QString &cluster, const QDateTime &lastContact);
 
 private:
+    void signIn(const Connection &connection);
+    void signOut(const Connection &connection);
+    void useHttps();
     void updateWindow();
     void showFailOverBanner(const ConnectionState &state);
     void showCutOffBanner();
 
     MainWindow &m_window;
     ClusterClient &m_client;
+    QSettings &m_settings;
     Connector m_connector;
     ConnectionState m_before{};
     QString m_cutOffText; ///< Of the banner; empty if the entry node is not cut off

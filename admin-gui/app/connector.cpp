@@ -3,52 +3,162 @@
 
 #include "app/connector.h"
 
-#include "client/transport/clusterclient.h"
+#include "app/signindialog.h"
+#include "shell/connection/connectionband.h"
+#include "shell/connection/savedconnections.h"
 
-#include <QInputDialog>
 #include <QMessageBox>
 #include <QPushButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace nesoi
 {
 
 static_assert(NodeAddress::defaultPort == defaultPort);
 
+QList<NodeAddress> nodeAddresses(const QStringList &texts)
+{
+    QList<NodeAddress> nodes;
+    for (const QString &text : texts) {
+        if (const auto node = NodeAddress::fromText(text))
+            nodes << *node;
+    }
+    return nodes;
+}
+
 Connector::Connector(ClusterClient &client, QSettings &settings, QWidget &window, QObject *parent)
     : QObject(parent)
     , m_client(client)
+    , m_settings(settings)
     , m_credentials(settings)
     , m_window(window)
 {
     connect(&client, &ClusterClient::tokenRefused, this, &Connector::askForToken);
-    connect(&client, &ClusterClient::signInRequested, this, [this] {
-        m_mayAsk = true;
-        askForToken();
-    });
+    connect(&client, &ClusterClient::signInRequested, this, &Connector::signIn);
+    connect(&client, &ClusterClient::stateChanged, this, &Connector::continueSignIn, Qt::QueuedConnection);
     connect(&client, &ClusterClient::certificateRefused, this, &Connector::askAboutCertificate);
+    // The client emits this in the step in which it goes online. So nothing is written before.
+    connect(&client, &ClusterClient::statusRead, this, [this] {
+        if (m_client.knownMembers() != m_checkedMembers)
+            recogniseCluster();
+    });
+    connect(&m_credentials, &CredentialStore::warned, this, &Connector::warned);
 }
 
 void Connector::connectTo(const Connection &connection)
 {
+    const QByteArray tokenInUse = isCurrent(connection) ? m_client.credentials().token : QByteArray();
     m_connection = connection;
+    m_recognised.reset();
+    m_checkedMembers = {};
     m_mayAsk = true;
-    m_credentials.read(connection, [this, addresses = connection.addresses](const Credentials &credentials) {
-        if (addresses != m_connection.addresses)
+    m_isSignInPending = false;
+    m_client.disconnectFromCluster(); // The keyring may take a while.
+    m_credentials.read(connection, [this, connection, tokenInUse](Credentials credentials) {
+        if (!isCurrent(connection))
             return; // The user has chosen another one meanwhile.
+        if (!tokenInUse.isEmpty())
+            credentials.token = tokenInUse;
         m_client.setReadOnly(m_connection.isReadOnly);
-        m_client.connectTo(nodeAddresses(m_connection), credentials);
+        m_client.connectTo(nodeAddresses(connection.addresses), credentials,
+                           {nodeAddresses(connection.members), connection.memberIds});
     });
+}
+
+void Connector::disconnectFromCluster()
+{
+    m_connection = {};
+    m_recognised.reset();
+    m_client.disconnectFromCluster();
 }
 
 void Connector::update(const QList<Connection> &saved)
 {
-    const auto edited = std::ranges::find(saved, m_connection.addresses, &Connection::addresses);
+    m_credentials.removeTokensExcept(saved);
+    auto edited = std::ranges::find_if(
+        saved, [this](const Connection &one) { return isCurrent(one) && one.name == m_connection.name; });
     if (edited == saved.end())
-        return;
-    m_connection = *edited;
-    m_client.setReadOnly(edited->isReadOnly);
+        edited = std::ranges::find(saved, m_connection.addresses, &Connection::addresses);
+    if (edited != saved.end())
+        m_connection = *edited;
+    if (!m_client.status().members.isEmpty())
+        recogniseCluster();
+    m_client.setReadOnly(connection().isReadOnly);
+}
+
+Connection Connector::connection() const
+{
+    Connection shown = m_recognised.value_or(m_connection);
+    shown.addresses = m_connection.addresses;
+    shown.isReadOnly |= m_connection.isReadOnly;
+    return shown;
+}
+
+bool Connector::isCurrent(const Connection &connection) const
+{
+    return connection.addresses == m_connection.addresses;
+}
+
+/// Finds out whether the cluster is that of another saved connection. If not, saves its members.
+void Connector::recogniseCluster()
+{
+    m_checkedMembers = m_client.knownMembers();
+    QStringList members;
+    for (const NodeAddress &member : std::as_const(m_checkedMembers.addresses))
+        members << member.toText();
+    m_recognised = recognise(savedConnections(m_settings), m_connection, members, m_checkedMembers.ids);
+    const auto isSavedMember = [this](const QString &address) { return m_recognised->members.contains(address); };
+    if (m_recognised && !m_connection.isMarked() && !m_credentials.hasToken(m_connection)
+        && std::ranges::all_of(m_connection.addresses, isSavedMember)) {
+        // The user has typed the address of a known member, which needs no connection of its own.
+        replaceConnection(m_settings, m_connection, std::nullopt);
+        m_connection
+            = recordUse(m_settings, *std::exchange(m_recognised, std::nullopt), QDateTime::currentDateTimeUtc());
+    }
+    // An open node does not check the token, so its members must not get it at the next start.
+    const bool isTokenIgnored = m_client.status().isOpen && m_credentials.hasToken(m_connection);
+    if (!m_recognised && !isTokenIgnored) {
+        m_connection = findSaved(savedConnections(m_settings), m_connection); // Another console may have edited it.
+        m_connection.members = members;
+        m_connection.memberIds = m_checkedMembers.ids;
+        replaceConnection(m_settings, m_connection, m_connection);
+    }
+    m_client.setReadOnly(connection().isReadOnly);
+}
+
+void Connector::signIn()
+{
+    m_mayAsk = true;
+    m_isSignInPending = true;
+    continueSignIn();
+}
+
+void Connector::continueSignIn()
+{
+    if (m_isSignInPending && (m_client.isOnline() || m_client.state().phase == ConnectionState::Phase::Offline)) {
+        m_isSignInPending = false;
+        if (!m_client.status().isOpen || m_client.state().needsToken)
+            askForToken();
+    }
+}
+
+void Connector::signOut(const Connection &connection)
+{
+    if (isCurrent(connection)) {
+        m_mayAsk = false;
+        useToken({});
+        m_credentials.removeToken(m_recognised.value_or(connection));
+    }
+    m_credentials.removeToken(connection);
+}
+
+/// Connects again, so that all pages drop what they have read with the previous token.
+void Connector::useToken(const QByteArray &token)
+{
+    Q_EMIT tokenChanged();
+    m_client.connectLike(m_client, token);
 }
 
 void Connector::retry()
@@ -68,18 +178,15 @@ void Connector::askForToken()
 {
     if (!mayAsk())
         return;
-    auto *dialog = new QInputDialog(&m_window);
-    dialog->setWindowTitle(tr("Token"));
-    dialog->setLabelText(m_client.credentials().token.isEmpty()
-                             ? tr("This cluster needs a token. Its administrator can create one for you.")
-                             : tr("The cluster does not accept this token any more. Enter another one."));
-    dialog->setTextEchoMode(QLineEdit::Password);
-    dialog->setOkButtonText(tr("Connect"));
-    connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString &text) {
-        Credentials credentials = m_client.credentials();
-        credentials.token = text.trimmed().toUtf8();
-        m_credentials.saveToken(m_connection, credentials.token);
-        m_client.setCredentials(credentials);
+    const Connection shown = connection();
+    auto *dialog = new SignInDialog(m_client, shown.title(), m_credentials.fileName(), &m_window);
+    ConnectionBand::addTo(*dialog, {.title = shown.title(), .colour = shown.colour, .isReadOnly = shown.isReadOnly});
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        useToken(dialog->token());
+        if (dialog->isRemembered())
+            m_credentials.saveToken(m_connection, dialog->token());
+        else
+            m_credentials.removeToken(m_connection);
     });
     open(dialog);
 }
@@ -116,16 +223,6 @@ void Connector::open(QDialog *question)
     connect(question, &QDialog::rejected, this, [this] { m_mayAsk = false; });
     m_question = question;
     question->open();
-}
-
-QList<NodeAddress> nodeAddresses(const Connection &connection)
-{
-    QList<NodeAddress> nodes;
-    for (const QString &text : connection.addresses) {
-        if (const auto node = NodeAddress::fromText(text)) // The user may have edited the settings file.
-            nodes << *node;
-    }
-    return nodes;
 }
 
 } // namespace nesoi

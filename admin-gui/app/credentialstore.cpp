@@ -9,6 +9,8 @@
 
 #include <qt6keychain/keychain.h>
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -18,26 +20,28 @@ namespace
 {
 
 constexpr QLatin1StringView certificatesKey{"certificates"};
-constexpr QLatin1StringView withTokenKey{"withToken"}; ///< Connections for which the keyring has a token.
+constexpr QLatin1StringView withTokenKey{"withToken"}; ///< Connections for which a token is saved.
 
 QString keyOf(const Connection &connection)
 {
     return connection.addresses.join(u' ');
 }
 
-/// Creates the file in which tokens are stored if there is no keyring.
-std::unique_ptr<QSettings> openPrivateFile(const QString &path)
+/// Creates the file if it is missing, so that only the user can read it. Returns whether it has the token now.
+bool saveInPrivateFile(const QString &path, const QString &key, const QByteArray &token)
 {
-    QFile file(path);
-    if (!file.exists() && file.open(QFile::WriteOnly))
-        file.close();
-    file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-    return std::make_unique<QSettings>(path, QSettings::IniFormat);
+    if (QFile file(path); !file.open(QFile::Append) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner))
+        return false;
+    QSettings file(path, QSettings::IniFormat);
+    file.setValue(key, token);
+    file.sync();
+    return file.status() == QSettings::NoError;
 }
 
-void start(QKeychain::Job &job, const Connection &connection)
+/// Starts a job of the keyring. It deletes itself, and continues if its window is closed. Jobs run in their order.
+void start(QKeychain::Job &job, const QString &key)
 {
-    job.setKey(keyOf(connection));
+    job.setKey(key);
     job.start();
 }
 
@@ -49,13 +53,19 @@ CredentialStore::CredentialStore(QSettings &settings, QObject *parent)
 {
 }
 
-CredentialStore::~CredentialStore() = default;
-
-QSettings &CredentialStore::file()
+QString CredentialStore::fileName() const
 {
-    if (!m_file)
-        m_file = openPrivateFile(QFileInfo(m_settings.fileName()).path() + u"/tokens.ini"_s);
-    return *m_file;
+    return QFileInfo(m_settings.fileName()).path() + u"/tokens.ini"_s;
+}
+
+QStringList CredentialStore::keys() const
+{
+    return m_settings.value(withTokenKey).toStringList();
+}
+
+bool CredentialStore::hasToken(const Connection &connection) const
+{
+    return keys().contains(keyOf(connection));
 }
 
 void CredentialStore::read(const Connection &connection, const std::function<void(const Credentials &)> &callback)
@@ -63,31 +73,72 @@ void CredentialStore::read(const Connection &connection, const std::function<voi
     Credentials credentials;
     for (const QString &fingerprint : m_settings.value(certificatesKey).toStringList())
         credentials.certificates.insert(QByteArray::fromHex(fingerprint.toLatin1()));
-    if (!m_settings.value(withTokenKey).toStringList().contains(keyOf(connection))) {
+    if (!hasToken(connection)) {
         callback(credentials);
         return;
     }
-    auto *job = new QKeychain::ReadPasswordJob(u"nesoi"_s, this);
+    auto *job = new QKeychain::ReadPasswordJob(u"nesoi"_s);
     connect(job, &QKeychain::Job::finished, this, [=, this]() mutable {
-        const bool isInKeyring = job->error() == QKeychain::NoError;
-        credentials.token = isInKeyring ? job->textData().toUtf8() : file().value(keyOf(connection)).toByteArray();
+        credentials.token = job->error() == QKeychain::NoError
+            ? job->textData().toUtf8()
+            : QSettings(fileName(), QSettings::IniFormat).value(keyOf(connection)).toByteArray();
         callback(credentials);
     });
-    start(*job, connection);
+    start(*job, keyOf(connection));
 }
 
 void CredentialStore::saveToken(const Connection &connection, const QByteArray &token)
 {
-    QStringList withToken = m_settings.value(withTokenKey).toStringList();
-    if (!withToken.contains(keyOf(connection)))
-        m_settings.setValue(withTokenKey, withToken << keyOf(connection));
-    auto *job = new QKeychain::WritePasswordJob(u"nesoi"_s, this);
+    const QString key = keyOf(connection);
+    remove(key); // The previous token may be in the other place.
+    m_settings.setValue(withTokenKey, keys() << key);
+    auto *job = new QKeychain::WritePasswordJob(u"nesoi"_s);
     job->setTextData(QString::fromUtf8(token));
     connect(job, &QKeychain::Job::finished, this, [=, this] {
-        if (job->error() != QKeychain::NoError)
-            file().setValue(keyOf(connection), token);
+        if (job->error() == QKeychain::NoError || !keys().contains(key)) // The user may have signed out meanwhile.
+            return;
+        //: %1 is the name of a file.
+        Q_EMIT warned((saveInPrivateFile(fileName(), key, token)
+                           ? tr("No keyring is available, so the token was saved as plain text in %1.")
+                           : tr("The token was not saved: no keyring is available, and %1 can’t be written."))
+                          .arg(fileName()));
     });
-    start(*job, connection);
+    start(*job, key);
+}
+
+void CredentialStore::removeToken(const Connection &connection)
+{
+    remove(keyOf(connection));
+}
+
+void CredentialStore::removeTokensExcept(const QList<Connection> &kept)
+{
+    for (const QString &key : keys()) {
+        if (std::ranges::find(kept, key, keyOf) == kept.end())
+            remove(key);
+    }
+}
+
+void CredentialStore::remove(const QString &key)
+{
+    QStringList others = keys();
+    if (others.removeAll(key) == 0)
+        return;
+    m_settings.setValue(withTokenKey, others);
+    QSettings file(fileName(), QSettings::IniFormat);
+    const bool isInFile = file.contains(key);
+    if (isInFile)
+        file.remove(key);
+    file.sync();
+    if (isInFile && file.status() != QSettings::NoError)
+        Q_EMIT warned(tr("The token could not be deleted from %1. Delete it there.").arg(fileName()));
+    auto *job = new QKeychain::DeletePasswordJob(u"nesoi"_s);
+    connect(job, &QKeychain::Job::finished, this, [=, this] {
+        if (!isInFile && job->error() != QKeychain::NoError && job->error() != QKeychain::EntryNotFound)
+            //: %1: the name of an entry in the keyring.
+            Q_EMIT warned(tr("The keyring did not delete the token. Delete the entry “%1” there.").arg(key));
+    });
+    start(*job, key);
 }
 
 void CredentialStore::acceptCertificate(const QByteArray &fingerprint)

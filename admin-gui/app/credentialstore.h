@@ -9,7 +9,6 @@
 #include <QObject>
 
 #include <functional>
-#include <memory>
 
 class QSettings;
 
@@ -25,19 +24,25 @@ class CredentialStore : public QObject
 public:
     /// settings: must outlive this object.
     explicit CredentialStore(QSettings &settings, QObject *parent = nullptr);
-    ~CredentialStore() override;
 
     /// Calls back with the credentials of a connection: at once if it has no token, otherwise when the keyring has
     /// responded.
     void read(const Connection &connection, const std::function<void(const Credentials &)> &callback);
+    [[nodiscard]] bool hasToken(const Connection &connection) const;
     void saveToken(const Connection &connection, const QByteArray &token);
+    void removeToken(const Connection &connection); ///< Removes it from the keyring and from the file.
+    void removeTokensExcept(const QList<Connection> &kept);
     void acceptCertificate(const QByteArray &fingerprint);
+    [[nodiscard]] QString fileName() const; ///< Of the file that is used instead of a keyring
+
+Q_SIGNALS:
+    void warned(const QString &text); ///< A token was not saved in the keyring, or not removed from it.
 
 private:
-    [[nodiscard]] QSettings &file();
+    [[nodiscard]] QStringList keys() const;
+    void remove(const QString &key);
 
     QSettings &m_settings;
-    std::unique_ptr<QSettings> m_file; ///< Used instead of a keyring.
 };
 
 } // namespace nesoi

@@ -29,6 +29,7 @@ public:
     Q_DISABLE_COPY_MOVE(ConsoleFixture)
 
     [[nodiscard]] Console &console() { return *m_console; }
+    [[nodiscard]] QSettings &settings() { return m_settings; }
     [[nodiscard]] Appearance &appearance() { return m_appearance; }
     [[nodiscard]] LanguageSwitch &language() { return m_language; }
 

@@ -81,7 +81,7 @@ void ConsoleTest::clientAcceptsTheAddressesOfTheWindow()
     QVERIFY(addresses);
     QCOMPARE(*addresses, nodes);
     QStringList taken;
-    for (const NodeAddress &node : nodeAddresses(Connection{{}, *addresses}))
+    for (const NodeAddress &node : nodeAddresses(*addresses))
         taken << node.toText();
     QCOMPARE(taken, nodes);
 }

@@ -73,6 +73,7 @@ private Q_SLOTS:
     void dialogRemovesConnectionsWhenSaved();
     void dialogShowsInvalidAddresses();
     void dialogMarksConnections();
+    void otherAddressesDropTheMembers();
     void connectingKeepsOtherConnections();
     void bandsAreReadable();
     void enterPressesTheChip();
@@ -247,10 +248,12 @@ void ConnectionsTest::dialogAddsByKeyboard()
     auto &name = child<QLineEdit>(dialog, "name");
     QVERIFY(name.hasFocus());
     QTest::keyClicks(&name, u"Production"_s);
+    const QSignalSpy chosen(&dialog, &ConnectionDialog::connectChosen);
     QTest::keyClick(&name, Qt::Key_Return);
     QCOMPARE(dialog.result(), static_cast<int>(QDialog::Accepted));
     QCOMPARE(dialog.connections(), QList<Connection>{production});
-    QCOMPARE(dialog.chosen(), std::optional(production));
+    QCOMPARE(chosen.size(), 1);
+    QCOMPARE(chosen.first().first().value<Connection>(), production);
 }
 
 void ConnectionsTest::dialogEditsConnections()
@@ -262,9 +265,10 @@ void ConnectionsTest::dialogEditsConnections()
     QCOMPARE(child<QLineEdit>(dialog, "addresses").text(), u"127.0.0.1:6553"_s);
     type(child<QLineEdit>(dialog, "name"), u"Here"_s);
     QCOMPARE(list.item(1)->text(), u"Here"_s);
+    const QSignalSpy chosen(&dialog, &ConnectionDialog::connectChosen);
     QTest::mouseClick(&child<QPushButton>(dialog, "save"), Qt::LeftButton);
     QCOMPARE(dialog.connections(), (QList<Connection>{production, {u"Here"_s, local.addresses}}));
-    QVERIFY(!dialog.chosen());
+    QVERIFY(chosen.isEmpty());
 }
 
 void ConnectionsTest::dialogRemovesConnectionsWhenSaved()
@@ -308,6 +312,14 @@ void ConnectionsTest::dialogMarksConnections()
     QCOMPARE(dialog.connections().first().colour, Connection::Colour::Red);
     QVERIFY(dialog.connections().first().isReadOnly);
     QCOMPARE(dialog.connections().last(), local);
+}
+
+void ConnectionsTest::otherAddressesDropTheMembers()
+{
+    ConnectionDialog dialog({{.addresses = {u"a:1"_s}, .members = {u"b:1"_s}}});
+    type(child<QLineEdit>(dialog, "addresses"), u"https://a:1"_s);
+    child<QPushButton>(dialog, "save").click();
+    QCOMPARE(dialog.connections(), (QList<Connection>{{.addresses = {u"https://a:1"_s}}}));
 }
 
 void ConnectionsTest::connectingKeepsOtherConnections()

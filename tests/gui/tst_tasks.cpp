@@ -8,13 +8,15 @@
 #include "pages/overview/issuebutton.h"
 #include "pagewindow.h"
 #include "shell/window/sidebarbutton.h"
+#include "signin.h"
 
 #include <QClipboard>
-#include <QInputDialog>
+#include <QDir>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenuBar>
+#include <QPushButton>
 #include <QTreeWidget>
 
 namespace tst_tasks
@@ -97,6 +99,7 @@ private Q_SLOTS:
     void findOutWhyAWebHookFails();
     void copyAnApplicationToProduction();
     void giveAnApplicationItsToken();
+    void changeTheToken();
 };
 
 void TasksTest::replaceAHostNameEverywhereAndUndoIt()
@@ -202,10 +205,7 @@ void TasksTest::giveAnApplicationItsToken()
     ConsoleFixture fixture;
     MainWindow &window = fixture.console().window();
     window.connectTo({{}, {u"127.0.0.1:%1"_s.arg(node.port())}});
-    auto *question = openDialog<QInputDialog>(window);
-    QVERIFY(question);
-    question->setTextValue(QString::fromLatin1(key.adminToken()));
-    question->accept();
+    QVERIFY(enterToken(window, key.adminToken()));
     ClusterClient &client = fixture.console().client();
     QVERIFY(waitFor([&] { return client.ownToken().has_value(); }));
     const auto status = [&](const ApiRequest &request) {
@@ -233,6 +233,49 @@ void TasksTest::giveAnApplicationItsToken()
     QVERIFY(waitFor([&] { return client.ownToken() && client.ownToken()->name == "shop"; }));
     QCOMPARE(status(ApiRequest::get(*ResourcePath::parse("/app/shop"))), 200);
     QCOMPARE(status(ApiRequest::get(*ResourcePath::parse("/app/billing"))), 403);
+}
+
+void TasksTest::changeTheToken()
+{
+    KeyFile key;
+    NodeProcess node;
+    QVERIFY(key.create() && node.start(key.options()));
+    RestClient rest(node.port());
+    for (const QByteArray name : {"billing", "shop"})
+        QCOMPARE(rest.put("/app/" + name, applicationBody(name), adminField(key)).status, 201);
+    QCOMPARE(rest.put("/srv/web/web1", hostBody("web1"), adminField(key)).status, 201);
+    ConsoleFixture fixture;
+    MainWindow &window = fixture.console().window();
+    const Catalog &catalog = fixture.console().catalog();
+    const auto shows = [&](const QString &identity) {
+        return waitFor([&] { return window.findChild<QPushButton *>(u"identity"_s)->text() == identity; });
+    };
+    User user(window);
+
+    window.connectTo({{}, {u"127.0.0.1:%1"_s.arg(node.port())}});
+    QVERIFY(enterToken(window, createToken(node.port(), key, "shop", R"({"/app/shop": "read"})")));
+    QVERIFY(shows(u"Token: shop"_s) && waitFor([&] { return catalog.progress().isComplete; }));
+    user.openPage(pageId::applications);
+    QVERIFY(showsText(window, u"Your token may read only some applications."_s));
+    fixture.picture(u"task-some-applications"_s);
+    user.openPage(pageId::services);
+    QVERIFY(showsText(window, u"Your token may not read services."_s));
+    QVERIFY(!showsText(window, u"No services yet"_s));
+    fixture.picture(u"task-no-services"_s);
+
+    QVERIFY(user.click(u"Use Another Token…"_s));
+    QVERIFY(enterToken(window, key.adminToken()));
+    QVERIFY(shows(u"Token: admin"_s) && waitFor([&] { return catalog.progress().resources == 3; }));
+    QVERIFY(!showsText(window, u"Your token may"_s));
+    QVERIFY(!fixture.settings().contains(u"withToken"_s));
+    QVERIFY(!QFileInfo(fixture.settings().fileName()).dir().exists(u"tokens.ini"_s));
+
+    user.choose(*window.findChild<QAction *>(u"signOut"_s));
+    QVERIFY(shows(u"Not signed in"_s) && waitFor([&] { return showsText(window, u"needs a token"_s); }));
+    QCOMPARE(catalog.progress().resources, 0);
+    fixture.picture(u"task-signed-out"_s);
+    QVERIFY(user.click(u"Sign In…"_s));
+    QVERIFY(openDialog<SignInDialog>(window));
 }
 
 QTEST_MAIN(TasksTest)

@@ -112,6 +112,7 @@ void ClusterClient::disconnectFromCluster()
     m_givenNodes.clear();
     m_members = {};
     m_credentials = {};
+    m_lastContact = {};
     m_status = {};
     Q_EMIT clusterLeft();
     setOwnToken(std::nullopt);

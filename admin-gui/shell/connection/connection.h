@@ -18,7 +18,7 @@ struct Connection {
     /// Marks the cluster in the window and in its dialogs, so that users do not confuse it with another one.
     enum class Colour : quint8 { None, Red, Orange, Green, Blue };
 
-    QString name; ///< Chosen by the user; may be empty.
+    QString name{}; ///< Chosen by the user; may be empty.
     QStringList addresses; ///< In the format of parseAddresses().
     QDateTime lastUsed{}; ///< UTC; invalid: never.
     Colour colour = Colour::None;
@@ -27,6 +27,8 @@ struct Connection {
     QStringList memberIds{}; ///< Their ids, by which the cluster is recognised at another address
 
     bool operator==(const Connection &) const = default;
+    /// Returns whether it is more than addresses.
+    [[nodiscard]] bool isMarked() const { return !name.isEmpty() || colour != Colour::None || isReadOnly; }
     [[nodiscard]] QString title() const { return name.isEmpty() ? addresses.join(QStringLiteral(", ")) : name; }
 };
 

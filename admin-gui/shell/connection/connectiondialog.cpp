@@ -4,13 +4,11 @@
 #include "shell/connection/connectiondialog.h"
 
 #include "shell/connection/connectionband.h"
-#include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QGridLayout>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QLocale>
@@ -24,77 +22,69 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-ConnectionDialog::ConnectionDialog(const QList<Connection> &saved, QWidget *parent)
-    : QDialog(parent)
-    , m_connections(saved)
-    , m_title(new Label(Label::Rank::Title, this))
-    , m_list(new QListWidget(this))
-    , m_add(new QPushButton(this))
-    , m_remove(new QPushButton(this))
-    , m_nameLabel(new Label(Label::Rank::Body, this))
-    , m_name(new QLineEdit(this))
-    , m_addressesLabel(new Label(Label::Rank::Body, this))
-    , m_addresses(new QLineEdit(this))
-    , m_hint(new Label(Label::Rank::Hint, this))
-    , m_problem(new Label(Label::Rank::Problem, this))
-    , m_colourLabel(new Label(Label::Rank::Body, this))
-    , m_colour(new QComboBox(this))
-    , m_readOnly(new QCheckBox(this))
-    , m_lastUsed(new Label(Label::Rank::Hint, this))
-    , m_cancel(new QPushButton(this))
-    , m_save(new QPushButton(this))
-    , m_newWindow(new QPushButton(this))
-    , m_connect(new QPushButton(this))
+namespace
 {
+
+/// Returns the connection with the typed addresses, if they are valid.
+Connection withAddresses(Connection connection, const QString &typed)
+{
+    if (const auto addresses = parseAddresses(typed); addresses && *addresses != connection.addresses) {
+        connection.addresses = *addresses;
+        connection.members.clear(); // They may belong to another cluster now, or use plain HTTP.
+    }
+    return connection;
+}
+
+} // namespace
+
+ConnectionDialog::ConnectionDialog(const QList<Connection> &saved, QWidget *parent)
+    : Dialog(parent)
+    , m_connections(saved)
+    , m_list(new QListWidget(this))
+    //: Button: removes a connection from the list.
+    , m_remove(new QPushButton(symbol(u"remove"_s), tr("&Remove"), this))
+    , m_name(new QLineEdit(this))
+    , m_addresses(new QLineEdit(this))
+    , m_problem(new Label(Label::Rank::Problem, this))
+    , m_colour(new QComboBox(this))
+    , m_readOnly(new QCheckBox(tr("Read-on&ly: the console changes nothing in this cluster"), this))
+    , m_lastUsed(new Label(Label::Rank::Hint, this))
+    , m_save(addButton(u"save"_s))
+{
+    setHeading(tr("Connections"));
     m_list->setObjectName(u"connections"_s);
-    m_add->setObjectName(u"add"_s);
-    m_add->setIcon(symbol(u"add"_s));
+    m_list->setAccessibleName(tr("Saved connections"));
     m_remove->setObjectName(u"remove"_s);
-    m_remove->setIcon(symbol(u"remove"_s));
+    m_remove->setToolTip(tr("Also deletes the saved token of the connection."));
     m_name->setObjectName(u"name"_s);
+    m_name->setPlaceholderText(tr("Such as “Production”; may be empty"));
     m_addresses->setObjectName(u"addresses"_s);
     m_problem->setObjectName(u"problem"_s);
     m_colour->setObjectName(u"colour"_s);
     m_readOnly->setObjectName(u"readOnly"_s);
-    m_cancel->setObjectName(u"cancel"_s);
-    m_save->setObjectName(u"save"_s);
-    m_newWindow->setObjectName(u"newWindow"_s);
-    m_connect->setObjectName(u"connect"_s);
-    m_connect->setDefault(true);
-    m_nameLabel->setBuddy(m_name);
-    m_addressesLabel->setBuddy(m_addresses);
-    m_colourLabel->setBuddy(m_colour);
-    for (const auto colour : {Connection::Colour::None, Connection::Colour::Red, Connection::Colour::Orange,
-                              Connection::Colour::Green, Connection::Colour::Blue}) {
+    m_save->setText(tr("&Save"));
+    //: No colour.
+    for (const QString &name : {tr("None"), tr("Red"), tr("Orange"), tr("Green"), tr("Blue")}) {
+        const auto colour = static_cast<Connection::Colour>(m_colour->count());
         QPixmap sample(16, 16);
         sample.fill(colour == Connection::Colour::None ? QColor(Qt::transparent) : backgroundOf(colour));
-        m_colour->addItem(sample, QString());
+        m_colour->addItem(sample, name);
     }
-    for (QPushButton *button : {m_add, m_remove, m_cancel, m_save, m_newWindow})
-        button->setAutoDefault(false);
     createLayout();
 
     for (const Connection &connection : saved) {
-        m_list->addItem(QString());
+        m_list->addItem(connection.title());
         m_drafts << connection.addresses.join(u", "_s);
     }
     connect(m_list, &QListWidget::currentRowChanged, this, &ConnectionDialog::showCurrent);
-    connect(m_list, &QListWidget::itemActivated, this, &ConnectionDialog::connectTo);
-    connect(m_add, &QPushButton::clicked, this, &ConnectionDialog::add);
+    connect(m_list, &QListWidget::itemActivated, this, [this] { choose(&ConnectionDialog::connectChosen); });
     connect(m_remove, &QPushButton::clicked, this, &ConnectionDialog::removeCurrent);
     connect(m_name, &QLineEdit::textEdited, this, &ConnectionDialog::applyEdits);
     connect(m_addresses, &QLineEdit::textEdited, this, &ConnectionDialog::applyEdits);
     connect(m_colour, &QComboBox::activated, this, &ConnectionDialog::applyEdits);
     connect(m_readOnly, &QCheckBox::clicked, this, &ConnectionDialog::applyEdits);
-    connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_save, &QPushButton::clicked, this, &ConnectionDialog::save);
-    connect(m_newWindow, &QPushButton::clicked, this, [this] {
-        m_isForNewWindow = true;
-        connectTo();
-    });
-    connect(m_connect, &QPushButton::clicked, this, &ConnectionDialog::connectTo);
-
-    keepTranslated(*this, [this] { retranslate(); });
+    m_list->setFocus();
     if (saved.isEmpty())
         add();
     else
@@ -103,52 +93,55 @@ ConnectionDialog::ConnectionDialog(const QList<Connection> &saved, QWidget *pare
 
 void ConnectionDialog::createLayout()
 {
-    auto *listButtons = new QHBoxLayout;
-    listButtons->addWidget(m_add);
-    listButtons->addWidget(m_remove);
-    listButtons->addStretch();
+    const auto label = [this](Label::Rank rank, const QString &text, QWidget *buddy = nullptr) {
+        auto *made = new Label(rank, this);
+        made->setText(text);
+        made->setBuddy(buddy);
+        return made;
+    };
+    //: Button: adds a connection.
+    auto *add = new QPushButton(symbol(u"add"_s), tr("&Add"), this);
+    auto *signIn = addChoice(new QPushButton(this), tr("Sign &In…"), &ConnectionDialog::signInChosen);
+    auto *signOut = addChoice(new QPushButton(this), tr("Si&gn Out"), &ConnectionDialog::signOutChosen);
+    //: Button: connects to a cluster in a new window.
+    auto *newWindow
+        = addChoice(addButton(u"newWindow"_s), tr("Connect in New &Window"), &ConnectionDialog::newWindowChosen);
+    //: Button: connects to a cluster.
+    auto *open = addChoice(addButton(u"connect"_s), tr("&Connect"), &ConnectionDialog::connectChosen);
+    open->setDefault(true);
+    add->setObjectName(u"add"_s);
+    signOut->setToolTip(tr("Also deletes the saved token of the connection."));
+    connect(add, &QPushButton::clicked, this, &ConnectionDialog::add);
+    for (QPushButton *button : {add, m_remove, signIn, signOut})
+        button->setAutoDefault(false);
 
-    auto *left = new QVBoxLayout;
-    left->setSpacing(8);
-    left->addWidget(m_list);
-    left->addLayout(listButtons);
+    const QString hint = tr(
+        "One is enough: the console saves the addresses of the other members, and uses them while this one is down.");
+    auto *fields = boxColumn(
+        16,
+        {//: Name of a connection.
+         boxColumn(6, {label(Label::Rank::Body, tr("&Name"), m_name), m_name}),
+         boxColumn(6,
+                   {label(Label::Rank::Body, tr("A&ddresses of nodes"), m_addresses), m_addresses,
+                    label(Label::Rank::Hint, hint), m_problem}),
+         //: The colour that marks a connection.
+         boxColumn(6,
+                   {label(Label::Rank::Body, tr("C&olour of the window"), m_colour), boxRow(0, {m_colour, freeSpace})}),
+         m_readOnly, boxRow(8, {signIn, signOut, freeSpace}), freeSpace, m_lastUsed});
+    addContent({boxRow(20, {{boxColumn(8, {m_list, boxRow(8, {add, m_remove, freeSpace})}), 2}, {fields, 3}})});
+    const QWidgetList order{m_list, add,     m_remove,        m_name, m_addresses, m_colour, m_readOnly,
+                            signIn, signOut, &cancelButton(), m_save, newWindow,   open};
+    for (qsizetype i = 1; i < order.size(); ++i)
+        setTabOrder(order[i - 1], order[i]);
+    resize(720, 500);
+}
 
-    auto *right = new QVBoxLayout;
-    right->setSpacing(6);
-    right->addWidget(m_nameLabel);
-    right->addWidget(m_name);
-    right->addSpacing(10);
-    right->addWidget(m_addressesLabel);
-    right->addWidget(m_addresses);
-    right->addWidget(m_hint);
-    right->addWidget(m_problem);
-    right->addSpacing(10);
-    right->addWidget(m_colourLabel);
-    right->addWidget(m_colour, 0, Qt::AlignLeading);
-    right->addSpacing(10);
-    right->addWidget(m_readOnly);
-    right->addStretch();
-    right->addWidget(m_lastUsed);
-
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addStretch();
-    buttons->addWidget(m_cancel);
-    buttons->addWidget(m_save);
-    buttons->addWidget(m_newWindow);
-    buttons->addWidget(m_connect);
-
-    auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(20, 18, 20, 18);
-    grid->setHorizontalSpacing(20);
-    grid->setVerticalSpacing(16);
-    grid->addWidget(m_title, 0, 0, 1, 2);
-    grid->addLayout(left, 1, 0);
-    grid->addLayout(right, 1, 1);
-    grid->addLayout(buttons, 2, 0, 1, 2);
-    grid->setColumnStretch(0, 2);
-    grid->setColumnStretch(1, 3);
-    resize(720, 480);
+QPushButton *ConnectionDialog::addChoice(QPushButton *button, const QString &text, Choice choice)
+{
+    button->setText(text);
+    connect(button, &QPushButton::clicked, this, [this, choice] { choose(choice); });
+    m_choices << button;
+    return button;
 }
 
 int ConnectionDialog::current() const
@@ -231,8 +224,8 @@ void ConnectionDialog::check()
     m_addresses->setAccessibleDescription(m_problem->text());
     style()->unpolish(m_addresses);
     style()->polish(m_addresses);
-    m_newWindow->setEnabled(canConnect);
-    m_connect->setEnabled(canConnect);
+    for (QPushButton *button : std::as_const(m_choices))
+        button->setEnabled(canConnect);
     m_save->setEnabled(std::all_of(m_drafts.cbegin(), m_drafts.cend(), isValid));
 }
 
@@ -242,63 +235,21 @@ void ConnectionDialog::save()
     for (qsizetype i = 0; i < m_connections.size(); ++i) {
         // The user can connect even if the addresses of other connections are invalid. Those keep their previous
         // addresses.
-        if (const Result<QStringList, AddressError> addresses = parseAddresses(m_drafts[i]))
-            m_connections[i].addresses = *addresses;
-        if (!m_connections[i].addresses.isEmpty())
-            kept << m_connections[i];
+        if (const Connection edited = withAddresses(m_connections[i], m_drafts[i]); !edited.addresses.isEmpty())
+            kept << edited;
     }
     m_connections = kept;
     accept();
 }
 
-void ConnectionDialog::connectTo()
+void ConnectionDialog::choose(Choice choice)
 {
     const int row = current();
-    if (row < 0)
+    if (row < 0 || !parseAddresses(m_drafts[row]) || result() == Accepted)
         return;
-    const Result<QStringList, AddressError> addresses = parseAddresses(m_drafts[row]);
-    if (!addresses)
-        return;
-    m_chosen = m_connections[row];
-    m_chosen->addresses = *addresses;
+    const Connection chosen = withAddresses(m_connections[row], m_drafts[row]);
     save();
-}
-
-void ConnectionDialog::retranslate()
-{
-    setWindowTitle(tr("Connections"));
-    m_title->setText(tr("Connections"));
-    m_list->setAccessibleName(tr("Saved connections"));
-    //: Button: adds a connection.
-    m_add->setText(tr("&Add"));
-    //: Button: removes a connection from the list.
-    m_remove->setText(tr("&Remove"));
-    //: Name of a connection.
-    m_nameLabel->setText(tr("&Name"));
-    m_name->setPlaceholderText(tr("Such as “Production”; may be empty"));
-    m_addressesLabel->setText(tr("A&ddresses of nodes"));
-    m_hint->setText(
-        tr("One is enough: the console learns of the others from it. With several, between commas, it also starts "
-           "while one of them is down."));
-    //: The colour that marks a connection.
-    m_colourLabel->setText(tr("C&olour of the window"));
-    //: No colour.
-    m_colour->setItemText(static_cast<int>(Connection::Colour::None), tr("None"));
-    m_colour->setItemText(static_cast<int>(Connection::Colour::Red), tr("Red"));
-    m_colour->setItemText(static_cast<int>(Connection::Colour::Orange), tr("Orange"));
-    m_colour->setItemText(static_cast<int>(Connection::Colour::Green), tr("Green"));
-    m_colour->setItemText(static_cast<int>(Connection::Colour::Blue), tr("Blue"));
-    m_readOnly->setText(tr("Read-on&ly: the console changes nothing in this cluster"));
-    //: Button: discards the changes that were made in the dialog.
-    m_cancel->setText(tr("Cancel"));
-    m_save->setText(tr("&Save"));
-    //: Button: connects to a cluster in a new window.
-    m_newWindow->setText(tr("Connect in New &Window"));
-    //: Button: connects to a cluster.
-    m_connect->setText(tr("&Connect"));
-    for (int row = 0; row < m_connections.size(); ++row)
-        updateListEntry(row);
-    showCurrent();
+    Q_EMIT(this->*choice)(chosen);
 }
 
 } // namespace nesoi

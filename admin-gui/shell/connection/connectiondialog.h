@@ -4,24 +4,19 @@
 #pragma once
 
 #include "shell/connection/connection.h"
-
-#include <QDialog>
-
-#include <optional>
+#include "shell/look/dialog.h"
 
 class QCheckBox;
 class QComboBox;
-class QLabel;
 class QLineEdit;
 class QListWidget;
-class QPushButton;
 
 namespace nesoi
 {
 
 /// Lets the user edit the saved connections. The caller must save connections() after the dialog was accepted. Cancel
 /// discards all changes.
-class ConnectionDialog : public QDialog
+class ConnectionDialog : public Dialog
 {
     Q_OBJECT
 
@@ -30,49 +25,43 @@ public:
 
     /// Returns the connections to save.
     [[nodiscard]] const QList<Connection> &connections() const { return m_connections; }
-    /// Returns the connection that the user wants to open now, or nothing.
-    [[nodiscard]] const std::optional<Connection> &chosen() const { return m_chosen; }
-    [[nodiscard]] bool isForNewWindow() const
-    {
-        return m_isForNewWindow;
-    } ///< chosen() is to be opened in a new window.
+
+Q_SIGNALS:
+    // The user has pressed a button for a connection. These are emitted after accepted().
+    void connectChosen(const nesoi::Connection &connection);
+    void newWindowChosen(const nesoi::Connection &connection);
+    void signInChosen(const nesoi::Connection &connection);
+    void signOutChosen(const nesoi::Connection &connection);
 
 private:
+    using Choice = void (ConnectionDialog::*)(const Connection &);
+
     void createLayout();
+    /// Gives a button its text, and lets it emit a signal for the current connection.
+    QPushButton *addChoice(QPushButton *button, const QString &text, Choice choice);
     void add();
     void removeCurrent();
     void showCurrent();
     void applyEdits();
     void check();
-    void connectTo();
+    void choose(Choice choice);
     void save();
-    void retranslate();
     void updateListEntry(int row);
     [[nodiscard]] int current() const;
 
     QList<Connection> m_connections;
     QList<QString> m_drafts{}; ///< For each connection, the addresses as the user typed them, valid or not.
-    std::optional<Connection> m_chosen{};
-    bool m_isForNewWindow = false;
 
-    QLabel *m_title;
     QListWidget *m_list;
-    QPushButton *m_add;
     QPushButton *m_remove;
-    QLabel *m_nameLabel;
     QLineEdit *m_name;
-    QLabel *m_addressesLabel;
     QLineEdit *m_addresses;
-    QLabel *m_hint;
-    QLabel *m_problem;
-    QLabel *m_colourLabel;
+    Label *m_problem;
     QComboBox *m_colour; ///< In the order of Connection::Colour.
     QCheckBox *m_readOnly;
-    QLabel *m_lastUsed;
-    QPushButton *m_cancel;
+    Label *m_lastUsed;
     QPushButton *m_save;
-    QPushButton *m_newWindow;
-    QPushButton *m_connect;
+    QList<QPushButton *> m_choices{}; ///< Buttons that need valid addresses
 };
 
 } // namespace nesoi

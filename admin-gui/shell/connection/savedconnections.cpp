@@ -43,6 +43,11 @@ QList<Connection>::const_iterator find(const QList<Connection> &saved, const Con
     return same == saved.end() ? std::ranges::find_if(saved, hasAddresses) : same;
 }
 
+bool overlap(const QStringList &some, const QStringList &others)
+{
+    return std::ranges::any_of(some, [&others](const QString &one) { return others.contains(one); });
+}
+
 } // namespace
 
 QList<Connection> savedConnections(QSettings &settings)
@@ -51,10 +56,13 @@ QList<Connection> savedConnections(QSettings &settings)
     const int count = settings.beginReadArray(key);
     for (int i = 0; i < count; ++i) {
         settings.setArrayIndex(i);
-        const Connection connection{settings.value("name"_L1).toString(), settings.value("addresses"_L1).toStringList(),
+        const Connection connection{settings.value("name"_L1).toString(),
+                                    settings.value("addresses"_L1).toStringList(),
                                     settings.value("lastUsed"_L1).toDateTime().toUTC(),
                                     colourNamed(settings.value("colour"_L1).toString()),
-                                    settings.value("readOnly"_L1).toBool()};
+                                    settings.value("readOnly"_L1).toBool(),
+                                    settings.value("members"_L1).toStringList(),
+                                    settings.value("memberIds"_L1).toStringList()};
         if (!connection.addresses.isEmpty()) // The file may have been edited by hand.
             connections << connection;
     }
@@ -78,6 +86,10 @@ void saveConnections(QSettings &settings, const QList<Connection> &connections)
             settings.setValue("colour"_L1, colourNames[static_cast<size_t>(connections[i].colour)]);
         if (connections[i].isReadOnly)
             settings.setValue("readOnly"_L1, true);
+        if (!connections[i].members.isEmpty())
+            settings.setValue("members"_L1, connections[i].members);
+        if (!connections[i].memberIds.isEmpty())
+            settings.setValue("memberIds"_L1, connections[i].memberIds);
     }
     settings.endArray();
 }
@@ -86,6 +98,36 @@ Connection findSaved(const QList<Connection> &saved, const Connection &connectio
 {
     const auto found = find(saved, connection);
     return found == saved.end() ? connection : *found;
+}
+
+std::optional<Connection> recognise(const QList<Connection> &saved, const Connection &chosen,
+                                    const QStringList &members, const QStringList &memberIds)
+{
+    if (chosen.isMarked() && (chosen.memberIds.isEmpty() || overlap(chosen.memberIds, memberIds)))
+        return std::nullopt;
+    std::optional<Connection> found;
+    for (const Connection &one : saved) {
+        const bool isSame
+            = one.memberIds.isEmpty() ? overlap(one.addresses, members) : overlap(one.memberIds, memberIds);
+        if (isSame && one.isMarked() && (!found || (one.isReadOnly && !found->isReadOnly)))
+            found = one;
+    }
+    return found;
+}
+
+void replaceConnection(QSettings &settings, const Connection &connection, const std::optional<Connection> &replacement)
+{
+    QList<Connection> saved = savedConnections(settings);
+    const auto found = std::ranges::find_if(saved, [&connection](const Connection &one) {
+        return one.addresses == connection.addresses && one.name == connection.name;
+    });
+    if (found == saved.end() || *found == replacement)
+        return;
+    if (replacement)
+        *found = *replacement;
+    else
+        saved.erase(found);
+    saveConnections(settings, saved);
 }
 
 Connection recordUse(QSettings &settings, const Connection &connection, const QDateTime &now)

@@ -24,15 +24,6 @@ namespace
 
 constexpr int zoomStep = 10; ///< Per cent.
 
-/// Adds an action with this object name. Its text is set by retranslate().
-QAction *addNamed(QMenu &menu, const QString &name, const QList<QKeySequence> &shortcuts = {}, const QIcon &icon = {})
-{
-    QAction *action = menu.addAction(icon, QString());
-    action->setObjectName(name);
-    action->setShortcuts(shortcuts);
-    return action;
-}
-
 } // namespace
 
 WindowMenus::WindowMenus(QMenuBar &bar, Appearance &appearance, LanguageSwitch &languageSwitch, QObject *parent)
@@ -50,28 +41,41 @@ WindowMenus::WindowMenus(QMenuBar &bar, Appearance &appearance, LanguageSwitch &
     fillFileMenu();
     fillViewMenu(appearance, languageSwitch);
     fillGoMenu();
-    fillHelpMenu();
+    add(*m_help, "shortcuts", QT_TR_NOOP("&Keyboard shortcuts"), &WindowMenus::shortcutsChosen, {u"F1"_s});
+    add(*m_help, "about", QT_TR_NOOP("&About Nesoi"), &WindowMenus::aboutChosen)->setMenuRole(QAction::AboutRole);
+    setConnectionState({});
     retranslate();
+}
+
+QAction *WindowMenus::add(QMenu &menu, const char *name, const char *text, void (WindowMenus::*signal)(),
+                          const QStringList &shortcuts, const QIcon &icon)
+{
+    QAction *action = menu.addAction(icon, QString());
+    action->setObjectName(name);
+    action->setShortcuts(QList<QKeySequence>(shortcuts.begin(), shortcuts.end()));
+    if (signal)
+        connect(action, &QAction::triggered, this, signal);
+    m_texts.append({action, text});
+    return action;
 }
 
 void WindowMenus::fillFileMenu()
 {
-    m_newWindow = addNamed(*m_file, u"newWindow"_s, {QKeySequence(u"Ctrl+Shift+W"_s)});
-    connect(m_newWindow, &QAction::triggered, this, &WindowMenus::newWindowChosen);
-    m_connections = addNamed(*m_file, u"connections"_s, {QKeySequence::Open}, symbol(u"connection"_s));
-    connect(m_connections, &QAction::triggered, this, &WindowMenus::connectionsChosen);
-    m_disconnect = addNamed(*m_file, u"disconnect"_s, {}, symbol(u"offline"_s));
-    connect(m_disconnect, &QAction::triggered, this, &WindowMenus::disconnectChosen);
-    m_file->addSeparator();
-    m_compare = addNamed(*m_file, u"compareWith"_s);
-    connect(m_compare, &QAction::triggered, this, &WindowMenus::compareChosen);
-    m_beforeQuit = m_file->addSeparator();
-    m_close = addNamed(*m_file, u"closeWindow"_s, {QKeySequence(u"Ctrl+W"_s)});
-    connect(m_close, &QAction::triggered, this, &WindowMenus::closeChosen);
-    m_quit = addNamed(*m_file, u"quit"_s, {QKeySequence(u"Ctrl+Q"_s)});
-    m_quit->setMenuRole(QAction::QuitRole);
-    connect(m_quit, &QAction::triggered, this, &WindowMenus::quitChosen);
-    setConnected(false);
+    QMenu &menu = *m_file;
+    add(menu, "newWindow", QT_TR_NOOP("New &Window"), &WindowMenus::newWindowChosen, {u"Ctrl+Shift+W"_s});
+    add(menu, "connections", QT_TR_NOOP("&Connections…"), &WindowMenus::connectionsChosen, {}, symbol(u"connection"_s))
+        ->setShortcut(QKeySequence::Open);
+    m_disconnect
+        = add(menu, "disconnect", QT_TR_NOOP("&Disconnect"), &WindowMenus::disconnectChosen, {}, symbol(u"offline"_s));
+    menu.addSeparator();
+    m_signIn = add(menu, "signIn", "", &WindowMenus::signInChosen, {}, symbol(u"tokens"_s));
+    m_signOut = add(menu, "signOut", QT_TR_NOOP("Si&gn Out"), &WindowMenus::signOutChosen);
+    menu.addSeparator();
+    //: Compares the cluster with another one or with a file.
+    m_compare = add(menu, "compareWith", QT_TR_NOOP("Co&mpare With…"), &WindowMenus::compareChosen);
+    m_beforeQuit = menu.addSeparator();
+    add(menu, "closeWindow", QT_TR_NOOP("Cl&ose Window"), &WindowMenus::closeChosen, {u"Ctrl+W"_s});
+    add(menu, "quit", QT_TR_NOOP("&Quit"), &WindowMenus::quitChosen, {u"Ctrl+Q"_s})->setMenuRole(QAction::QuitRole);
 }
 
 void WindowMenus::fillViewMenu(Appearance &appearance, LanguageSwitch &languageSwitch)
@@ -83,36 +87,26 @@ void WindowMenus::fillViewMenu(Appearance &appearance, LanguageSwitch &languageS
     m_view->addMenu(m_language);
     m_view->addSeparator();
     // On some keyboards, + is Shift and =. There, Ctrl+= also works without Shift.
-    m_zoomIn = addNamed(*m_view, u"zoomIn"_s, {QKeySequence(u"Ctrl++"_s), QKeySequence(u"Ctrl+="_s)});
-    connect(m_zoomIn, &QAction::triggered, &appearance,
-            [&appearance] { appearance.setZoom(appearance.zoom() + zoomStep); });
-    m_zoomOut = addNamed(*m_view, u"zoomOut"_s, {QKeySequence(u"Ctrl+-"_s)});
-    connect(m_zoomOut, &QAction::triggered, &appearance,
+    connect(add(*m_view, "zoomIn", QT_TR_NOOP("Zoom &in"), nullptr, {u"Ctrl++"_s, u"Ctrl+="_s}), &QAction::triggered,
+            &appearance, [&appearance] { appearance.setZoom(appearance.zoom() + zoomStep); });
+    connect(add(*m_view, "zoomOut", QT_TR_NOOP("Zoom &out"), nullptr, {u"Ctrl+-"_s}), &QAction::triggered, &appearance,
             [&appearance] { appearance.setZoom(appearance.zoom() - zoomStep); });
-    m_zoomReset = addNamed(*m_view, u"zoomReset"_s, {QKeySequence(u"Ctrl+0"_s)});
-    connect(m_zoomReset, &QAction::triggered, &appearance, [&appearance] { appearance.setZoom(100); });
+    connect(add(*m_view, "zoomReset", QT_TR_NOOP("&Normal size"), nullptr, {u"Ctrl+0"_s}), &QAction::triggered,
+            &appearance, [&appearance] { appearance.setZoom(100); });
 }
 
 void WindowMenus::fillGoMenu()
 {
-    m_palette = addNamed(*m_go, u"palette"_s, {QKeySequence(u"Ctrl+K"_s)}, symbol(u"search"_s));
-    connect(m_palette, &QAction::triggered, this, &WindowMenus::paletteChosen);
+    //: Opens the command palette.
+    add(*m_go, "palette", QT_TR_NOOP("F&ind anything…"), &WindowMenus::paletteChosen, {u"Ctrl+K"_s},
+        symbol(u"search"_s));
     m_go->addSeparator();
-    m_back = addNamed(*m_go, u"back"_s, {QKeySequence(u"Alt+Left"_s), QKeySequence(Qt::Key_Back)}, symbol(u"back"_s));
-    connect(m_back, &QAction::triggered, this, &WindowMenus::backChosen);
-    m_forward = addNamed(*m_go, u"forward"_s, {QKeySequence(u"Alt+Right"_s), QKeySequence(Qt::Key_Forward)},
-                         symbol(u"forward"_s));
-    connect(m_forward, &QAction::triggered, this, &WindowMenus::forwardChosen);
+    //: Returns to the previous place.
+    m_back = add(*m_go, "back", QT_TR_NOOP("&Back"), &WindowMenus::backChosen, {u"Alt+Left"_s, u"Back"_s},
+                 symbol(u"back"_s));
+    m_forward = add(*m_go, "forward", QT_TR_NOOP("&Forward"), &WindowMenus::forwardChosen,
+                    {u"Alt+Right"_s, u"Forward"_s}, symbol(u"forward"_s));
     setCanNavigate(false, false);
-}
-
-void WindowMenus::fillHelpMenu()
-{
-    m_shortcuts = addNamed(*m_help, u"shortcuts"_s, {QKeySequence(u"F1"_s)});
-    connect(m_shortcuts, &QAction::triggered, this, &WindowMenus::shortcutsChosen);
-    m_about = addNamed(*m_help, u"about"_s);
-    m_about->setMenuRole(QAction::AboutRole);
-    connect(m_about, &QAction::triggered, this, &WindowMenus::aboutChosen);
 }
 
 void WindowMenus::addPage(const Page &page)
@@ -156,8 +150,13 @@ void WindowMenus::setCanNavigate(bool back, bool forward)
     m_forward->setEnabled(forward);
 }
 
-void WindowMenus::setConnected(bool connected)
+void WindowMenus::setConnectionState(const ShownConnection &state)
 {
+    const bool connected = state.phase != ShownConnection::Phase::None;
+    m_signIn->setEnabled(connected && !state.isOpen);
+    m_signOut->setEnabled(state.isSignedIn);
+    if (std::exchange(m_isSignedIn, state.isSignedIn) != state.isSignedIn)
+        retranslate();
     m_disconnect->setEnabled(connected);
     m_compare->setEnabled(connected);
     for (const PageAction &one : std::as_const(m_pages))
@@ -171,23 +170,9 @@ void WindowMenus::retranslate()
     //: Menu with commands that lead to other places in the program.
     m_go->setTitle(tr("&Go"));
     m_help->setTitle(tr("&Help"));
-    m_newWindow->setText(tr("New &Window"));
-    m_connections->setText(tr("&Connections…"));
-    m_disconnect->setText(tr("&Disconnect"));
-    //: Compares the cluster with another one or with a file.
-    m_compare->setText(tr("Co&mpare With…"));
-    m_close->setText(tr("Cl&ose Window"));
-    m_quit->setText(tr("&Quit"));
-    m_zoomIn->setText(tr("Zoom &in"));
-    m_zoomOut->setText(tr("Zoom &out"));
-    m_zoomReset->setText(tr("&Normal size"));
-    //: Opens the command palette.
-    m_palette->setText(tr("F&ind anything…"));
-    //: Returns to the previous place.
-    m_back->setText(tr("&Back"));
-    m_forward->setText(tr("&Forward"));
-    m_shortcuts->setText(tr("&Keyboard shortcuts"));
-    m_about->setText(tr("&About Nesoi"));
+    for (const auto &[action, text] : std::as_const(m_texts))
+        action->setText(tr(text));
+    m_signIn->setText(m_isSignedIn ? tr("Use Another &Token…") : tr("Sign &In…"));
     m_edit->retranslate();
     m_theme->retranslate();
     m_language->retranslate();

@@ -3,9 +3,12 @@
 
 #pragma once
 
+#include "shell/connection/connection.h"
 #include "shell/window/page.h"
 
 #include <QObject>
+
+#include <utility>
 
 class QAction;
 class QMenu;
@@ -38,13 +41,16 @@ public:
     void addPageAction(Menu menu, QAction *action);
     void setCurrent(const QString &page);
     void setCanNavigate(bool back, bool forward);
-    void setConnected(bool connected);
+    void setConnectionState(const ShownConnection &state);
+    [[nodiscard]] QList<QAction *> tokenActions() const { return {m_signIn, m_signOut}; }
     void retranslate();
 
 Q_SIGNALS:
     void newWindowChosen();
     void connectionsChosen();
     void disconnectChosen();
+    void signInChosen();
+    void signOutChosen();
     void compareChosen();
     void closeChosen();
     void quitChosen();
@@ -61,10 +67,12 @@ private:
         QAction *action;
     };
 
+    /// Adds an action. text: not translated yet. signal: emitted if the action is chosen; may be null.
+    QAction *add(QMenu &menu, const char *name, const char *text, void (WindowMenus::*signal)(),
+                 const QStringList &shortcuts = {}, const QIcon &icon = {});
     void fillFileMenu();
     void fillViewMenu(Appearance &appearance, LanguageSwitch &languageSwitch);
     void fillGoMenu();
-    void fillHelpMenu();
 
     QMenu *m_file;
     EditMenu *m_edit;
@@ -74,22 +82,16 @@ private:
     ThemeMenu *m_theme = nullptr;
     LanguageMenu *m_language = nullptr;
 
-    QAction *m_newWindow = nullptr;
-    QAction *m_connections = nullptr;
     QAction *m_disconnect = nullptr;
+    QAction *m_signIn = nullptr;
+    QAction *m_signOut = nullptr;
     QAction *m_compare = nullptr;
     QAction *m_beforeQuit = nullptr; ///< The separator above Close and Quit.
-    QAction *m_close = nullptr;
-    QAction *m_quit = nullptr;
     QAction *m_belowPages = nullptr; ///< The separator below the pages.
-    QAction *m_zoomIn = nullptr;
-    QAction *m_zoomOut = nullptr;
-    QAction *m_zoomReset = nullptr;
     QAction *m_back = nullptr;
     QAction *m_forward = nullptr;
-    QAction *m_palette = nullptr;
-    QAction *m_shortcuts = nullptr;
-    QAction *m_about = nullptr;
+    QList<std::pair<QAction *, const char *>> m_texts{}; ///< The actions of the window, with their untranslated texts
+    bool m_isSignedIn = false;
     QList<PageAction> m_pages{};
 };
 

@@ -12,6 +12,7 @@
 #include "shell/connection/welcomepage.h"
 #include "shell/help/aboutdialog.h"
 #include "shell/help/shortcutsdialog.h"
+#include "shell/look/boxes.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/symbol.h"
 #include "shell/window/offlinenotice.h"
@@ -22,7 +23,6 @@
 #include <QCloseEvent>
 #include <QDialog>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QMenuBar>
 #include <QPushButton>
 #include <QSettings>
@@ -40,18 +40,26 @@ namespace
 
 constexpr QLatin1StringView pageKey{"window/page"};
 
+void openOnce(QDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->open();
+}
+
 } // namespace
 
 MainWindow::MainWindow(QSettings &settings, Appearance &appearance, LanguageSwitch &languageSwitch)
     : m_settings(settings)
     , m_menus(new WindowMenus(*menuBar(), appearance, languageSwitch, this))
     , m_band(new ConnectionBand(this))
-    , m_sidebar(new Sidebar(this))
+    , m_sidebar(new Sidebar(m_menus->tokenActions(), this))
     , m_banners(new BannerStack(this))
     , m_toasts(new BannerStack(this))
     , m_centre(new QStackedWidget(this))
     , m_welcome(new WelcomePage(this))
     , m_waiting(new EmptyState(symbol(u"connection"_s), this))
+    , m_signIn(m_waiting->addButton())
+    , m_useHttps(m_waiting->addButton())
     , m_retry(m_waiting->addButton())
     , m_pageStack(new QStackedWidget(this))
     , m_offline(new OfflineNotice(*m_banners, *m_pageStack, this))
@@ -84,34 +92,18 @@ void MainWindow::createLayout()
     m_centre->addWidget(m_waiting);
     m_centre->addWidget(m_pageStack);
 
-    auto *around = new QVBoxLayout;
+    auto *around = boxColumn(0, {m_banners});
     around->setContentsMargins(16, 12, 16, 0);
-    around->addWidget(m_banners);
-
-    auto *main = new QVBoxLayout;
-    main->setContentsMargins(0, 0, 0, 0);
-    main->setSpacing(0);
-    main->addLayout(around);
     auto *over = new QGridLayout; // m_toasts lies over m_centre.
     over->addWidget(m_centre, 0, 0);
     over->addWidget(m_toasts, 0, 0, Qt::AlignHCenter | Qt::AlignBottom);
-    main->addLayout(over, 1);
     m_toasts->setMinimumWidth(380);
     m_toasts->setContentsMargins(0, 0, 0, 24);
     m_banners->setToasts(*m_toasts);
 
-    auto *central = new QWidget(this);
-    auto *column = new QVBoxLayout(central);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_band);
+    setCentralWidget(new QWidget(this));
+    boxColumn(0, {m_band, {boxRow(0, {m_sidebar, {boxColumn(0, {around, {over, 1}}), 1}}), 1}}, centralWidget());
     m_band->hide();
-    auto *row = new QHBoxLayout;
-    row->setSpacing(0);
-    row->addWidget(m_sidebar);
-    row->addLayout(main, 1);
-    column->addLayout(row, 1);
-    setCentralWidget(central);
     m_toasts->raise();
 }
 
@@ -120,22 +112,28 @@ void MainWindow::connectSignals()
     connect(m_menus, &WindowMenus::newWindowChosen, this, [this] { Q_EMIT windowRequested({}); });
     connect(m_menus, &WindowMenus::connectionsChosen, this, &MainWindow::openConnections);
     connect(m_menus, &WindowMenus::disconnectChosen, this, &MainWindow::disconnectNow);
+    const auto signIn = [this] { Q_EMIT signInRequested({}); };
+    connect(m_menus, &WindowMenus::signInChosen, this, signIn);
+    connect(m_menus, &WindowMenus::signOutChosen, this, [this] { Q_EMIT signOutRequested({}); });
     connect(m_menus, &WindowMenus::compareChosen, this, &MainWindow::compareRequested);
     connect(m_menus, &WindowMenus::closeChosen, this, &QWidget::close);
     connect(m_menus, &WindowMenus::quitChosen, qApp, &QApplication::closeAllWindows);
     connect(m_menus, &WindowMenus::pageChosen, this, &MainWindow::choosePage);
     connect(m_menus, &WindowMenus::backChosen, this, &MainWindow::goBack);
     connect(m_menus, &WindowMenus::forwardChosen, this, &MainWindow::goForward);
-    connect(m_menus, &WindowMenus::paletteChosen, this, &MainWindow::openPalette);
-    connect(m_menus, &WindowMenus::shortcutsChosen, this, &MainWindow::openShortcuts);
-    connect(m_menus, &WindowMenus::aboutChosen, this, &MainWindow::openAbout);
+    connect(m_menus, &WindowMenus::paletteChosen, m_palette, &CommandPalette::open);
+    connect(m_menus, &WindowMenus::shortcutsChosen, this, [this] { openOnce(new ShortcutsDialog(*menuBar(), this)); });
+    connect(m_menus, &WindowMenus::aboutChosen, this, [this] { openOnce(new AboutDialog(this)); });
 
     connect(m_sidebar, &Sidebar::pageChosen, this, &MainWindow::choosePage);
-    connect(m_sidebar, &Sidebar::findChosen, this, &MainWindow::openPalette);
+    connect(m_sidebar, &Sidebar::findChosen, m_palette, &CommandPalette::open);
     connect(m_sidebar, &Sidebar::connectionChosen, this, &MainWindow::openConnections);
 
     connect(m_welcome, &WelcomePage::connectRequested, this, &MainWindow::connectTo);
     connect(m_welcome, &WelcomePage::manageRequested, this, &MainWindow::openConnections);
+    connect(m_signIn, &QPushButton::clicked, this, signIn);
+    connect(m_offline, &OfflineNotice::signInRequested, this, signIn);
+    connect(m_useHttps, &QPushButton::clicked, this, &MainWindow::httpsRequested);
     connect(m_retry, &QPushButton::clicked, this, &MainWindow::retryRequested);
     connect(m_offline, &OfflineNotice::retryRequested, this, &MainWindow::retryRequested);
     for (const BannerStack *stack : {m_banners, m_toasts})
@@ -156,7 +154,7 @@ void MainWindow::addPage(const Page &page)
     m_pageStack->addWidget(page.widget);
     m_sidebar->addPage(page);
     m_menus->addPage(page);
-    m_menus->setConnected(m_state.phase != ShownConnection::Phase::None);
+    m_menus->setConnectionState(m_state);
     restoreLayout(m_settings, *page.widget);
     // Shows the first page until the one is added that was open last time.
     if (m_pages.size() == 1 || page.id == m_settings.value(pageKey).toString()) {
@@ -187,6 +185,14 @@ void MainWindow::visit(const Place &place)
 {
     m_navigator.visit(place);
     updateNavigation();
+}
+
+void MainWindow::clearHistory()
+{
+    m_banners->clear();
+    const QString current = currentPage();
+    m_navigator = {};
+    visit({current});
 }
 
 void MainWindow::choosePage(const QString &page)
@@ -260,13 +266,11 @@ void MainWindow::connectTo(const Connection &connection)
     m_confirmLeave([this, connection] {
         const Connection saved = recordUse(m_settings, connection, QDateTime::currentDateTimeUtc());
         m_welcome->setSaved(savedConnections(m_settings));
-        ShownConnection state;
-        state.phase = ShownConnection::Phase::Connecting;
-        state.title = saved.title();
-        state.node = saved.addresses.value(0);
-        state.colour = saved.colour;
-        state.isReadOnly = saved.isReadOnly;
-        setConnectionState(state);
+        setConnectionState({.phase = ShownConnection::Phase::Connecting,
+                            .title = saved.title(),
+                            .node = saved.addresses.value(0),
+                            .colour = saved.colour,
+                            .isReadOnly = saved.isReadOnly});
         Q_EMIT connectRequested(saved);
     });
 }
@@ -286,7 +290,7 @@ void MainWindow::setConnectionState(const ShownConnection &state)
     m_band->setVisible(ConnectionBand::isNeeded(state));
     m_sidebar->setConnectionState(state);
     m_offline->setState(state);
-    m_menus->setConnected(state.phase != ShownConnection::Phase::None);
+    m_menus->setConnectionState(state);
     retranslate();
     showCentre();
 }
@@ -301,7 +305,9 @@ void MainWindow::showCentre()
     else if (!hasData)
         wanted = m_waiting;
     m_sidebar->setVisible(wanted != m_welcome);
-    m_retry->setVisible(isOffline);
+    m_signIn->setVisible(m_state.needsToken);
+    m_useHttps->setVisible(m_state.needsHttps);
+    m_retry->setVisible(isOffline && !m_state.needsToken && !m_state.needsHttps);
     if (m_centre->currentWidget() == wanted)
         return;
     m_centre->setCurrentWidget(wanted);
@@ -321,36 +327,16 @@ void MainWindow::readConnections()
 void MainWindow::openConnections()
 {
     auto *dialog = new ConnectionDialog(savedConnections(m_settings), this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         saveConnections(m_settings, dialog->connections());
         readConnections();
         Q_EMIT connectionsSaved();
-        if (dialog->chosen() && dialog->isForNewWindow())
-            Q_EMIT windowRequested(*dialog->chosen());
-        else if (dialog->chosen())
-            connectTo(*dialog->chosen());
     });
-    dialog->open();
-}
-
-void MainWindow::openPalette()
-{
-    m_palette->open();
-}
-
-void MainWindow::openShortcuts()
-{
-    auto *dialog = new ShortcutsDialog(*menuBar(), this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
-}
-
-void MainWindow::openAbout()
-{
-    auto *dialog = new AboutDialog(this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
+    connect(dialog, &ConnectionDialog::connectChosen, this, &MainWindow::connectTo);
+    connect(dialog, &ConnectionDialog::newWindowChosen, this, &MainWindow::windowRequested);
+    connect(dialog, &ConnectionDialog::signInChosen, this, &MainWindow::signInRequested);
+    connect(dialog, &ConnectionDialog::signOutChosen, this, &MainWindow::signOutRequested);
+    openOnce(dialog);
 }
 
 bool MainWindow::eventFilter(QObject *watched, QEvent *event)
@@ -413,7 +399,12 @@ void MainWindow::retranslate()
         one.widget->setAccessibleName(one.title());
 
     m_retry->setText(tr("&Retry now"));
-    if (m_state.phase == ShownConnection::Phase::Offline)
+    m_signIn->setText(tr("&Sign In…"));
+    m_useHttps->setText(tr("&Use HTTPS"));
+    if (m_state.needsToken)
+        //: %1 is a connection's name or an address.
+        m_waiting->setTexts(tr("%1 needs a token").arg(m_state.title), m_state.reason);
+    else if (m_state.phase == ShownConnection::Phase::Offline)
         //: %1 is a connection's name or an address.
         m_waiting->setTexts(tr("%1 can't be reached").arg(m_state.title),
                             m_state.reason.isEmpty() ? tr("It is tried again by itself.") : m_state.reason);

@@ -64,6 +64,8 @@ public:
     void connectTo(const Connection &connection);
     /// Sets a function that is called before the window leaves a cluster. It must call its argument if the user agrees.
     void setLeaveConfirmation(std::function<void(const std::function<void()> &leave)> confirmLeave);
+    void confirmLeave(const std::function<void()> &leave) { m_confirmLeave(leave); } ///< Calls that function.
+    void clearHistory(); ///< Removes all banners and the visited places.
     void setConnectionState(const ShownConnection &state);
     [[nodiscard]] const ShownConnection &connectionState() const { return m_state; }
 
@@ -78,6 +80,9 @@ Q_SIGNALS:
     void connectionsRead(const QList<nesoi::Connection> &saved);
     void connectRequested(const nesoi::Connection &connection);
     void disconnectRequested();
+    void signInRequested(const nesoi::Connection &connection); ///< Without addresses: the current connection.
+    void signOutRequested(const nesoi::Connection &connection); ///< Without addresses: the current connection.
+    void httpsRequested(); ///< The user wants to use HTTPS for the current connection.
     void compareRequested(); ///< The user wants to compare this cluster with another one.
     void retryRequested(); ///< Emitted when the user wants to reconnect now.
 
@@ -104,9 +109,6 @@ private:
     void updateNavigation();
     void openConnections();
     void disconnectNow();
-    void openPalette();
-    void openShortcuts();
-    void openAbout();
     void showCentre();
     void retranslate();
     [[nodiscard]] const Page *page(const QString &id) const;
@@ -126,6 +128,8 @@ private:
     QStackedWidget *m_centre; ///< Shows the WelcomePage, the EmptyState while there is no response yet, or the pages.
     WelcomePage *m_welcome;
     EmptyState *m_waiting;
+    QPushButton *m_signIn;
+    QPushButton *m_useHttps;
     QPushButton *m_retry;
     QStackedWidget *m_pageStack;
     OfflineNotice *m_offline;

@@ -48,6 +48,8 @@ void OfflineNotice::showBanner(const QDateTime &now)
     banner.reason = m_state.reason;
     //: Button: tries to connect now, without waiting for the next attempt.
     banner.actions = {{tr("Retry now"), [this] { Q_EMIT retryRequested(); }, false}};
+    if (m_state.needsToken)
+        banner.actions = {{tr("Sign In…"), [this] { Q_EMIT signInRequested(); }, false}};
     banner.key = u"offline"_s;
     banner.dismissible = false;
     m_banners.post(banner);

@@ -30,6 +30,7 @@ public:
 
 Q_SIGNALS:
     void retryRequested();
+    void signInRequested();
 
 private:
     void showBanner(const QDateTime &now);

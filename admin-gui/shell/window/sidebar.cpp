@@ -5,25 +5,27 @@
 
 #include "shell/connection/connectionchip.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
 #include <QHBoxLayout>
+#include <QMenu>
 #include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
 
 using namespace Qt::StringLiterals;
 
-Sidebar::Sidebar(QWidget *parent)
+Sidebar::Sidebar(const QList<QAction *> &tokenActions, QWidget *parent)
     : QWidget(parent)
     , m_find(new QPushButton(this))
-    , m_pages(new QVBoxLayout)
+    , m_pages(boxColumn(2, {}))
     , m_chip(new ConnectionChip(this))
+    , m_token(new QPushButton(symbol(u"tokens"_s), {}, this))
 {
     setObjectName(u"sidebar"_s);
     setMinimumWidth(200);
@@ -33,14 +35,11 @@ Sidebar::Sidebar(QWidget *parent)
     connect(m_find, &QPushButton::clicked, this, &Sidebar::findChosen);
     connect(m_chip, &ConnectionChip::clicked, this, &Sidebar::connectionChosen);
 
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(12, 12, 12, 12);
-    column->setSpacing(12);
-    column->addWidget(m_find);
-    m_pages->setSpacing(2);
-    column->addLayout(m_pages);
-    column->addStretch();
-    column->addWidget(m_chip);
+    m_token->setObjectName(u"identity"_s);
+    m_token->setMenu(new QMenu(m_token));
+    m_token->menu()->addActions(tokenActions);
+    boxColumn(12, {m_find, m_pages, freeSpace, boxColumn(6, {m_chip, m_token})}, this)
+        ->setContentsMargins(12, 12, 12, 12);
     keepTranslated(*this, [this] { retranslate(); });
 }
 
@@ -53,6 +52,7 @@ void Sidebar::addPage(const Page &page)
     m_items << Item{page.id, page.title, button};
     setTabOrder(m_items.size() > 1 ? static_cast<QWidget *>(m_items[m_items.size() - 2].button) : m_find, button);
     setTabOrder(button, m_chip);
+    setTabOrder(m_chip, m_token);
     retranslate();
 }
 
@@ -80,6 +80,25 @@ void Sidebar::setBadge(const QString &page, const Badge &badge)
 void Sidebar::setConnectionState(const ShownConnection &state)
 {
     m_chip->setState(state);
+    m_state = state;
+    showToken();
+}
+
+void Sidebar::showToken()
+{
+    //: %1 is the name of the token that the console uses.
+    QString text = tr("Token: %1").arg(m_state.token);
+    if (m_state.isOpen)
+        //: The cluster needs no tokens.
+        text = tr("Open cluster");
+    else if (m_state.token.isEmpty())
+        text = m_state.isSignedIn && !m_state.needsToken ? tr("Token not checked") : tr("Not signed in");
+    else if (!m_state.isSignedIn)
+        //: The console uses no token.
+        text = tr("Anonymous");
+    m_token->setText(fontMetrics().elidedText(text, Qt::ElideMiddle, 22 * fontMetrics().averageCharWidth()));
+    m_token->setAccessibleName(text);
+    m_token->setToolTip(m_state.isOpen ? tr("Everybody who reaches a node may read and change everything.") : text);
 }
 
 void Sidebar::paintEvent(QPaintEvent * /*event*/)
@@ -92,6 +111,7 @@ void Sidebar::paintEvent(QPaintEvent * /*event*/)
 void Sidebar::retranslate()
 {
     setAccessibleName(tr("Pages"));
+    showToken();
     //: Button that opens the command palette; %1 is a shortcut such as Ctrl+K.
     m_find->setText(tr("Find…  %1").arg(QKeySequence(u"Ctrl+K"_s).toString(QKeySequence::NativeText)));
     //: Tool tip of the button that opens the command palette.

@@ -17,14 +17,15 @@ namespace nesoi
 
 class ConnectionChip;
 
-/// A button that opens the command palette, buttons for the pages with their badges, and the state of the connection.
+/// A button that opens the command palette, buttons for the pages with their badges, the connection and its token.
 /// The Up and Down keys change the page.
 class Sidebar : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit Sidebar(QWidget *parent = nullptr);
+    /// tokenActions: the menu of the button that shows the token in use.
+    explicit Sidebar(const QList<QAction *> &tokenActions, QWidget *parent = nullptr);
 
     void addPage(const Page &page);
     void setCurrent(const QString &page);
@@ -47,11 +48,14 @@ private:
     };
 
     void retranslate();
+    void showToken();
     [[nodiscard]] SidebarButton *button(const QString &page) const;
 
     QPushButton *m_find;
     QVBoxLayout *m_pages;
     ConnectionChip *m_chip;
+    QPushButton *m_token;
+    ShownConnection m_state{};
     QList<Item> m_items{};
 };
 

@@ -20,10 +20,10 @@
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
+#include "signin.h"
 
 #include <QApplication>
 #include <QDir>
-#include <QInputDialog>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScreen>
@@ -202,18 +202,19 @@ bool Photographer::connectToProtectedNode()
     if (!m_key.create() || !m_protected.start(m_key.options()))
         return false;
     m_fixture.console().window().connectTo({{}, {u"127.0.0.1:%1"_s.arg(m_protected.port())}});
-    auto *question = openDialog<QInputDialog>();
-    if (!question)
-        return false;
-    question->setTextValue(QString::fromLatin1(m_key.adminToken()));
-    question->accept();
-    return ConsoleFixture::waitUntil([this] { return m_fixture.console().client().ownToken().has_value(); });
+    return enterToken(m_fixture.console().window(), m_key.adminToken())
+        && ConsoleFixture::waitUntil([this] { return m_fixture.console().client().ownToken().has_value(); });
 }
 
 bool Photographer::takeToken(const QString &language, Appearance::Choice look)
 {
     choose(language, look);
     show({pageId::tokens});
+    m_fixture.console().client().requestSignIn();
+    auto *signIn = openDialog<SignInDialog>();
+    if (!signIn || !take(u"sign-in"_s))
+        return false;
+    signIn->reject();
     m_fixture.console().window().findChild<QAction *>(u"token.new"_s)->trigger();
     auto *dialog = openDialog<CreateDialog>();
     if (!dialog)

@@ -1,0 +1,314 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "consolefixture.h"
+#include "editing/places.h"
+#include "editing/resource/createdialog.h"
+#include "editing/resource/resourceeditor.h"
+#include "editor/jsoneditor.h"
+#include "pages/applications/applicationspage.h"
+#include "pages/tokens/tokenspage.h"
+#include "reservedport.h"
+#include "shell/connection/connectiondialog.h"
+#include "shell/connection/savedconnections.h"
+#include "signin.h"
+
+#include <QAction>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QtTest>
+
+namespace tst_identity
+{
+
+using namespace nesoi;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+QString addressOf(const NodeProcess &node)
+{
+    return u"127.0.0.1:%1"_s.arg(node.port());
+}
+
+Connection production(const QString &address)
+{
+    return {u"Production"_s, {address}, {}, Connection::Colour::Red, true};
+}
+
+/// A console, and a node with a key that it can connect to.
+struct Fixture : ConsoleFixture {
+    KeyFile key;
+    NodeProcess keyed;
+
+    MainWindow &window() { return console().window(); }
+    ClusterClient &client() { return console().client(); }
+    void choose(const char *action) { window().findChild<QAction *>(QLatin1StringView(action))->trigger(); }
+    [[nodiscard]] bool waitForToken(const QString &name)
+    {
+        return waitFor(
+            [&] { return window().connectionState().token == name && console().catalog().progress().isComplete; });
+    }
+    [[nodiscard]] bool beginAsAdministrator(bool remember = false)
+    {
+        if (!key.create() || !keyed.start(key.options()))
+            return false;
+        window().connectTo({{}, {addressOf(keyed)}});
+        return enterToken(window(), key.adminToken(), remember) && waitForToken(u"admin"_s)
+            && waitFor([&] { return tokenFile().contains(key.adminToken()) == remember; });
+    }
+    [[nodiscard]] QByteArray tokenFile()
+    {
+        QFile file(QFileInfo(settings().fileName()).dir().filePath(u"tokens.ini"_s));
+        return file.open(QFile::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    [[nodiscard]] bool open(const Connection &connection)
+    {
+        choose("disconnect");
+        window().connectTo(connection);
+        return waitFor([this] { return client().isOnline(); });
+    }
+};
+
+} // namespace
+
+/// Signs in and out, and recognises clusters, with the whole console and real nodes.
+class IdentityTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { qputenv("DBUS_SESSION_BUS_ADDRESS", "disabled:"); } // Keeps tokens out of your keyring.
+    void aMistypedTokenDoesNotReplaceAWorkingOne();
+    void aRememberedTokenIsUsedUntilTheUserSignsOut();
+    void removingAConnectionDeletesItsToken();
+    void anAnonymousUserCanSignInAndKeepsDrafts();
+    void newRulesOfTheTokenApplyAtOnce();
+    void aNewTokenForAnUnknownApplicationGetsAHint();
+    void offersToUseHttps();
+    void savedMembersReplaceADeadNode();
+    void anotherClusterAtTheAddressOfAFormerMemberIsIgnored();
+    void aClusterIsRecognisedAtAnotherAddress();
+    void aSavedTokenIsNotSentToATypedAddress();
+    void marksAreThoseOfTheClusterThatResponds();
+};
+
+void IdentityTest::aMistypedTokenDoesNotReplaceAWorkingOne()
+{
+    Fixture fixture;
+    QVERIFY(fixture.beginAsAdministrator(true));
+    createToken(fixture.keyed.port(), fixture.key, "anonymous", R"({"/": "read"})");
+    fixture.choose("signIn");
+    QVERIFY(enterToken(fixture.window(), "nesoi_0123"));
+    auto *dialog = openDialog<SignInDialog>(fixture.window());
+    QVERIFY(waitFor([&] { return showsText(*dialog, u"doesn’t accept this token"_s); }));
+    takePicture(*dialog, u"sign-in-refused"_s);
+    QVERIFY(enterToken(fixture.window(), "Bearer nesoi_0123"));
+    QVERIFY(showsText(*dialog, u"no spaces"_s));
+    dialog->reject();
+    QCOMPARE(fixture.client().credentials().token, fixture.key.adminToken());
+    QVERIFY(fixture.tokenFile().contains(fixture.key.adminToken()));
+}
+
+void IdentityTest::aRememberedTokenIsUsedUntilTheUserSignsOut()
+{
+    Fixture fixture;
+    QVERIFY(fixture.beginAsAdministrator(true));
+    QVERIFY(fixture.isBannerShown(u"saved as plain text"_s));
+    const QFileInfo file(QFileInfo(fixture.settings().fileName()).dir(), u"tokens.ini"_s);
+    QVERIFY(!file.permission(QFile::ReadGroup) && !file.permission(QFile::ReadOther));
+    QVERIFY(fixture.open({{}, {addressOf(fixture.keyed)}}));
+
+    fixture.choose("signOut");
+    QVERIFY(waitFor([&] { return fixture.window().connectionState().needsToken; }));
+    QVERIFY(!fixture.tokenFile().contains(fixture.key.adminToken()));
+    QVERIFY(fixture.settings().value(u"withToken"_s).toStringList().isEmpty());
+}
+
+void IdentityTest::removingAConnectionDeletesItsToken()
+{
+    Fixture fixture;
+    QVERIFY(fixture.beginAsAdministrator(true));
+    fixture.choose("disconnect");
+    fixture.choose("connections");
+    auto *dialog = openDialog<ConnectionDialog>(fixture.window());
+    QVERIFY(dialog);
+    takePicture(*dialog, u"connections"_s);
+    QVERIFY(click(*dialog, u"remove"_s) && click(*dialog, u"save"_s));
+    QVERIFY(!fixture.tokenFile().contains(fixture.key.adminToken()));
+    fixture.window().connectTo({{}, {addressOf(fixture.keyed)}});
+    QVERIFY(openDialog<SignInDialog>(fixture.window()));
+}
+
+void IdentityTest::anAnonymousUserCanSignInAndKeepsDrafts()
+{
+    Fixture fixture;
+    QVERIFY(fixture.key.create() && fixture.keyed.start(fixture.key.options()));
+    createToken(fixture.keyed.port(), fixture.key, "anonymous", R"({"/": "write"})");
+    QCOMPARE(RestClient(fixture.keyed.port()).put("/app/shop", applicationBody("shop", "[1234]")).status, 201);
+    MainWindow &window = fixture.window();
+    QVERIFY(fixture.open({{}, {addressOf(fixture.keyed)}}) && fixture.waitForToken(u"anonymous"_s));
+    QCOMPARE(window.findChild<QPushButton *>(u"identity"_s)->text(), u"Anonymous"_s);
+    window.open({pageId::applications, u"/app/shop"_s});
+    auto *editor = window.findChild<ApplicationsPage *>()->findChild<ResourceEditor *>();
+    QVERIFY(waitFor([&] { return editor->json().text().contains("1234"); }));
+    editor->json().replaceText(TextRange{editor->json().text().indexOf("1234"), 4}, "5678");
+
+    fixture.choose("connections");
+    auto *connections = openDialog<ConnectionDialog>(window);
+    QVERIFY(connections && click(*connections, u"Sign In…"_s));
+    QVERIFY(enterToken(window, fixture.key.adminToken()) && fixture.waitForToken(u"admin"_s));
+    QVERIFY(!editor->path());
+    window.open({pageId::applications, u"/app/shop"_s});
+    QVERIFY(waitFor([&] { return editor->path() && editor->json().text().contains("5678"); }));
+
+    fixture.choose("signOut");
+    auto *question = openDialog<QMessageBox>(window);
+    QVERIFY(question);
+    QCOMPARE(window.connectionState().token, u"admin"_s);
+    QVERIFY(click(*question, u"Discard Changes"_s));
+    QVERIFY(fixture.waitForToken(u"anonymous"_s));
+}
+
+void IdentityTest::newRulesOfTheTokenApplyAtOnce()
+{
+    Fixture fixture;
+    QVERIFY(fixture.key.create() && fixture.keyed.start(fixture.key.options()));
+    const quint16 port = fixture.keyed.port();
+    QCOMPARE(RestClient(port).put("/app/shop", applicationBody("shop"), adminField(fixture.key)).status, 201);
+    fixture.window().connectTo({{}, {addressOf(fixture.keyed)}});
+    QVERIFY(enterToken(fixture.window(), createToken(port, fixture.key, "guest", R"({"/srv": "read"})")));
+    QVERIFY(fixture.waitForToken(u"guest"_s));
+    QCOMPARE(fixture.client().readable("/app"), Readable::Nothing);
+    QCOMPARE(fixture.client().readable("/web-hooks"), Readable::Some);
+
+    createToken(port, fixture.key, "guest", R"({"/": "read"})");
+    QVERIFY(waitFor([&] { return fixture.console().catalog().applications().size() == 1; }));
+    QCOMPARE(fixture.client().readable("/"), Readable::All);
+
+    QCOMPARE(RestClient(port).remove("/tokens/guest", adminField(fixture.key)).status / 100, 2);
+    const auto *dialog = openDialog<SignInDialog>(fixture.window());
+    QVERIFY(dialog && showsText(*dialog, u"any more"_s));
+}
+
+void IdentityTest::aNewTokenForAnUnknownApplicationGetsAHint()
+{
+    Fixture fixture;
+    QVERIFY(fixture.beginAsAdministrator());
+    QCOMPARE(RestClient(fixture.keyed.port()).put("/app/shop", applicationBody("shop"), adminField(fixture.key)).status,
+             201);
+    QVERIFY(waitFor([&] { return fixture.console().catalog().applications().size() == 1; }));
+    fixture.window().open({pageId::tokens});
+    fixture.window().findChild<TokensPage *>()->create(u"/app/shpo"_s);
+    const auto *dialog = openDialog<CreateDialog>(fixture.window());
+    QVERIFY(dialog && showsText(*dialog, u"Check the spelling"_s));
+    dialog->findChild<NameField *>(u"application"_s)->setText(u"shop"_s);
+    QVERIFY(!showsText(*dialog, u"Check the spelling"_s));
+}
+
+void IdentityTest::offersToUseHttps()
+{
+    Fixture fixture;
+    const QTemporaryDir folder;
+    QVERIFY(fixture.key.create() && createCertificate(folder.path()));
+    QVERIFY(fixture.keyed.start(fixture.key.options() << u"--tls-cert"_s << folder.filePath(u"cert.pem"_s)
+                                                      << u"--tls-key"_s << folder.filePath(u"key.pem"_s)));
+    MainWindow &window = fixture.window();
+    window.connectTo(production(addressOf(fixture.keyed)));
+    QVERIFY(waitFor([&] { return click(window, u"Use HTTPS"_s); }));
+    auto *question = openDialog<QMessageBox>(window);
+    QVERIFY(question && click(*question, u"Accept Certificate"_s));
+    QVERIFY(enterToken(window, fixture.key.adminToken()) && fixture.waitForToken(u"admin"_s));
+
+    const QList<Connection> saved = savedConnections(fixture.settings());
+    QCOMPARE(saved.size(), 1);
+    QCOMPARE(saved[0].addresses, QStringList{"https://"_L1 + addressOf(fixture.keyed)});
+    QCOMPARE(saved[0].members, saved[0].addresses);
+    QVERIFY(saved[0].isReadOnly);
+}
+
+void IdentityTest::savedMembersReplaceADeadNode()
+{
+    Fixture fixture;
+    QVERIFY(fixture.startNodes(2));
+    const Connection connection = production(fixture.address(0));
+    QVERIFY(fixture.open(connection) && fixture.waitForMembers(2));
+    QCOMPARE(fixture.window().findChild<QPushButton *>(u"identity"_s)->text(), u"Open cluster"_s);
+    fixture.choose("disconnect");
+    fixture.node(0).kill();
+    QVERIFY(fixture.open(connection));
+    QCOMPARE(fixture.client().state().node, fixture.nodeAddress(1));
+}
+
+void IdentityTest::anotherClusterAtTheAddressOfAFormerMemberIsIgnored()
+{
+    Fixture fixture;
+    QVERIFY(fixture.startNodes(1));
+    const ReservedPort dead;
+    Connection connection = production(u"127.0.0.1:%1"_s.arg(dead.number()));
+    connection.members = QStringList{fixture.address(0)};
+    connection.memberIds = QStringList{u"0123456789abcdef"_s};
+    fixture.window().connectTo(connection);
+    QVERIFY(waitFor([&] { return fixture.client().state().phase == ConnectionState::Phase::Offline; }));
+    QVERIFY(!fixture.client().lastContact().isValid());
+}
+
+void IdentityTest::aClusterIsRecognisedAtAnotherAddress()
+{
+    Fixture fixture;
+    QVERIFY(fixture.startNodes(2));
+    QVERIFY(fixture.open(production(fixture.address(0))) && fixture.waitForMembers(2));
+    const QStringList members = savedConnections(fixture.settings())[0].members;
+
+    // A member needs no connection of its own. Another address keeps its connection, and gets only the marks.
+    for (const QString &address : {fixture.address(1), u"localhost:%1"_s.arg(fixture.node(1).port())}) {
+        QVERIFY(fixture.open({{}, {address}}));
+        QVERIFY(fixture.client().isReadOnly());
+        QCOMPARE(fixture.window().connectionState().title, u"Production"_s);
+        QCOMPARE(fixture.window().connectionState().colour, Connection::Colour::Red);
+        const QList<Connection> saved = savedConnections(fixture.settings());
+        QCOMPARE(saved.size(), address == fixture.address(1) ? 1 : 2);
+        QCOMPARE(saved.last().members, members);
+    }
+
+    NodeProcess other; // Its cluster has the same name.
+    QVERIFY(other.start() && fixture.open({{}, {addressOf(other)}}));
+    QVERIFY(!fixture.client().isReadOnly());
+    QCOMPARE(fixture.window().connectionState().colour, Connection::Colour::None);
+}
+
+void IdentityTest::aSavedTokenIsNotSentToATypedAddress()
+{
+    Fixture fixture;
+    QVERIFY(fixture.key.create() && fixture.keyed.start(fixture.key.options()));
+    MainWindow &window = fixture.window();
+    window.connectTo(production(addressOf(fixture.keyed)));
+    QVERIFY(enterToken(window, fixture.key.adminToken(), true) && fixture.waitForToken(u"admin"_s));
+
+    window.connectTo({{}, {u"localhost:%1"_s.arg(fixture.keyed.port())}});
+    QVERIFY(openDialog<SignInDialog>(window));
+    QVERIFY(fixture.client().credentials().token.isEmpty());
+    QVERIFY(enterToken(window, fixture.key.adminToken()) && fixture.waitForToken(u"admin"_s));
+    QVERIFY(fixture.client().isReadOnly());
+    QCOMPARE(window.connectionState().title, u"Production"_s);
+}
+
+void IdentityTest::marksAreThoseOfTheClusterThatResponds()
+{
+    const Connection staging{.name = u"Staging"_s, .addresses = {u"a:1"_s}, .memberIds = {u"s"_s}};
+    const Connection writable{.name = u"Write"_s, .addresses = {u"b:1"_s}, .memberIds = {u"p"_s}};
+    const Connection readOnly{.addresses = {u"b:1"_s}, .isReadOnly = true, .memberIds = {u"p"_s}};
+    const Connection ofEarlierRelease{.name = u"Old"_s, .addresses = {u"c:1"_s}};
+    const QList<Connection> saved{staging, writable, readOnly, ofEarlierRelease};
+    QCOMPARE(recognise(saved, staging, {u"a:1"_s}, {u"p"_s}), std::optional(readOnly));
+    QVERIFY(!recognise(saved, writable, {u"b:1"_s}, {u"p"_s}));
+    QVERIFY(!recognise(saved, {}, {u"b:1"_s}, {u"new"_s}));
+    QCOMPARE(recognise(saved, {}, {u"c:1"_s, u"d:1"_s}, {u"new"_s}), std::optional(ofEarlierRelease));
+}
+
+QTEST_MAIN(IdentityTest)
+
+} // namespace tst_identity
+
+#include "tst_identity.moc"
