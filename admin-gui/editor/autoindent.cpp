@@ -3,6 +3,8 @@
 
 #include "editor/autoindent.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -28,17 +30,21 @@ void AutoIndent::newLine(int line)
     const QString rest = m_pane.text(line).trimmed();
     const bool opens = above.endsWith(u'{') || above.endsWith(u'[');
     const bool closes = rest.startsWith(u'}') || rest.startsWith(u']');
-    const int outer = m_pane.indentation(line - 1);
-    const int inner = opens ? outer + m_pane.tabWidth() : outer;
-    const QByteArray indentation(inner, ' ');
+    const bool opensBlock = m_pane.format() == ConfigFormat::Yaml && above.endsWith(u':');
+    const QByteArray outer = indentationOf(line - 1);
+    const QByteArray step = outer.contains('\t') ? QByteArray("\t") : QByteArray(m_pane.tabWidth(), ' ');
+    const QByteArray inner = opens || opensBlock ? outer + step : outer;
     const qsizetype begin = m_pane.lineBegin(line);
     // The text after the caret may already begin with spaces.
-    const qsizetype spaces = m_pane.text(line).indexOf(rest.isEmpty() ? u'\n' : rest.front());
-    QByteArray inserted = indentation;
-    if (opens && closes)
-        inserted += '\n' + QByteArray(outer, ' ');
-    m_pane.replaceRange({begin, rest.isEmpty() ? 0 : spaces}, inserted);
-    m_pane.goTo(begin + inner);
+    m_pane.replaceRange({begin, indentationOf(line).size()},
+                        opens && closes ? inner + m_pane.lineEnd() + outer : inner);
+    m_pane.goTo(begin + inner.size());
+}
+
+QByteArray AutoIndent::indentationOf(int line) const
+{
+    const QByteArray text = m_pane.text(line).toUtf8();
+    return text.first(std::ranges::find_if(text, [](char c) { return c != ' ' && c != '\t'; }) - text.begin());
 }
 
 void AutoIndent::closed(int line)
@@ -50,10 +56,10 @@ void AutoIndent::closed(int line)
     const qsizetype opening = m_pane.matchingBracket(bracket);
     if (opening < 0)
         return;
-    const int outer = m_pane.indentation(m_pane.lineAt(opening));
+    const QByteArray outer = indentationOf(m_pane.lineAt(opening));
     const qsizetype begin = m_pane.lineBegin(line);
-    m_pane.replaceRange({begin, bracket - begin}, QByteArray(outer, ' '));
-    m_pane.goTo(begin + outer + 1);
+    m_pane.replaceRange({begin, bracket - begin}, outer);
+    m_pane.goTo(begin + outer.size() + 1);
 }
 
 } // namespace nesoi

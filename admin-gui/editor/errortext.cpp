@@ -3,10 +3,15 @@
 
 #include "editor/errortext.h"
 
+#include "resource/canonicaljson.h"
+
 #include <QCoreApplication>
+#include <QJsonObject>
 
 namespace nesoi
 {
+
+using namespace Qt::StringLiterals;
 
 namespace
 {
@@ -15,6 +20,40 @@ namespace
 struct ErrorText {
     Q_DECLARE_TR_FUNCTIONS(ErrorText)
 };
+
+/// Returns the sentence for a problem with one of the members that Nesoi knows. Returns an empty one for all others.
+QString memberProblemText(const Problem &problem)
+{
+    const QString member = QString::fromUtf8(problem.detail).section(u'`', 1, 1);
+    if (problem.type == "missing-member" && member == "config"_L1)
+        //: Do not translate the word in quotes.
+        return ErrorText::tr("The configuration belongs into the member “config”, which is missing here.");
+    if (problem.type == "missing-member")
+        return ErrorText::tr("Add the member “%1”.").arg(member);
+    if (problem.type == "name-mismatch")
+        return ErrorText::tr("This must be the name of the resource. To change it, use More → Rename.");
+    if (problem.type == "wrong-type" && member == "endpoints"_L1)
+        return ErrorText::tr("Endpoints are names with texts, such as {\"http\": \"http://10.0.0.7/\"}.");
+    if (problem.type == "wrong-type" && (member == "master"_L1 || member == "refreshes"_L1))
+        return ErrorText::tr("Only true or false belongs here.");
+    // The pointer is not enough: outside of hosts, members with these names are the user's own.
+    if ((problem.type == "bad-number" || problem.type == "wrong-type") && (member == "ttl"_L1 || member == "reap"_L1))
+        return ErrorText::tr("This time must be longer than 0 seconds, and at most 10 years.");
+    if (problem.type == "bad-time")
+        return ErrorText::tr("A time in UTC belongs here, such as \"2027-01-31 12:00:00\".");
+    if (problem.type == "file-mismatch")
+        //: Do not translate "config".
+        return ErrorText::tr("“config” must have the values of the application's file. Edit the file on the tab "
+                             "“Configuration”.");
+    if (problem.type == "for-needs-json")
+        //: Do not translate "for".
+        return ErrorText::tr("The patches in “for” work only with JSON. Remove them, or choose that format.");
+    if (problem.type == "bad-file" && problem.detail.contains("Latin-1 lacks"))
+        //: Do not translate "encoding".
+        return ErrorText::tr("The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” "
+                             "to utf-8 on the tab “Document”.");
+    return {};
+}
 
 } // namespace
 
@@ -56,21 +95,74 @@ QString jsonErrorText(const JsonError &error)
     return {};
 }
 
+QString notJsonText(const QByteArray &text, qsizetype offset, bool canChooseFormat)
+{
+    const auto advised = [canChooseFormat](const QString &cause, ConfigFormat format) {
+        //: %1: a sentence that says what is wrong. %2: such as "YAML".
+        return canChooseFormat
+            ? ErrorText::tr("%1 To keep the text as it is, choose the format “%2”.").arg(cause, formatTitle(format))
+            : cause;
+    };
+    // YAML accepts nearly all JSON with mistakes, so only a text that does not begin like JSON counts.
+    const QByteArray begin = text.trimmed().left(1);
+    for (const ConfigFormat format : {ConfigFormat::Toml, ConfigFormat::Yaml}) {
+        const auto values = parseConfig(format, asStd(text));
+        if (values && !values->children.empty() && begin != "{" && begin != "\""
+            && (begin != "[" || format == ConfigFormat::Toml))
+            return advised(ErrorText::tr("This is %1, not JSON.").arg(formatTitle(format)), format);
+    }
+    const QByteArray rest = text.mid(offset, 2);
+    if (rest == "//" || rest == "/*")
+        return advised(ErrorText::tr("JSON has no comments."), ConfigFormat::Json);
+    return rest.startsWith('#') ? advised(ErrorText::tr("JSON has no comments."), ConfigFormat::Yaml) : QString();
+}
+
+QString syntaxErrorText(ConfigFormat format, const SyntaxError &error)
+{
+    //: %1: such as "YAML". %2: the cause, in English.
+    return ErrorText::tr("Not valid as %1: %2.").arg(formatTitle(format), QString::fromStdString(error.cause));
+}
+
+QString findingText(const QJsonObject &finding, std::optional<ConfigFormat> format)
+{
+    QString key = finding["pointer"_L1].toString().mid(1);
+    key = key.startsWith("config/"_L1) ? key.section(u'/', 1) : key;
+    key.replace(u'/', u'.').replace("~1"_L1, "/"_L1).replace("~0"_L1, "~"_L1);
+    const QString rule = (key + u' ' + finding["detail"_L1].toString()).trimmed();
+    if (finding.contains("for"_L1))
+        //: %1: name of a patch. %2: in English, such as "pool.max must be at most 100". Do not translate "for".
+        return ErrorText::tr("Schema, with the patch “%1” in “for”: %2.").arg(finding["for"_L1].toString(), rule);
+    const bool hasOnlyStrings
+        = format == ConfigFormat::Env || format == ConfigFormat::Ini || format == ConfigFormat::Properties;
+    if (hasOnlyStrings && finding["keyword"_L1] == "type"_L1)
+        //: %1: in English, such as "port must be an integer".
+        return ErrorText::tr("Schema: %1. In this format, all values are strings.").arg(rule);
+    //: %1: in English, such as "pool.max must be at most 100".
+    return ErrorText::tr("Schema: %1.").arg(rule);
+}
+
+QString formatTitle(ConfigFormat format)
+{
+    if (format == ConfigFormat::Json)
+        //: A format. It keeps comments and white space, unlike the format "JSON".
+        return ErrorText::tr("JSON file");
+    if (format == ConfigFormat::Text)
+        //: A format: any text.
+        return ErrorText::tr("Plain text");
+    const QString name = QString::fromUtf8(toByteArray(formatName(format)));
+    return format == ConfigFormat::Env || format == ConfigFormat::Properties ? u'.' + name : name.toUpper();
+}
+
 QString problemText(const Problem &problem)
 {
+    if (const QString text = memberProblemText(problem); !text.isEmpty())
+        return text;
     if (problem.type == "not-an-object")
         return ErrorText::tr("An object belongs here, in braces: { }.");
     if (problem.type == "too-deep")
         return ErrorText::tr("This is nested too deeply.");
     if (problem.type == "duplicate-key")
         return ErrorText::tr("This name is used twice here. Choose another one.");
-    if (problem.type == "file-mismatch")
-        //: Do not translate the words in quotes.
-        return ErrorText::tr("This application has a file, and “config” must have its values. Change the file with the "
-                             "command “nesoi edit”.");
-    // The pointer is not enough: outside of hosts, members with these names are the user's own.
-    if (problem.type == "bad-number" && (problem.detail.startsWith("`ttl`") || problem.detail.startsWith("`reap`")))
-        return ErrorText::tr("This time must be longer than 0 seconds, and at most 10 years.");
     if (problem.type == "bad-endpoint")
         return ErrorText::tr(
             "A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.");

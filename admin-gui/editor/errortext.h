@@ -3,16 +3,33 @@
 
 #pragma once
 
+#include "config/format.h"
 #include "editor/text/jsontokenizer.h"
 #include "resource/problem.h"
 
 #include <QString>
+
+#include <optional>
+
+class QJsonObject;
 
 namespace nesoi
 {
 
 /// Returns a sentence in the user's language that says what is wrong with a JSON text and how to fix it.
 [[nodiscard]] QString jsonErrorText(const JsonError &error);
+
+/// Returns such a sentence if the cause of the error at this offset is a comment or another format. Otherwise returns
+/// an empty one. canChooseFormat: the sentence may recommend that.
+[[nodiscard]] QString notJsonText(const QByteArray &text, qsizetype offset, bool canChooseFormat);
+
+[[nodiscard]] QString syntaxErrorText(ConfigFormat format, const SyntaxError &error);
+
+/// Returns the sentence for an entry in the `errors` of a problem (docs/schemas.md). format: of the application's file.
+[[nodiscard]] QString findingText(const QJsonObject &finding, std::optional<ConfigFormat> format);
+
+/// Returns the name of a format for the user, such as "YAML".
+[[nodiscard]] QString formatTitle(ConfigFormat format);
 
 /// Returns such a sentence for a problem that a node or a check in the console reports. If there is no translation, it
 /// is in English.

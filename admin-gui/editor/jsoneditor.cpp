@@ -4,7 +4,6 @@
 #include "editor/jsoneditor.h"
 
 #include "editor/autoindent.h"
-#include "editor/errortext.h"
 #include "editor/findbar.h"
 #include "editor/pane/codepane.h"
 #include "editor/text/jsontext.h"
@@ -23,6 +22,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace nesoi
 {
@@ -80,7 +80,8 @@ JsonEditor::JsonEditor(QWidget *parent)
     , m_findBar(new FindBar(*m_pane, this))
     , m_message(makeMessage(this))
     , m_position(new QLabel(this))
-    , m_check(checkObject)
+    , m_foot(new QHBoxLayout)
+    , m_check([this](const QByteArray &json) { return m_format ? std::nullopt : checkObject(json); })
 {
     m_checkTimer.setSingleShot(true);
     m_checkTimer.setInterval(delayMs);
@@ -90,17 +91,16 @@ JsonEditor::JsonEditor(QWidget *parent)
     m_pane->SendScintilla(QsciScintillaBase::SCI_SETMOUSEDWELLTIME, static_cast<unsigned long>(hover));
     new AutoIndent(*m_pane, this);
 
-    auto *foot = new QHBoxLayout;
-    foot->setContentsMargins(10, 6, 10, 6);
-    foot->setSpacing(16);
-    foot->addWidget(m_message, 1);
-    foot->addWidget(m_position, 0, Qt::AlignTop);
+    m_foot->setContentsMargins(10, 6, 10, 6);
+    m_foot->setSpacing(16);
+    m_foot->addWidget(m_message, 1);
+    m_foot->addWidget(m_position);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(m_pane, 1);
     column->addWidget(m_findBar);
-    column->addLayout(foot);
+    column->addLayout(m_foot);
     setFocusProxy(m_pane);
 
     addActions();
@@ -114,30 +114,36 @@ JsonEditor::~JsonEditor() = default;
 void JsonEditor::addActions()
 {
     // The order must be that of the enum Action.
-    addAction(Action::Undo, QKeySequence::Undo, &JsonEditor::undo);
-    addAction(Action::Redo, QKeySequence::Redo, &JsonEditor::redo);
-    addAction(Action::Cut, QKeySequence::Cut, &JsonEditor::cut);
-    addAction(Action::Copy, QKeySequence::Copy, &JsonEditor::copy);
-    addAction(Action::Paste, QKeySequence::Paste, &JsonEditor::paste);
+    addAction(Action::Undo, QKeySequence::Undo, [](JsonEditor &editor) { editor.pane().undo(); });
+    addAction(Action::Redo, QKeySequence::Redo, [](JsonEditor &editor) { editor.pane().redo(); });
+    addAction(Action::Cut, QKeySequence::Cut, [](JsonEditor &editor) { editor.pane().cut(); });
+    addAction(Action::Copy, QKeySequence::Copy, [](JsonEditor &editor) { editor.pane().copy(); });
+    addAction(Action::Paste, QKeySequence::Paste, [](JsonEditor &editor) { editor.pane().paste(); });
     addAction(Action::Format, Qt::CTRL | Qt::SHIFT | Qt::Key_I, &JsonEditor::format);
     addAction(Action::Find, QKeySequence::Find, &JsonEditor::find);
     addAction(Action::FindNext, Qt::Key_F3, &JsonEditor::findNext);
     addAction(Action::FindPrevious, Qt::SHIFT | Qt::Key_F3, &JsonEditor::findPrevious);
     addAction(Action::GoToLine, Qt::CTRL | Qt::Key_G, &JsonEditor::askForLine);
     addAction(Action::GoToError, Qt::Key_F8, &JsonEditor::goToError);
-    addAction(Action::ZoomIn, QKeySequence::ZoomIn, &JsonEditor::zoomIn);
-    addAction(Action::ZoomOut, QKeySequence::ZoomOut, &JsonEditor::zoomOut);
-    addAction(Action::ZoomReset, Qt::CTRL | Qt::Key_0, &JsonEditor::zoomReset);
+    addAction(Action::ZoomIn, QKeySequence::ZoomIn, [](JsonEditor &editor) { editor.pane().zoomIn(); });
+    addAction(Action::ZoomOut, QKeySequence::ZoomOut, [](JsonEditor &editor) { editor.pane().zoomOut(); });
+    addAction(Action::ZoomReset, Qt::CTRL | Qt::Key_0, [](JsonEditor &editor) { editor.pane().zoomTo(0); });
 }
 
-void JsonEditor::addAction(Action action, const QKeySequence &key, void (JsonEditor::*slot)())
+void JsonEditor::addAction(Action action, const QKeySequence &key, const std::function<void(JsonEditor &)> &run)
 {
     auto *added = new QAction(this);
     Q_ASSERT(actions().size() == static_cast<qsizetype>(action));
     added->setShortcut(key);
     added->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    connect(added, &QAction::triggered, this, slot);
+    connect(added, &QAction::triggered, this, [this, run] { run(acting()); });
     QWidget::addAction(added);
+}
+
+JsonEditor &JsonEditor::acting()
+{
+    const auto visible = std::ranges::find_if(m_standIns, &QWidget::isVisible);
+    return visible == m_standIns.end() ? *this : **visible;
 }
 
 QAction *JsonEditor::action(Action action) const
@@ -149,7 +155,6 @@ void JsonEditor::connectPane()
 {
     connect(&m_checkTimer, &QTimer::timeout, this, &JsonEditor::check);
     connect(m_pane, &QsciScintilla::textChanged, this, [this] {
-        m_nodeProblem.reset();
         m_isCheckDue = true;
         m_checkTimer.start();
         enableActions();
@@ -159,8 +164,13 @@ void JsonEditor::connectPane()
     connect(m_pane, &QsciScintilla::copyAvailable, this, &JsonEditor::enableActions);
     connect(m_pane, &QsciScintilla::cursorPositionChanged, this, &JsonEditor::showPosition);
     connect(m_pane, &QsciScintillaBase::SCN_DWELLSTART, this, [this](int position, int x, int y) {
-        if (m_error && position >= m_error->begin && position <= m_error->begin + m_error->size)
-            QToolTip::showText(m_pane->viewport()->mapToGlobal(QPoint(x, y)), m_error->text, m_pane);
+        QStringList texts;
+        for (const TextError &error : std::as_const(m_errors)) {
+            if (error.begin >= 0 && position >= error.begin && position <= error.begin + error.size)
+                texts << error.text;
+        }
+        if (!texts.isEmpty())
+            QToolTip::showText(m_pane->viewport()->mapToGlobal(QPoint(x, y)), texts.join(u'\n'), m_pane);
     });
     connect(m_message, &QLabel::linkActivated, this, &JsonEditor::goToError);
 }
@@ -189,8 +199,8 @@ void JsonEditor::retranslate()
     m_position->setAccessibleName(tr("Place of the caret"));
     if (m_pane->accessibleName().isEmpty())
         m_pane->setAccessibleName(tr("JSON text"));
-    if (m_nodeProblem)
-        showError(located(*m_nodeProblem, text()));
+    if (m_problem && !m_isCheckDue)
+        showErrors(locateProblem(*m_problem, *m_pane, m_format, m_isConfiguration));
     else if (!m_isCheckDue)
         check();
     showPosition();
@@ -199,6 +209,21 @@ void JsonEditor::retranslate()
 void JsonEditor::setTextName(const QString &name)
 {
     m_pane->setAccessibleName(name);
+}
+
+void JsonEditor::setFormat(std::optional<ConfigFormat> format)
+{
+    if (std::exchange(m_format, format) == format)
+        return;
+    m_pane->setFormat(format.value_or(ConfigFormat::Json));
+    check();
+}
+
+void JsonEditor::setConfiguration(QWidget *chooser)
+{
+    m_isConfiguration = true;
+    if (chooser)
+        m_foot->addWidget(chooser);
 }
 
 // ---- The text
@@ -256,6 +281,8 @@ void JsonEditor::setReadOnly(bool readOnly)
 
 void JsonEditor::format()
 {
+    if (m_pane->format() != ConfigFormat::Json)
+        return;
     const QByteArray before = text();
     const QByteArray after = formatJson(before);
     if (after.isNull()) {
@@ -270,31 +297,6 @@ void JsonEditor::format()
     goTo(caret);
 }
 
-void JsonEditor::undo()
-{
-    m_pane->undo();
-}
-
-void JsonEditor::redo()
-{
-    m_pane->redo();
-}
-
-void JsonEditor::cut()
-{
-    m_pane->cut();
-}
-
-void JsonEditor::copy()
-{
-    m_pane->copy();
-}
-
-void JsonEditor::paste()
-{
-    m_pane->paste();
-}
-
 void JsonEditor::enableActions()
 {
     const bool canEdit = !isReadOnly();
@@ -303,8 +305,8 @@ void JsonEditor::enableActions()
     action(Action::Cut)->setEnabled(canEdit && m_pane->hasSelectedText());
     action(Action::Copy)->setEnabled(m_pane->hasSelectedText());
     action(Action::Paste)->setEnabled(canEdit);
-    action(Action::Format)->setEnabled(canEdit);
-    action(Action::GoToError)->setEnabled(m_error.has_value());
+    action(Action::Format)->setEnabled(canEdit && m_pane->format() == ConfigFormat::Json);
+    action(Action::GoToError)->setEnabled(!m_errors.isEmpty());
 }
 
 // ---- Checking
@@ -325,73 +327,83 @@ bool JsonEditor::isValid()
 {
     if (m_isCheckDue)
         check();
-    return m_isChecking && !m_error;
+    return m_isChecking && m_errors.isEmpty();
 }
 
 void JsonEditor::check()
 {
     m_checkTimer.stop();
     m_isCheckDue = false;
-    m_nodeProblem.reset();
-    showError(m_isChecking ? findError(text()) : std::nullopt);
-    Q_EMIT checked(m_isChecking && !m_error);
-}
-
-std::optional<JsonEditor::Error> JsonEditor::findError(const QByteArray &json) const
-{
-    if (const std::optional<JsonError> error = findJsonError(json))
-        return Error{jsonErrorText(*error), error->begin, error->size};
-    const std::optional<Problem> problem = m_check ? m_check(json) : std::nullopt;
-    return problem ? std::optional(located(*problem, json)) : std::nullopt;
-}
-
-JsonEditor::Error JsonEditor::located(const Problem &problem, const QByteArray &json)
-{
-    const TextRange place = locateInJson(json, problem.pointer).value_or(TextRange{});
-    return {problemText(problem), place.begin, place.size, problem.pointer.isNull() ? QByteArray("") : problem.pointer};
+    const auto syntaxError = m_isChecking ? findSyntaxError(*m_pane, m_format, m_isConfiguration) : std::nullopt;
+    m_problem = m_isChecking && !syntaxError && m_check ? m_check(text()) : std::nullopt;
+    if (m_problem)
+        showErrors(locateProblem(*m_problem, *m_pane, m_format, m_isConfiguration));
+    else
+        showErrors(syntaxError ? QList{*syntaxError} : QList<TextError>());
+    Q_EMIT checked(m_isChecking && m_errors.isEmpty());
 }
 
 void JsonEditor::showProblem(const Problem &problem)
 {
     check();
-    m_nodeProblem = problem;
-    showError(located(problem, text()));
+    m_problem = problem;
+    showErrors(locateProblem(problem, *m_pane, m_format, m_isConfiguration));
     Q_EMIT checked(false);
     goToError();
 }
 
-void JsonEditor::showError(std::optional<Error> error)
+void JsonEditor::showErrors(QList<TextError> errors)
 {
-    m_error = std::move(error);
+    m_errors = std::move(errors);
     m_pane->clearMarks(CodePane::ErrorMark);
     m_pane->markerDeleteAll(CodePane::ErrorSign);
-    if (m_error) {
-        m_pane->mark(CodePane::ErrorMark, {m_error->begin, m_error->size});
-        m_pane->markerAdd(m_pane->lineAt(m_error->begin), CodePane::ErrorSign);
+    for (const TextError &error : std::as_const(m_errors)) {
+        if (error.begin < 0)
+            continue;
+        m_pane->mark(CodePane::ErrorMark, {error.begin, error.size});
+        m_pane->markerAdd(m_pane->lineAt(error.begin), CodePane::ErrorSign);
     }
     showMessage();
     enableActions();
 }
 
+/// Returns the error in the line of the caret, or else the first one. There must be one.
+const TextError &JsonEditor::currentError() const
+{
+    const auto found = std::ranges::find(m_errors, m_pane->lineAt(m_pane->caret()),
+                                         [this](const TextError &error) { return m_pane->lineAt(error.begin); });
+    return found == m_errors.end() ? m_errors.first() : *found;
+}
+
 QString JsonEditor::message() const
 {
-    if (!m_error)
+    if (m_errors.isEmpty())
         return {};
-    const int line = m_pane->lineAt(m_error->begin) + 1;
-    const int column = m_pane->columnAt(m_error->begin) + 1;
+    const TextError &error = currentError();
+    QString text = error.text;
+    if (m_errors.size() > 1)
+        //: %1: the description of one error.
+        text = tr("%1 (%Ln more error(s))", nullptr, static_cast<int>(m_errors.size() - 1)).arg(text);
+    if (error.begin < 0)
+        return text;
+    const int line = m_pane->lineAt(error.begin) + 1;
+    const int column = m_pane->columnAt(error.begin) + 1;
     //: The position of an error (line and column) and its description: "3:14 This bracket is never closed."
-    return tr("%1:%2 %3").arg(QString::number(line), QString::number(column), m_error->text);
+    return tr("%1:%2 %3").arg(QString::number(line), QString::number(column), text);
 }
 
 void JsonEditor::showMessage()
 {
     const QString text = message().toHtmlEscaped();
+    const QString colour = m_pane->theme().error.name();
     const qsizetype place = text.indexOf(u' ');
     if (text.isEmpty())
         m_message->clear();
+    else if (currentError().begin < 0)
+        m_message->setText(QStringLiteral("<span style=\"color: %1\">%2</span>").arg(colour, text));
     else
         m_message->setText(QStringLiteral("<a href=\"#\" style=\"color: %1\"><b>%2</b></a>&nbsp; %3")
-                               .arg(m_pane->theme().error.name(), text.left(place), text.mid(place + 1)));
+                               .arg(colour, text.left(place), text.mid(place + 1)));
 }
 
 // ---- Navigation
@@ -403,10 +415,22 @@ void JsonEditor::goTo(qsizetype offset)
 
 void JsonEditor::goToError()
 {
-    if (!m_error)
+    if (m_errors.isEmpty())
         return;
-    goTo(m_error->begin);
+    const qsizetype caret = m_pane->caret();
+    const auto next = std::ranges::upper_bound(m_errors, caret, {}, &TextError::begin);
+    const bool isAtError = next != m_errors.begin() && std::prev(next)->begin == caret;
+    goTo(isAtError && next != m_errors.end() ? next->begin : m_errors.first().begin);
+    showMessage();
     m_pane->setFocus();
+}
+
+void JsonEditor::selectNear(const QString &match, int line)
+{
+    const std::vector<TextRange> matches = m_pane->findAll(match, false, SIZE_MAX);
+    const auto closest = std::ranges::min_element(
+        matches, {}, [this, line](const TextRange &range) { return std::abs(m_pane->lineAt(range.begin) - line); });
+    m_pane->select(closest == matches.end() ? TextRange{m_pane->lineBegin(line), 0} : *closest);
 }
 
 void JsonEditor::askForLine()
@@ -443,23 +467,10 @@ void JsonEditor::findPrevious()
         m_findBar->previous();
 }
 
-void JsonEditor::zoomIn()
-{
-    m_pane->zoomIn();
-}
-
-void JsonEditor::zoomOut()
-{
-    m_pane->zoomOut();
-}
-
-void JsonEditor::zoomReset()
-{
-    m_pane->zoomTo(0);
-}
-
 void JsonEditor::showPosition()
 {
+    if (m_errors.size() > 1 && !m_isCheckDue)
+        showMessage();
     const qsizetype caret = m_pane->caret();
     //: The position of the text cursor.
     m_position->setText(

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "resource/problem.h"
+#include "editor/texterrors.h"
 
 #include <QByteArray>
 #include <QTimer>
@@ -13,6 +13,7 @@
 #include <optional>
 
 class QAction;
+class QHBoxLayout;
 class QLabel;
 
 namespace nesoi
@@ -23,8 +24,8 @@ class FindBar;
 struct TextEdit;
 struct TextRange;
 
-/// Edits a JSON text (UTF-8) and marks errors: first syntax errors, then those that a check reports. It checks the text
-/// when the user stops typing, and in isValid().
+/// Edits a JSON text or a configuration file (UTF-8) and marks errors: first syntax errors, then those that a check
+/// reports. It checks the text when the user stops typing, and in isValid().
 ///
 /// QWidget::actions() returns the actions (undo, format, find, …) for use in menus. Their shortcuts work while the
 /// editor has the keyboard focus.
@@ -35,14 +36,6 @@ class JsonEditor : public QWidget
 public:
     /// Returns the problem of a syntactically valid text, with a JSON Pointer (RFC 6901) to its place, or nothing.
     using Check = std::function<std::optional<Problem>(const QByteArray &json)>;
-
-    /// An error and its place.
-    struct Error {
-        QString text;
-        qsizetype begin;
-        qsizetype size;
-        QByteArray pointer{}; ///< JSON Pointer to the place. Null if the text is not valid JSON.
-    };
 
     enum class Action : quint8 {
         Undo,
@@ -65,6 +58,17 @@ public:
     explicit JsonEditor(QWidget *parent = nullptr);
     ~JsonEditor() override;
 
+    /// Chooses the syntax: that of a file, or nothing for strict JSON, which is the default.
+    void setFormat(std::optional<ConfigFormat> format);
+    [[nodiscard]] std::optional<ConfigFormat> fileFormat() const { return m_format; }
+    /// Says that the text is only the configuration of an application. The check's problems refer to the whole
+    /// document. chooser: lets the user choose the format. It is shown below the text, and may be null.
+    void setConfiguration(QWidget *chooser);
+    /// Lets the actions of this editor act on another one while that is visible. So menus need only one set of them.
+    void addStandIn(JsonEditor *editor) { m_standIns << editor; }
+    /// Returns the editor on which the actions act.
+    [[nodiscard]] JsonEditor &acting();
+
     /// Replaces the text, clears the undo history and marks the text as unmodified.
     void setText(const QByteArray &json);
     /// Replaces the whole text, or a range of it, as an edit that can be undone.
@@ -81,13 +85,17 @@ public:
     /// the text is not JSON yet.
     void setChecking(bool on);
     [[nodiscard]] bool isChecking() const { return m_isChecking; }
+    void check(); ///< Checks the text now.
     /// Returns whether the text has no errors. Checks it first if it has changed since the last check.
     [[nodiscard]] bool isValid();
     /// Marks a problem that a node has reported. The mark stays until the text changes.
     void showProblem(const Problem &problem);
     /// Returns the position and description of the error. Empty if none is known.
     [[nodiscard]] QString message() const;
-    [[nodiscard]] const std::optional<Error> &error() const { return m_error; } ///< Returns the error that is marked.
+    /// Returns the first of the errors that are marked; null if there is none.
+    [[nodiscard]] const TextError *error() const { return m_errors.isEmpty() ? nullptr : &m_errors.first(); }
+    /// Returns what the check or a node has found. Nothing if the syntax is wrong.
+    [[nodiscard]] const std::optional<Problem> &problem() const { return m_problem; }
 
     [[nodiscard]] bool isModified() const;
     void setModified(bool modified);
@@ -99,7 +107,10 @@ public:
     void find();
     void askForLine();
     void goTo(qsizetype offset); ///< offset: in bytes.
+    /// Goes to the first error, or to the next one if the caret is at an error.
     void goToError();
+    /// Selects the match of a text that is closest to a line, which counts from 0.
+    void selectNear(const QString &match, int line);
 
     [[nodiscard]] QAction *action(Action action) const;
     /// Sets the name of the text for screen readers.
@@ -118,23 +129,13 @@ protected:
 
 private:
     void addActions();
-    void addAction(Action action, const QKeySequence &key, void (JsonEditor::*slot)());
-    void undo();
-    void redo();
-    void cut();
-    void copy();
-    void paste();
+    void addAction(Action action, const QKeySequence &key, const std::function<void(JsonEditor &)> &run);
     void findNext();
     void findPrevious();
-    void zoomIn();
-    void zoomOut();
-    void zoomReset();
     void connectPane();
     void retranslate();
-    void check();
-    [[nodiscard]] std::optional<Error> findError(const QByteArray &json) const;
-    [[nodiscard]] static Error located(const Problem &problem, const QByteArray &json);
-    void showError(std::optional<Error> error);
+    void showErrors(QList<TextError> errors);
+    [[nodiscard]] const TextError &currentError() const;
     void showMessage();
     void showPosition();
     void enableActions();
@@ -143,12 +144,16 @@ private:
     FindBar *m_findBar;
     QLabel *m_message;
     QLabel *m_position;
+    QHBoxLayout *m_foot;
+    QList<JsonEditor *> m_standIns;
+    std::optional<ConfigFormat> m_format;
+    bool m_isConfiguration = false;
     QTimer m_checkTimer;
     Check m_check;
     bool m_isChecking = true;
     bool m_isCheckDue = true; ///< The text has changed since the last check.
-    std::optional<Error> m_error;
-    std::optional<Problem> m_nodeProblem; ///< The problem of the last showProblem(). Null after a change of the text.
+    QList<TextError> m_errors; ///< In the order of the text.
+    std::optional<Problem> m_problem;
 };
 
 } // namespace nesoi

@@ -136,7 +136,7 @@ void ResourceForm::refresh()
 /// Shows errors only after the user has changed something, so that a new form does not begin with one.
 void ResourceForm::showError()
 {
-    const auto &error = m_json.error();
+    const TextError *error = m_json.error();
     const bool isDue = error && (m_json.isModified() || m_isAskedForErrors);
     bool isShown = false;
     for (FormField *field : std::as_const(m_fields)) {
@@ -155,9 +155,9 @@ bool ResourceForm::goToError()
 {
     m_isAskedForErrors = true;
     refresh();
-    const auto &error = m_json.error();
+    const TextError *error = m_json.error();
     const auto found = std::ranges::find_if(
-        m_fields, [&error](const FormField *field) { return error && field->contains(error->pointer); });
+        m_fields, [error](const FormField *field) { return error && field->contains(error->pointer); });
     if (found == m_fields.end()) {
         ensureWidgetVisible(m_problem);
         return error && !error->pointer.isNull() && error->pointer.isEmpty(); // It is about the whole resource.
