@@ -204,7 +204,8 @@ void MergeView::retranslate()
     m_takeBoth->setText(tr("Take &Both"));
     m_next->setText(tr("&Next Conflict"));
     m_previous->setText(tr("&Previous Conflict"));
-    m_saveAction->setText(tr("&Save"));
+    //: Button: ends the merging. The user then reviews the result.
+    m_saveAction->setText(tr("C&ontinue"));
     for (QAction *action : {m_takeMine, m_takeTheirs, m_takeBoth, m_next, m_previous, m_saveAction})
         action->setToolTip(actionToolTip(*action));
     m_save->setText(m_saveAction->text());
@@ -228,8 +229,22 @@ void MergeView::setTexts(const QByteArray &mine, const QByteArray &base, const Q
                          const QByteArray &path)
 {
     m_texts = {canonicalJson(mine, path), canonicalJson(base, path), canonicalJson(theirs, path)};
-    for (const Side side : {Mine, Base, Theirs})
+    mergeTexts(std::nullopt);
+}
+
+void MergeView::setFiles(const QByteArray &mine, const QByteArray &base, const QByteArray &theirs, ConfigFormat format)
+{
+    m_texts = {mine, base, theirs};
+    mergeTexts(format);
+}
+
+void MergeView::mergeTexts(std::optional<ConfigFormat> format)
+{
+    m_result->setFormat(format);
+    for (const Side side : {Mine, Base, Theirs}) {
         m_lines[side] = splitLines(m_texts[side]);
+        m_columns[side]->pane().setFormat(format.value_or(ConfigFormat::Json));
+    }
     m_chunks = mergeLines(m_lines[Base], m_lines[Mine], m_lines[Theirs]);
     m_conflicts.clear();
     m_rows.clear();
@@ -269,7 +284,8 @@ QByteArray MergeView::textOf(const MergeChunk &chunk, Choice choice) const
     QByteArray lines = linesOfSide(chunk, choice == Choice::Theirs ? Theirs : Mine);
     if (choice != Choice::Both || chunk.theirs.size == 0)
         return lines;
-    endWithComma(lines);
+    if (m_result->pane().format() == ConfigFormat::Json)
+        endWithComma(lines);
     return lines + linesOfSide(chunk, Theirs);
 }
 
@@ -280,7 +296,7 @@ QByteArray MergeView::placeholder(int conflict) const
     const QByteArray lines = linesOfSide(chunk, Mine) + linesOfSide(chunk, Theirs);
     const auto indentation = std::find_if(lines.begin(), lines.end(), [](char c) { return c != ' '; }) - lines.begin();
     return QByteArray(indentation, ' ') + placeholderBegin.toByteArray() + QByteArray::number(conflict + 1)
-        + placeholderEnd.toByteArray() + '\n';
+        + placeholderEnd.toByteArray() + (lines.endsWith("\r\n") ? "\r\n" : "\n");
 }
 
 QByteArray MergeView::merged() const
@@ -304,7 +320,7 @@ void MergeView::renderSide(Side side)
         const LineRange &range = rangeOf(m_chunks[i], side);
         text += linesOfSide(m_chunks[i], side) + QByteArray(m_rows[i + 1] - m_rows[i] - range.size, '\n');
     }
-    text.chop(1);
+    text.replace("\r\n", "\n").replace('\r', ' ').chop(1); // Each line is one row.
     PaneColumn &column = *m_columns[side];
     column.setText(text, QString(std::max<qsizetype>(QString::number(lines.size()).size(), 2), u'9'));
     for (size_t i = 0; i < m_chunks.size(); ++i) {
@@ -347,11 +363,10 @@ std::vector<std::pair<int, int>> MergeView::openConflicts() const
 {
     std::vector<std::pair<int, int>> open;
     const QByteArray text = m_result->text();
-    const Lines lines = splitLines(text);
-    for (int line = 0; line < static_cast<int>(lines.size()); ++line) {
-        const int conflict = conflictOf(lines[static_cast<size_t>(line)]);
-        if (conflict >= 0 && conflict < conflictCount())
-            open.emplace_back(conflict, line);
+    for (const QByteArrayView line : splitLines(text)) {
+        const int conflict = conflictOf(line);
+        if (conflict >= 0 && conflict < conflictCount()) // For the pane, a single CR ends a line, too.
+            open.emplace_back(conflict, m_result->pane().lineAt(line.data() - text.constData()));
     }
     return open;
 }

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/format.h"
 #include "editor/text/linemerge.h"
 
 #include <QByteArray>
@@ -48,6 +49,9 @@ public:
     /// path: of the resource.
     void setTexts(const QByteArray &mine, const QByteArray &base, const QByteArray &theirs, const QByteArray &path);
 
+    /// Sets three versions of a file, which are merged as they are. Each of their lines must have an end.
+    void setFiles(const QByteArray &mine, const QByteArray &base, const QByteArray &theirs, ConfigFormat format);
+
     [[nodiscard]] int conflictCount() const { return static_cast<int>(m_conflicts.size()); }
     [[nodiscard]] int conflictsLeft() const;
     [[nodiscard]] int currentConflict() const { return m_current; } ///< Returns −1 if there is none.
@@ -79,6 +83,7 @@ private:
     };
     enum Side : quint8 { Mine, Base, Theirs };
 
+    void mergeTexts(std::optional<ConfigFormat> format);
     void addActions();
     QAction *addAction(const QKeySequence &key, void (MergeView::*slot)());
     QWidget *makeHeader();

@@ -129,7 +129,7 @@ void MergeViewTest::mergesChangesOfOneSide()
     QCOMPARE(result(),
              QByteArray("{\n  \"config\": {\n    \"a\": 10,\n    \"b\": 20\n  },\n  \"name\": \"shop\"\n}\n"));
     QVERIFY(m_view->canSave());
-    QVERIFY(button(u"Save"_s)->isEnabled());
+    QVERIFY(button(u"Continue"_s)->isEnabled());
     QVERIFY(!m_view->canResolve());
 }
 
@@ -179,7 +179,7 @@ void MergeViewTest::resolvesConflictsByMouse()
     QTest::mouseClick(*theirsButton, Qt::LeftButton);
     QTest::mouseClick(*theirsButton, Qt::LeftButton);
     QVERIFY(result().contains("\"b\": 200,") && result().contains("\"d\": 400,"));
-    QVERIFY(button(u"Save"_s)->isEnabled());
+    QVERIFY(button(u"Continue"_s)->isEnabled());
 }
 
 void MergeViewTest::takingBothInsertsAComma()
@@ -279,20 +279,20 @@ void MergeViewTest::savesOnlyValidTextWithoutConflicts()
     show(mine, base, theirs);
     const QSignalSpy saved(m_view.get(), &MergeView::saveRequested);
     QVERIFY(!m_view->canSave());
-    QVERIFY(!button(u"Save"_s)->isEnabled());
+    QVERIFY(!button(u"Continue"_s)->isEnabled());
     QVERIFY(m_view->result().message().isEmpty()); // Open conflicts are not reported as invalid JSON.
     m_view->save();
     m_view->resolve(MergeView::Choice::Mine);
     m_view->resolve(MergeView::Choice::Mine);
-    QVERIFY(button(u"Save"_s)->isEnabled());
+    QVERIFY(button(u"Continue"_s)->isEnabled());
     m_view->result().replaceText({0, 1}, "[");
     m_view->save();
     QCOMPARE(saved.count(), 0);
-    QVERIFY(!button(u"Save"_s)->isEnabled());
+    QVERIFY(!button(u"Continue"_s)->isEnabled());
     QVERIFY(!m_view->result().message().isEmpty());
     m_view->result().replaceText({0, 1}, "{");
-    QTRY_VERIFY(button(u"Save"_s)->isEnabled());
-    QTest::mouseClick(button(u"Save"_s), Qt::LeftButton);
+    QTRY_VERIFY(button(u"Continue"_s)->isEnabled());
+    QTest::mouseClick(button(u"Continue"_s), Qt::LeftButton);
     QCOMPARE(saved.count(), 1);
     QCOMPARE(saved.first().first().toByteArray(), result());
 }
@@ -355,12 +355,12 @@ void MergeViewTest::updatesTextsForAnotherLanguage()
     show(mine, base, theirs);
     OtherLanguage other;
     QVERIFY(QCoreApplication::installTranslator(&other));
-    QTRY_VERIFY(button(u"<Save>"_s) != nullptr);
+    QTRY_VERIFY(button(u"<Continue>"_s) != nullptr);
     QVERIFY(column(0).accessibleName().startsWith(u'<'));
     const int line = m_view->result().pane().lineAt(result().indexOf("<<<<<<<"));
     QVERIFY(annotationAt(m_view->result().pane(), line).startsWith('<'));
     QVERIFY(QCoreApplication::removeTranslator(&other));
-    QTRY_VERIFY(button(u"Save"_s) != nullptr);
+    QTRY_VERIFY(button(u"Continue"_s) != nullptr);
 }
 
 QTEST_MAIN(MergeViewTest)

@@ -3,7 +3,7 @@
 
 #include "client/jobs/applicationfile.h"
 
-#include "config/configfile.h"
+#include "config/jsonsyntax.h"
 #include "resource/application.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
@@ -59,6 +59,27 @@ Result<CanonicalObject, Problem> withFileValues(const ResourcePath &path, Canoni
 bool hasConfigFile(const ResourcePath &path, QByteArrayView text)
 {
     return mayHaveFile(path, text) && hasFileMarker(parseValue(memberText(parseMembers(text), "config_file")));
+}
+
+std::optional<ConfigFile> configFileOf(QByteArrayView document)
+{
+    const ConfigValue member = parseValue(memberText(parseMembers(document), "config_file"));
+    auto file = ConfigFile::fromMember(member);
+    return file && hasFileMarker(member) ? std::optional(*std::move(file)) : std::nullopt;
+}
+
+QByteArray withFile(QByteArrayView document, const ConfigFile &file)
+{
+    CanonicalObject object = parseMembers(document);
+    const auto set = [&object](const char *key, const ConfigValue &value) {
+        object.set({.key = key, .text = toByteArray(indentJson(printCompact(value), 1))});
+    };
+    const auto values = parseConfig(file.format, file.text);
+    object.remove("config");
+    if (values)
+        set("config", *values);
+    set("config_file", file.toMember(values ? *values : ConfigValue()));
+    return object.print();
 }
 
 std::optional<Problem> checkFileChange(const ResourcePath &path, QByteArrayView text, QByteArrayView stored)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "client/transport/apirequest.h"
+#include "config/configfile.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"
 #include "result.h"
@@ -21,6 +22,13 @@ namespace nesoi
 
 /// Returns whether the text is that of an application with a file. A user's own member `config_file` is no file.
 [[nodiscard]] bool hasConfigFile(const ResourcePath &path, QByteArrayView text);
+
+/// Returns the file in the document of an application, also if it is invalid or `config` disagrees with it.
+[[nodiscard]] std::optional<ConfigFile> configFileOf(QByteArrayView document);
+
+/// Returns the document with this file and its values. If the file is invalid, the result has no `config`, and
+/// checkFileChange() says why. document: a valid JSON object.
+[[nodiscard]] QByteArray withFile(QByteArrayView document, const ConfigFile &file);
 
 /// Returns why an application with a file cannot be changed to this text, or nothing. stored: the version that was
 /// edited or copied. It is empty if there is none.

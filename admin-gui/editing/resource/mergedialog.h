@@ -3,10 +3,13 @@
 
 #pragma once
 
+#include "config/configfile.h"
 #include "editor/jsoneditor.h"
 
 #include <QByteArray>
 #include <QDialog>
+
+#include <optional>
 
 namespace nesoi
 {
@@ -14,8 +17,11 @@ namespace nesoi
 class Label;
 class MergeView;
 
-/// Merges the user's changes with those that were made elsewhere meanwhile. After accepted(), the caller must send
-/// mergedText().
+/// Merges the user's changes with those that were made elsewhere meanwhile. After accepted(), mergedText() has the
+/// document.
+///
+/// If all versions have a file, it merges the file's lines. Before that, it merges the other members, and shows them
+/// only if they have a conflict.
 class MergeDialog : public QDialog
 {
     Q_OBJECT
@@ -27,16 +33,26 @@ public:
         QByteArray theirs;
     };
 
-    /// check: validates the result.
+    /// check: validates the merged document.
     MergeDialog(const Texts &texts, QString path, JsonEditor::Check check, QWidget *parent = nullptr);
 
     [[nodiscard]] const QByteArray &mergedText() const { return m_merged; }
     [[nodiscard]] MergeView &view() const { return *m_view; }
 
 private:
-    void retranslate();
+    struct Files {
+        ConfigFile base;
+        ConfigFile mine;
+        ConfigFile theirs;
+    };
+
+    void mergeFiles(const QByteArray &otherMembers);
+    [[nodiscard]] QByteArray documentOf(const QByteArray &result) const;
 
     const QString m_path;
+    JsonEditor::Check m_check;
+    std::optional<Files> m_files;
+    QByteArray m_otherMembers; ///< Their merged document. Null until the files are shown.
     QByteArray m_merged;
     Label *m_title;
     MergeView *m_view;

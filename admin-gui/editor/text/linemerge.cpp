@@ -68,13 +68,15 @@ LineRange earlier(const LineRange &one, const LineRange &other)
     return std::pair(one.begin, one.size) <= std::pair(other.begin, other.size) ? one : other;
 }
 
-/// Returns the beginning of the line up to the name of a JSON member, if its value is on the same line. Otherwise
-/// returns an empty text.
+/// Returns the beginning of the line up to the end of a key, if its value is on the same line. Otherwise returns an
+/// empty text.
 QByteArrayView nameIn(QByteArrayView line)
 {
-    const qsizetype colon = line.indexOf("\": ");
-    const bool opens = line.endsWith('{') || line.endsWith('[');
-    return colon < 0 || opens ? QByteArrayView() : line.first(colon);
+    qsizetype end = line.indexOf("\": ");
+    if (end < 0) // As in YAML, TOML and the other formats.
+        end = std::ranges::find_if(line, [](char c) { return c == '=' || c == ':'; }) - line.begin();
+    const QByteArrayView value = line.sliced(std::min(end + 1, line.size())).trimmed();
+    return value.isEmpty() || value.endsWith('{') || value.endsWith('[') ? QByteArrayView() : line.first(end);
 }
 
 /// Collects the chunks and finds out which side has changed them.
