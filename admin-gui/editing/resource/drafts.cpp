@@ -12,12 +12,15 @@ void Drafts::put(const ResourcePath &path, Draft draft)
 {
     if (m_drafts.insert_or_assign(path.text(), std::move(draft)).second)
         Q_EMIT changed(path);
+    Q_EMIT contentChanged();
 }
 
 void Drafts::remove(const ResourcePath &path)
 {
-    if (m_drafts.erase(path.text()) > 0)
-        Q_EMIT changed(path);
+    if (m_drafts.erase(path.text()) == 0)
+        return;
+    Q_EMIT changed(path);
+    Q_EMIT contentChanged();
 }
 
 void Drafts::clear()

@@ -39,6 +39,7 @@ public:
 
 Q_SIGNALS:
     void changed(const nesoi::ResourcePath &path); ///< Emitted when a resource gets or loses its draft.
+    void contentChanged(); ///< Emitted for each change of any draft.
 
 private:
     std::unordered_map<QByteArray, Draft> m_drafts; ///< The keys are paths.
