@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
-#include "editing/resource/changedialog.h"
+#include "editing/form/documenteditor.h"
 #include "editing/resource/mergedialog.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/unsavedguard.h"
@@ -10,10 +10,11 @@
 #include "editor/jsoneditor.h"
 #include "editor/mergeview.h"
 #include "editor/pane/codepane.h"
-#include "editor/reviewdialog.h"
 #include "editor/text/jsontext.h"
 #include "pagewindow.h"
+#include "planreview.h"
 #include "reservedport.h"
+#include "shell/banner/bannerstack.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -34,7 +35,8 @@ namespace
 const ResourcePath shop = *ResourcePath::applications().member("shop");
 const ResourcePath other = *ResourcePath::applications().member("other");
 
-/// An editor that shows the application "shop" of a real node. There is also an application "other".
+/// An editor that shows the whole document of the application "shop" of a real node. There is also an application
+/// "other".
 struct Fixture : PageWindow {
     ResourceEditor *editor = nullptr;
 
@@ -47,6 +49,7 @@ struct Fixture : PageWindow {
         editor = new ResourceEditor(context);
         show(editor);
         editor->open(shop);
+        editor->showTab(&editor->json());
         return waitFor([this] { return editor->base().has_value(); });
     }
     /// Writes a resource or its file as another user, and opens the resource.
@@ -83,12 +86,7 @@ struct Fixture : PageWindow {
 /// Waits for the dialog with the difference and confirms it.
 bool sendReviewed(const QWidget &within)
 {
-    ReviewDialog *dialog = openDialog<ReviewDialog>(within);
-    if (!dialog)
-        return false;
-    takePicture(*dialog, u"review"_s);
-    QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
-    return waitFor([&within] { return within.findChildren<ReviewDialog *>().isEmpty(); });
+    return PlanReview(within).send() && waitFor([&within] { return within.findChildren<PlanDialog *>().isEmpty(); });
 }
 
 bool saveAndWait(const Fixture &f)
@@ -160,14 +158,14 @@ void ResourceEditorTest::reviewsAChangeBeforeSending()
     takePicture(f.window, u"editor-edited"_s);
 
     f.editor->action(ResourceEditor::Action::Save)->trigger();
-    ReviewDialog *dialog = openDialog<ReviewDialog>(f.window);
+    PlanDialog *dialog = openDialog<PlanDialog>(f.window);
     QVERIFY(dialog);
-    QCOMPARE(dialog->diff().changeCount(), 1);
+    QCOMPARE(dialog->findChild<DiffView *>()->changeCount(), 1);
     QTest::keyClick(dialog, Qt::Key_Escape);
     QVERIFY(f.editor->isEdited()); // The user continues to edit.
     QVERIFY(f.stored().contains("blue"));
 
-    QVERIFY(waitFor([&] { return f.window.findChildren<ReviewDialog *>().isEmpty(); }));
+    QVERIFY(waitFor([&] { return f.window.findChildren<PlanDialog *>().isEmpty(); }));
     QVERIFY(click(f.window, u"save"_s));
     QVERIFY(sendReviewed(f.window));
     QVERIFY(f.waitUntilClean());
@@ -183,9 +181,9 @@ void ResourceEditorTest::reviewClosesIfAnotherResourceIsShown()
     QVERIFY(f.begin());
     f.replaceWord("blue", u"green"_s);
     f.editor->save();
-    QVERIFY(openDialog<ReviewDialog>(f.window));
+    QVERIFY(openDialog<PlanDialog>(f.window));
     f.editor->close(); // The page does this after a deletion.
-    QVERIFY(waitFor([&] { return f.window.findChildren<ReviewDialog *>().isEmpty(); }));
+    QVERIFY(waitFor([&] { return f.window.findChildren<PlanDialog *>().isEmpty(); }));
     QVERIFY(f.stored().contains("blue"));
 }
 
@@ -195,7 +193,7 @@ void ResourceEditorTest::doesNotSendInvalidTexts()
     QVERIFY(f.begin());
     f.replaceWord("\"config\"", u"\"confg\""_s);
     f.editor->save();
-    QVERIFY(f.window.findChildren<ReviewDialog *>().isEmpty());
+    QVERIFY(f.window.findChildren<PlanDialog *>().isEmpty());
     QVERIFY(f.editor->json().message().contains(u"config"_s));
     QVERIFY(f.stored().contains("\"config\""));
 }
@@ -224,7 +222,7 @@ void ResourceEditorTest::doesNotSendUnchangedContent()
     QVERIFY(f.editor->isEdited());
     f.editor->save();
     QVERIFY(!f.editor->isEdited());
-    QVERIFY(f.window.findChildren<ReviewDialog *>().isEmpty());
+    QVERIFY(f.window.findChildren<PlanDialog *>().isEmpty());
 }
 
 void ResourceEditorTest::showsChangesElsewhere()
@@ -257,10 +255,14 @@ void ResourceEditorTest::changesElsewhereKeepEdits()
     f.rest().put("/app/shop", applicationBody("shop", R"({"colour": "red", "size": 1})"));
     QVERIFY(f.waitForBanner(u"It was changed elsewhere while you edited it"_s));
     QVERIFY(f.text().contains("green"));
+    QVERIFY(waitFor([&] {
+        return std::ranges::any_of(f.editor->hints().findChildren<QLabel *>(),
+                                   [](const QLabel *label) { return label->text().contains("by 127.0.0.1"_L1); });
+    }));
     takePicture(f.window, u"editor-changed"_s);
 
     QVERIFY(click(f.window, u"Show what changed"_s));
-    ChangeDialog *dialog = openDialog<ChangeDialog>(f.window);
+    Dialog *dialog = openDialog<Dialog>(f.window);
     QVERIFY(dialog);
     QCOMPARE(dialog->findChild<DiffView *>()->changeCount(), 1);
     takePicture(*dialog, u"changed-elsewhere"_s);
@@ -303,6 +305,7 @@ void ResourceEditorTest::mergesConflicts()
     dialog->view().resolve(MergeView::Choice::Mine);
     QVERIFY(waitFor([&] { return dialog->view().canSave(); }));
     dialog->view().save();
+    QVERIFY(sendReviewed(f.window));
     QVERIFY(f.waitUntilClean());
     QVERIFY(waitFor([&] { return f.stored().contains("green"); }));
     QVERIFY(f.stored().contains("\"size\": 2")); // The change of the other user is kept.
@@ -315,7 +318,7 @@ void ResourceEditorTest::mergesConflictsThatAreFoundWhileSending()
     QVERIFY(f.begin());
     f.replaceWord("blue", u"green"_s);
     f.editor->save();
-    QVERIFY(openDialog<ReviewDialog>(f.window));
+    QVERIFY(openDialog<PlanDialog>(f.window));
     // The resource changes after the user has seen the difference, but before the text is sent.
     f.rest().put("/app/shop", applicationBody("shop", R"({"colour": "red", "size": 1})"));
     QVERIFY(sendReviewed(f.window));
@@ -515,6 +518,7 @@ void ResourceEditorTest::mergingKeepsOrderAndSpelling()
     MergeDialog *dialog = openDialog<MergeDialog>(f.window);
     QVERIFY(dialog);
     dialog->view().save();
+    QVERIFY(sendReviewed(f.window));
     QVERIFY(f.waitUntilClean());
     QVERIFY(f.stored().simplified().contains(R"(1.10, "colour": "blue" }, "for": { "web": { "z": 1e6 }, "canary")"));
 }
@@ -527,7 +531,7 @@ void ResourceEditorTest::valuesChangeOnlyWithTheirFile()
     for (const char *config : {R"({"zone": "new", "rate": 1.10})", R"({"rate": 1.10, "zone": "Old.example"})"}) {
         f.setMember("config", config);
         QVERIFY(!f.editor->json().isValid());
-        QVERIFY(f.editor->json().message().contains("nesoi edit"_L1));
+        QVERIFY(f.editor->json().message().contains("values of the application's file"_L1));
         f.editor->action(ResourceEditor::Action::CopyPut)->trigger();
         QVERIFY(!QGuiApplication::clipboard()->text().contains("restore"_L1));
     }

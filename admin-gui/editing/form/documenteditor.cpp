@@ -3,10 +3,15 @@
 
 #include "editing/form/documenteditor.h"
 
+#include "editing/form/configeditor.h"
 #include "editor/jsoneditor.h"
+#include "editor/pane/codepane.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/window/navigator.h"
 
 #include <QAction>
+
+#include <algorithm>
 
 namespace nesoi
 {
@@ -22,12 +27,19 @@ DocumentEditor::DocumentEditor(QWidget *parent)
     setTabBarAutoHide(true);
     addTab(m_json, {});
     setFocusProxy(m_json);
-    connect(this, &QTabWidget::currentChanged, this, [this] { setFocusProxy(currentWidget()); });
+    connect(this, &QTabWidget::currentChanged, this, [this] {
+        setFocusProxy(currentWidget());
+        if (m_configuration)
+            static_cast<void>(isValid()); // Brings both views up to date.
+    });
     // Menus contain these actions, so they must also work while the form is shown.
     using Action = JsonEditor::Action;
     for (const Action action : {Action::FindNext, Action::GoToLine, Action::GoToError})
-        connect(m_json->action(action), &QAction::triggered, this, [this] { setCurrentWidget(m_json); });
-    keepTranslated(*this, [this] { retranslate(); });
+        connect(m_json->action(action), &QAction::triggered, this, [this] {
+            if (&m_json->acting() == m_json)
+                setCurrentWidget(m_json);
+        });
+    keepTranslated(*this, [this] { showTitles(); });
 }
 
 void DocumentEditor::setForm(const ResourceForm::Maker &makeForm)
@@ -35,7 +47,82 @@ void DocumentEditor::setForm(const ResourceForm::Maker &makeForm)
     m_form = makeForm(*m_json);
     insertTab(0, m_form, {});
     setCurrentWidget(m_form);
-    retranslate();
+    showTitles();
+}
+
+void DocumentEditor::addConfiguration()
+{
+    if (m_configuration)
+        return;
+    setObjectName({}); // Applications always open with their configuration.
+    m_configuration = new ConfigEditor(*m_json);
+    connect(m_configuration, &ConfigEditor::typed, this, &DocumentEditor::typed);
+    insertTab(0, m_configuration, {});
+    setCurrentWidget(m_configuration);
+    showTitles();
+}
+
+void DocumentEditor::addPage(QWidget *page, std::function<QString()> title)
+{
+    addTab(page, title());
+    m_pages.emplace_back(page, std::move(title));
+}
+
+void DocumentEditor::setText(const QByteArray &text, bool keepsPlace)
+{
+    if (keepsPlace)
+        changeText([&] { m_json->setText(text); });
+    else
+        m_json->setText(text);
+}
+
+void DocumentEditor::replaceText(const QByteArray &text)
+{
+    if (text == this->text())
+        return;
+    changeText([&] {
+        m_json->replaceText(text);
+        m_json->check();
+    });
+}
+
+/// Keeps the lines of carets and scroll bars. Scrolls to the left, because a long line may be gone.
+void DocumentEditor::changeText(const std::function<void()> &change)
+{
+    CodePane &pane = (currentWidget() == m_configuration ? m_configuration->json() : *m_json).pane();
+    const int first = pane.firstVisibleLine();
+    const int line = pane.lineAt(pane.caret());
+    const int column = pane.columnAt(pane.caret());
+    change();
+    const int keptLine = std::min(line, pane.lines() - 1);
+    pane.setCursorPosition(keptLine, column < pane.text(keptLine).size() ? column : 0);
+    pane.setFirstVisibleLine(first);
+    pane.SendScintilla(QsciScintillaBase::SCI_SETXOFFSET, 0);
+    pane.setScrollWidth(1);
+}
+
+QByteArray DocumentEditor::text() const
+{
+    if (m_configuration)
+        m_configuration->flush();
+    return m_json->text();
+}
+
+bool DocumentEditor::isValid() const
+{
+    if (!m_configuration)
+        return m_json->isValid();
+    // A configuration such as `1, "a": 2` is invalid, although the document around it is valid.
+    m_configuration->flush();
+    return m_json->isValid() && m_configuration->json().isValid();
+}
+
+void DocumentEditor::select(const TextHit &hit)
+{
+    const std::optional<int> line = m_configuration ? m_configuration->lineOf(hit) : std::nullopt;
+    setCurrentWidget(line ? static_cast<QWidget *>(m_configuration) : m_json);
+    (line ? m_configuration->json() : *m_json).selectNear(hit.text, line.value_or(hit.line - 1));
+    restoreFocus();
 }
 
 void DocumentEditor::setReadOnly(bool isReadOnly)
@@ -45,14 +132,18 @@ void DocumentEditor::setReadOnly(bool isReadOnly)
     m_json->setReadOnly(isReadOnly);
     if (m_form)
         m_form->refresh();
+    if (m_configuration)
+        m_configuration->refresh();
 }
 
 void DocumentEditor::goToError()
 {
     if (m_form && currentWidget() == m_form && m_form->goToError())
         return;
-    setCurrentWidget(m_json);
-    m_json->goToError();
+    const TextError *error = m_configuration && currentWidget() != m_json ? m_configuration->json().error() : nullptr;
+    const bool isInConfiguration = (error && error->begin >= 0) || (m_configuration && !m_json->error());
+    setCurrentWidget(isInConfiguration ? static_cast<QWidget *>(m_configuration) : m_json);
+    (isInConfiguration ? m_configuration->json() : *m_json).goToError();
 }
 
 void DocumentEditor::restoreFocus()
@@ -61,13 +152,21 @@ void DocumentEditor::restoreFocus()
     (lastField ? lastField : currentWidget())->setFocus();
 }
 
-void DocumentEditor::retranslate()
+void DocumentEditor::showTitles()
 {
     //: Tab: shows a resource as a form. The other tab shows its JSON text.
     if (m_form)
         setTabText(indexOf(m_form), tr("Form"));
     //: Tab: shows the JSON text of a resource. The other tab shows it as a form.
     setTabText(indexOf(m_json), tr("Text"));
+    if (m_configuration) {
+        //: Tab: shows the configuration file of an application.
+        setTabText(indexOf(m_configuration), tr("Configuration"));
+        //: Tab: shows all of an application as JSON.
+        setTabText(indexOf(m_json), tr("Document"));
+    }
+    for (const auto &[page, title] : std::as_const(m_pages))
+        setTabText(indexOf(page), title());
 }
 
 } // namespace nesoi

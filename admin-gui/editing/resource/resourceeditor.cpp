@@ -7,18 +7,12 @@
 #include "client/transport/clusterclient.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
-#include "editing/resource/changedialog.h"
-#include "editing/resource/mergedialog.h"
+#include "editing/resource/editorhints.h"
 #include "editing/resource/resourceheader.h"
-#include "editing/resource/resourcewatch.h"
-#include "editing/resource/secretdialog.h"
-#include "editor/errortext.h"
 #include "editor/jsoneditor.h"
-#include "editor/pane/codepane.h"
-#include "editor/reviewdialog.h"
-#include "editor/text/jsontext.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
@@ -30,7 +24,8 @@
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QToolButton>
-#include <QVBoxLayout>
+
+#include <utility>
 
 namespace nesoi
 {
@@ -38,12 +33,10 @@ namespace nesoi
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-using Kind = WriteOutcome::Kind;
-
 namespace
 {
 
-constexpr auto bannerLifetime = 4s; // How long messages such as "Saved" are shown.
+constexpr auto bannerLifetime = 4s; // How long messages such as "Copied" are shown.
 // The previous resource stays visible for this time while the next one is read. This avoids flicker.
 constexpr auto loadingDelay = 250ms;
 
@@ -57,7 +50,6 @@ QString textOf(const ResourcePath &path)
 ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     : QWidget(parent)
     , m_context(context)
-    , m_watch(new ResourceWatch(context.client, this))
     , m_stack(new QStackedWidget(this))
     , m_nothing(new EmptyState(symbol(u"edit"_s), this))
     , m_retry(m_nothing->addButton())
@@ -66,35 +58,18 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     , m_saveButton(new QPushButton(m_resourceView))
     , m_discardButton(new QPushButton(m_resourceView))
     , m_more(new QToolButton(m_resourceView))
-    , m_hints(new BannerStack(m_resourceView))
     , m_document(new DocumentEditor(m_resourceView))
-    , m_json(&m_document->json())
+    , m_session(new EditSession(context, *m_document))
+    , m_hints(new EditorHints(context, *m_session))
 {
     makeActions();
     createLayout();
-    connect(m_watch, &ResourceWatch::read, this, &ResourceEditor::processVersion);
-    connect(m_watch, &ResourceWatch::gone, this, &ResourceEditor::resourceGone);
-    connect(m_watch, &ResourceWatch::failed, this, &ResourceEditor::readFailed);
-    connect(m_json, &JsonEditor::textChanged, this, &ResourceEditor::textEdited);
-    connect(m_json, &JsonEditor::modificationChanged, this, &ResourceEditor::textEdited);
-    connect(m_retry, &QPushButton::clicked, m_watch, &ResourceWatch::readNow);
+    connect(m_session, &EditSession::changed, this, &ResourceEditor::showState);
+    connect(m_session, &EditSession::saved, this, &ResourceEditor::saved);
+    connect(m_session, &EditSession::read, this, &ResourceEditor::read);
+    connect(m_retry, &QPushButton::clicked, m_session, &EditSession::readAgain);
     m_loadingTimer.setSingleShot(true);
     connect(&m_loadingTimer, &QTimer::timeout, this, &ResourceEditor::showState);
-    connect(m_hints, &BannerStack::focusLost, m_document, &DocumentEditor::restoreFocus);
-    connect(&context.client, &ClusterClient::reloadNeeded, this, [this] {
-        // An earlier text could not be sent because no node answered. This has changed, but the user decides whether to
-        // send it.
-        if (m_failure && m_failure->kind == Kind::Unreached)
-            m_failure.reset();
-        showHints();
-    });
-    connect(&context.client, &ClusterClient::rightsChanged, this, [this] {
-        showHints();
-        showState();
-    });
-    m_json->setCheck([this](const QByteArray &json) {
-        return m_path ? findProblem(*m_path, json, m_base ? &*m_base : nullptr) : std::nullopt;
-    });
     keepTranslated(*this, [this] { retranslate(); });
     close();
 }
@@ -103,38 +78,22 @@ ResourceEditor::~ResourceEditor() = default;
 
 void ResourceEditor::makeActions()
 {
-    const std::array<void (ResourceEditor::*)(), 4> own{&ResourceEditor::save, &ResourceEditor::discard,
-                                                        &ResourceEditor::merge, &ResourceEditor::showChanged};
-    for (QAction *&action : m_actions)
-        action = new QAction(this);
-    for (size_t i = 0; i < own.size(); ++i)
-        connect(m_actions.at(i), &QAction::triggered, this, own.at(i));
-    connect(action(Action::Reload), &QAction::triggered, m_watch, &ResourceWatch::readNow);
-    connect(action(Action::ShowHistory), &QAction::triggered, this, [this] {
-        m_context.open({pageId::changes, textOf(*m_path)});
-    });
-    connect(action(Action::CopyPath), &QAction::triggered, this,
-            [this] { copy(textOf(*m_path), tr("The path was copied.")); });
-    connect(action(Action::CopyGet), &QAction::triggered, this, [this] {
-        copy(toCurl(ApiRequest::get(*m_path), m_context.client.state().node, hasToken()),
-             tr("The command that reads it was copied."));
-    });
-    connect(action(Action::CopyPut), &QAction::triggered, this, [this] {
-        const ApiRequest request = m_json->isValid() ? makeWriteRequest(*m_path, m_json->text(), m_base->etag)
-                                                     : ApiRequest::replace(*m_path, m_json->text(), m_base->etag);
-        copy(toCurl(request, m_context.client.state().node, hasToken()), tr("The command that writes it was copied."));
-    });
+    const auto add = [this](Action one, const QString &name, const std::function<void()> &run) {
+        m_actions.at(static_cast<size_t>(one)) = new QAction(this);
+        action(one)->setObjectName(u"resource."_s + name);
+        connect(action(one), &QAction::triggered, this, run);
+    };
+    add(Action::Save, u"save"_s, [this] { save(); });
+    add(Action::Discard, u"discard"_s, [this] { shown().discard(); });
+    add(Action::Merge, u"merge"_s, [this] { shown().merge(); });
+    add(Action::ShowChanged, u"showChanged"_s, [this] { shown().showChanged(); });
+    add(Action::CopyPath, u"copyPath"_s, [this] { copy(textOf(*shownPath()), tr("The path was copied.")); });
+    add(Action::CopyGet, u"copyGet"_s, [this] { copyCurl(false); });
+    add(Action::CopyPut, u"copyPut"_s, [this] { copyCurl(true); });
+    add(Action::Reload, u"reload"_s, [this] { shown().readAgain(); });
+    add(Action::ShowHistory, u"history"_s, [this] { m_context.open({pageId::changes, textOf(*shownPath())}); });
     action(Action::Save)->setShortcut(QKeySequence::Save);
     action(Action::Reload)->setShortcut(QKeySequence::Refresh);
-    action(Action::Save)->setObjectName(u"resource.save"_s);
-    action(Action::Discard)->setObjectName(u"resource.discard"_s);
-    action(Action::Merge)->setObjectName(u"resource.merge"_s);
-    action(Action::ShowChanged)->setObjectName(u"resource.showChanged"_s);
-    action(Action::CopyPath)->setObjectName(u"resource.copyPath"_s);
-    action(Action::CopyGet)->setObjectName(u"resource.copyGet"_s);
-    action(Action::CopyPut)->setObjectName(u"resource.copyPut"_s);
-    action(Action::Reload)->setObjectName(u"resource.reload"_s);
-    action(Action::ShowHistory)->setObjectName(u"resource.history"_s);
     action(Action::ShowHistory)->setIcon(symbol(pageId::changes));
     action(Action::CopyPath)->setIcon(symbol(u"copy"_s));
 }
@@ -151,7 +110,7 @@ void ResourceEditor::createLayout()
     m_saveButton->setDefault(true); // Only for the appearance: outside of dialogs, Enter does not press it.
     m_discardButton->setAutoDefault(false);
     connect(m_saveButton, &QPushButton::clicked, this, &ResourceEditor::save);
-    connect(m_discardButton, &QPushButton::clicked, this, &ResourceEditor::discard);
+    connect(m_discardButton, &QPushButton::clicked, action(Action::Discard), &QAction::trigger);
     m_more->setPopupMode(QToolButton::InstantPopup);
     m_more->setFocusPolicy(Qt::StrongFocus);
     auto *menu = new QMenu(m_more);
@@ -163,24 +122,11 @@ void ResourceEditor::createLayout()
     m_header->addButton(m_saveButton);
     m_header->addButton(m_more);
 
-    auto *content = new QVBoxLayout(m_resourceView);
-    content->setContentsMargins(0, 0, 0, 0);
-    content->setSpacing(12);
-    content->addWidget(m_header);
-    content->addWidget(m_hints);
-    content->addWidget(m_document, 1);
-
+    boxColumn(12, {m_header, m_hints, {m_document, 1}}, m_resourceView);
     m_stack->addWidget(m_nothing);
     m_stack->addWidget(m_resourceView);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_stack);
+    boxColumn(0, {m_stack}, this);
     new FocusForwarder(*this, *m_document);
-}
-
-bool ResourceEditor::hasToken() const
-{
-    return !m_context.client.credentials().token.isEmpty();
 }
 
 void ResourceEditor::addMoreActions(const QList<QAction *> &actions)
@@ -196,356 +142,143 @@ void ResourceEditor::setHint(const QString &title, const QString &hint)
     showState();
 }
 
-// ---- Open and close
+void ResourceEditor::addButton(QWidget *button)
+{
+    m_header->addButton(button, m_saveButton);
+}
+
+// ---- Tabs
 
 void ResourceEditor::setForm(const ResourceForm::Maker &makeForm)
 {
     m_document->setForm(makeForm);
 }
 
+void ResourceEditor::addTab(QWidget *widget, std::function<QString()> title)
+{
+    m_document->addPage(widget, std::move(title));
+}
+
+QWidget *ResourceEditor::addSchemaTab(EditSession::Proposer propose)
+{
+    auto *text = new DocumentEditor;
+    text->setObjectName(u"schema"_s);
+    m_schema = new EditSession(m_context, *text, std::move(propose));
+    m_schemaTab = new QWidget;
+    boxColumn(8, {new EditorHints(m_context, *m_schema), {text, 1}}, m_schemaTab);
+    m_schemaTab->setFocusProxy(text);
+    json().addStandIn(&text->json());
+    //: Tab: the JSON Schema of an application.
+    addTab(m_schemaTab, [] { return tr("Schema"); });
+    connect(m_schema, &EditSession::changed, this, &ResourceEditor::showState);
+    connect(m_document, &QTabWidget::currentChanged, this, &ResourceEditor::followSchema);
+    connect(this, &ResourceEditor::pathChanged, this, &ResourceEditor::followSchema);
+    return m_schemaTab;
+}
+
+void ResourceEditor::followSchema()
+{
+    const bool isShown = path() && m_document->currentWidget() == m_schemaTab;
+    if (!isShown && !m_schema->state().path)
+        return;
+    m_schema->open(std::nullopt); // Clears the text, which may belong to another application.
+    if (isShown)
+        m_schema->open(path()->part(ResourceKind::Schema));
+}
+
+EditSession &ResourceEditor::shown() const
+{
+    return m_schema && m_schema->state().path ? *m_schema : *m_session;
+}
+
+void ResourceEditor::showTab(QWidget *widget)
+{
+    m_document->setCurrentWidget(widget);
+}
+
+void ResourceEditor::setTabVisible(QWidget *widget, bool isVisible)
+{
+    m_document->setTabVisible(m_document->indexOf(widget), isVisible);
+}
+
+void ResourceEditor::updateTabs()
+{
+    m_document->showTitles();
+}
+
+// ---- The resource
+
 void ResourceEditor::open(const ResourcePath &path)
 {
-    if (m_path == path)
+    if (this->path() == path)
         return;
-    reset();
-    m_path = path;
+    if (path.kind() == ResourceKind::Application)
+        m_document->addConfiguration();
+    m_hit = {};
     m_loadingTimer.start(loadingDelay);
     m_header->setName(QString::fromLatin1(path.name()), textOf(path));
-    m_json->setTextName(tr("JSON of %1").arg(textOf(path)));
-    m_watch->follow(path);
-    showState();
+    json().setTextName(tr("JSON of %1").arg(textOf(path)));
+    m_session->open(path);
     Q_EMIT pathChanged();
 }
 
 void ResourceEditor::close()
 {
-    reset();
-    m_isSettingText = true;
-    m_json->setText({});
-    m_isSettingText = false;
-    showHints();
-    showState();
+    m_session->open(std::nullopt);
     Q_EMIT pathChanged();
 }
 
-void ResourceEditor::reset()
+void ResourceEditor::selectHit(const Place &place)
 {
-    m_watch->stop();
-    m_path.reset();
-    m_base.reset();
-    m_theirs.reset();
-    m_isGone = false;
-    m_readFailure.clear();
-    m_failure.reset();
-    m_writer = nullptr; // It continues, and finishedElsewhere() handles its result.
-    showHints();
-}
-
-bool ResourceEditor::isEdited() const
-{
-    return m_base && m_json->isModified();
-}
-
-// ---- Changes of the resource
-
-void ResourceEditor::processVersion(const ResourceSnapshot &theirs)
-{
-    const bool wasGone = std::exchange(m_isGone, false);
-    m_readFailure.clear();
-    if (!m_base) {
-        showFirstVersion(theirs);
-    } else if (theirs.text == m_base->text) {
-        setBase(theirs);
-    } else if (!isEdited()) {
-        showVersion(theirs);
-    } else if (theirs.text == canonicalJson(m_json->text(), m_path->text())) {
-        setBase(theirs);
-        m_json->setModified(false);
-    } else {
-        m_theirs = theirs;
-    }
-    if (wasGone)
-        m_failure.reset();
-    showHints();
-    showState();
-    Q_EMIT read(theirs);
-}
-
-/// Shows the resource for the first time. If there is a draft, restores it. The user can undo its changes.
-void ResourceEditor::showFirstVersion(const ResourceSnapshot &theirs)
-{
-    const Draft *kept = m_context.drafts.find(*m_path);
-    if (!kept) {
-        showVersion(theirs);
+    if (!path() || textOf(*path()) != place.selection)
         return;
-    }
-    const Draft draft = *kept;
-    showVersion(draft.base);
-    m_isSettingText = true;
-    m_json->replaceText(draft.text);
-    m_isSettingText = false;
-    processVersion(theirs);
-}
-
-/// Makes this version the one that is edited, without changing the text.
-void ResourceEditor::setBase(const ResourceSnapshot &base)
-{
-    m_base = base;
-    m_theirs.reset();
-    m_watch->setKnownEtag(base.etag);
-    if (isEdited())
-        updateDraft();
-}
-
-/// Replaces the text, and keeps the position of the cursor and of the scroll bar.
-void ResourceEditor::showVersion(const ResourceSnapshot &fresh)
-{
-    const bool isFirst = !m_base;
-    m_base = fresh;
-    m_theirs.reset();
-    CodePane &pane = m_json->pane();
-    const int line = pane.firstVisibleLine();
-    int caretLine = 0;
-    int caretColumn = 0;
-    pane.getCursorPosition(&caretLine, &caretColumn);
-    m_isSettingText = true;
-    m_json->setReadOnly(false);
-    m_json->setText(fresh.text);
-    m_isSettingText = false;
-    if (isFirst)
-        return;
-    pane.setCursorPosition(std::min(caretLine, pane.lines() - 1), caretColumn);
-    pane.setFirstVisibleLine(line);
-}
-
-void ResourceEditor::resourceGone()
-{
-    m_isGone = true;
-    m_readFailure.clear();
-    m_theirs.reset();
-    if (const Draft *draft = m_path && !m_base ? m_context.drafts.find(*m_path) : nullptr) {
-        const Draft kept = *draft;
-        showVersion(kept.base);
-        m_isSettingText = true;
-        m_json->replaceText(kept.text);
-        m_isSettingText = false;
-    }
-    showHints();
+    m_hit = place.hit;
     showState();
 }
 
-void ResourceEditor::readFailed(const QString &reason)
+void ResourceEditor::edit(const QByteArray &document)
 {
-    m_readFailure = reason; // If the resource is already shown, the window says that it may be out of date.
-    showState();
-}
-
-// ---- Actions of the user
-
-void ResourceEditor::textEdited()
-{
-    if (m_isSettingText || !m_base)
-        return;
-    updateDraft();
-    if (m_failure && m_failure->kind == Kind::Refused) {
-        m_failure.reset(); // It was about the previous text.
-        showHints();
-    }
-    showState();
-}
-
-void ResourceEditor::updateDraft()
-{
-    const bool hadDraft = m_context.drafts.contains(*m_path);
-    if (isEdited())
-        m_context.drafts.put(*m_path, {*m_base, m_json->text()});
-    else
-        m_context.drafts.remove(*m_path);
-    if (hadDraft != isEdited())
-        Q_EMIT editedChanged(isEdited());
-}
-
-void ResourceEditor::discard()
-{
-    if (!isEdited())
-        return;
-    const ResourceSnapshot to = m_theirs ? *m_theirs : *m_base;
-    m_json->replaceText(to.text);
-    setBase(to);
-    m_json->setModified(false);
-    m_failure.reset();
-    showHints();
-    showState();
-}
-
-void ResourceEditor::useTheirs()
-{
-    if (m_theirs)
-        discard();
+    m_document->setCurrentIndex(0);
+    m_document->replaceText(document);
     m_document->restoreFocus();
 }
 
-void ResourceEditor::save()
+QByteArray ResourceEditor::document() const
 {
-    if (!m_base || m_writer || (!isEdited() && !m_isGone))
-        return;
-    if (!m_json->isValid()) {
+    return m_document->text();
+}
+
+bool ResourceEditor::isValid() const
+{
+    const bool isValid = m_document->isValid();
+    if (!isValid)
         m_document->goToError();
-        return;
-    }
-    if (m_isGone) {
-        review({});
-    } else if (m_theirs) {
-        merge();
-    } else if (canonicalJson(m_json->text(), m_path->text()) == m_base->text) {
-        // Only the format differs, so there is nothing to send.
-        m_json->replaceText(m_base->text);
-        m_json->setModified(false);
-    } else {
-        review(*m_base);
-    }
+    return isValid;
 }
 
-void ResourceEditor::review(const ResourceSnapshot &base)
+JsonEditor &ResourceEditor::json() const
 {
-    const QByteArray text = m_json->text();
-    ReviewedChange change;
-    change.kind = base.etag.isEmpty() ? ReviewedChange::Kind::Create : ReviewedChange::Kind::Replace;
-    change.path = textOf(*m_path);
-    change.node = m_context.client.state().node.toText();
-    change.before = base.text;
-    change.after = text;
-    auto *dialog = new ReviewDialog(change, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(this, &ResourceEditor::pathChanged, dialog, &QDialog::reject);
-    connect(dialog, &QDialog::accepted, this, [this, text, base] { send(text, base); });
-    connect(dialog, &QDialog::rejected, this, [this] { m_document->restoreFocus(); });
-    dialog->open();
+    return m_document->json();
 }
 
-void ResourceEditor::send(const QByteArray &text, const ResourceSnapshot &base)
+bool ResourceEditor::isInText(const QWidget *widget) const
 {
-    m_failure.reset();
-    auto *writer = new ResourceWriter(m_context.client, *m_path, text, base, this);
-    m_writer = writer;
-    m_sent = text;
-    connect(writer, &ResourceWriter::finished, this,
-            [this, writer](const WriteOutcome &outcome) { finished(writer, outcome); });
-    writer->start();
-    showHints();
-    showState();
-    m_document->restoreFocus();
+    while (widget && !qobject_cast<const JsonEditor *>(widget))
+        widget = widget->parentWidget();
+    return widget && isAncestorOf(widget);
 }
 
-void ResourceEditor::finished(ResourceWriter *writer, const WriteOutcome &outcome)
+void ResourceEditor::copyCurl(bool writes)
 {
-    writer->deleteLater();
-    if (outcome.kind == Kind::Written) {
-        const Draft *draft = m_context.drafts.find(writer->path());
-        if (draft && draft->text == writer->text())
-            m_context.drafts.remove(writer->path());
-        showSecret(writer->path(), outcome.secret, this); // If a deleted token was created again.
+    const EditSession::State &state = shown().state();
+    ApiRequest request = ApiRequest::get(*state.path);
+    if (writes) {
+        const QByteArray text = shown().document().text();
+        request = shown().document().isValid() ? makeWriteRequest(*state.path, text, state.base->etag)
+                                               : ApiRequest::replace(*state.path, text, state.base->etag);
     }
-    if (writer != m_writer) {
-        finishedElsewhere(writer->path(), outcome);
-        return;
-    }
-    m_writer = nullptr;
-    switch (outcome.kind) {
-    case Kind::Written:
-        written(writer->text(), outcome.now);
-        break;
-    case Kind::Conflict:
-        processVersion(outcome.now);
-        merge(); // Does nothing if the text is the same as the one of the other user.
-        break;
-    case Kind::Gone:
-        m_isGone = true;
-        break;
-    case Kind::Refused:
-        m_failure = outcome;
-        if (outcome.problem && !outcome.problem->pointer.isNull()) {
-            m_json->showProblem(*outcome.problem);
-            m_document->goToError();
-        }
-        break;
-    case Kind::Unreached:
-        m_failure = outcome;
-        break;
-    }
-    showHints();
-    showState();
-}
-
-/// Handles the result if the user has opened another resource meanwhile.
-void ResourceEditor::finishedElsewhere(const ResourcePath &path, const WriteOutcome &outcome)
-{
-    if (outcome.kind == Kind::Written) {
-        Q_EMIT saved(path);
-        return;
-    }
-    //: %1: path of a resource.
-    Banner banner = Banner::failed(tr("%1 was not saved").arg(textOf(path)), outcome.reason);
-    //: Button: shows the resource that could not be saved.
-    banner.actions = {{tr("Show it"), [this, path] { open(path); }}};
-    banner.key = u"save:"_s + textOf(path);
-    m_context.banners.post(banner);
-}
-
-void ResourceEditor::written(const QByteArray &sent, const ResourceSnapshot &now)
-{
-    const bool hasChangedSince = m_json->text() != sent;
-    m_isGone = false;
-    if (!hasChangedSince && m_json->text() != now.text) {
-        const int line = m_json->pane().firstVisibleLine();
-        m_json->replaceText(now.text);
-        m_json->pane().setFirstVisibleLine(line);
-    }
-    if (!hasChangedSince)
-        m_json->setModified(false);
-    setBase(now);
-    updateDraft();
-    //: %1: path of a resource.
-    m_context.banners.post(Banner::done(tr("%1 was saved").arg(textOf(*m_path)), u"saved"_s, bannerLifetime));
-    Q_EMIT saved(*m_path);
-    Q_EMIT read(now);
-}
-
-void ResourceEditor::merge()
-{
-    if (!m_theirs || !isEdited())
-        return;
-    const auto check
-        = [path = *m_path, theirs = *m_theirs](const QByteArray &json) { return findProblem(path, json, &theirs); };
-    auto *dialog = new MergeDialog({m_base->text, m_json->text(), m_theirs->text}, textOf(*m_path), check, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(this, &ResourceEditor::pathChanged, dialog, &QDialog::reject);
-    connect(dialog, &QDialog::accepted, this,
-            [this, dialog, theirs = *m_theirs] { applyMerged(dialog->mergedText(), theirs); });
-    connect(dialog, &QDialog::rejected, this, [this] { m_document->restoreFocus(); });
-    dialog->open();
-}
-
-void ResourceEditor::applyMerged(const QByteArray &merged, const ResourceSnapshot &theirs)
-{
-    m_json->replaceText(merged);
-    setBase(theirs);
-    if (canonicalJson(merged, m_path->text()) == theirs.text) {
-        m_json->setModified(false);
-        showHints();
-        showState();
-    } else {
-        send(merged, theirs); // Without another review, because the merge dialog has already shown the differences.
-    }
-}
-
-void ResourceEditor::showChanged()
-{
-    if (!m_theirs)
-        return;
-    auto *dialog = new ChangeDialog(m_base->text, m_theirs->text, textOf(*m_path), this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
+    copy(toCurl(request, m_context.client.state().node, !m_context.client.credentials().token.isEmpty()),
+         writes ? tr("The command that writes it was copied.") : tr("The command that reads it was copied."));
 }
 
 void ResourceEditor::copy(const QString &text, const QString &what)
@@ -556,126 +289,64 @@ void ResourceEditor::copy(const QString &text, const QString &what)
 
 // ---- Display
 
-void ResourceEditor::showHints()
-{
-    if (m_theirs) {
-        Banner banner;
-        banner.text = tr("It was changed elsewhere while you edited it");
-        banner.reason = tr("Your text is kept. Saving shows both, to be merged.");
-        //: Button: shows the difference between two texts.
-        banner.actions = {{tr("Show what changed"), [this] { showChanged(); }, false},
-                          //: Button: merges two texts.
-                          {tr("Merge…"), [this] { merge(); }, false},
-                          //: Button: replaces the user's own text with the one of another user.
-                          {tr("Take theirs"), [this] { useTheirs(); }, false}};
-        banner.key = u"changed"_s;
-        banner.dismissible = false;
-        m_hints->post(banner);
-    } else {
-        m_hints->remove(u"changed"_s);
-    }
-    if (m_isGone && m_base) {
-        Banner banner;
-        banner.severity = Banner::Severity::Warning;
-        banner.text = tr("It was deleted elsewhere");
-        banner.reason = tr("What you see here is all that is left of it.");
-        banner.actions = {{tr("Create again…"), [this] { save(); }, false}};
-        banner.key = u"gone"_s;
-        banner.dismissible = false;
-        m_hints->post(banner);
-    } else {
-        m_hints->remove(u"gone"_s);
-    }
-    if (m_path && !m_context.client.mayWrite(*m_path)) {
-        Banner banner;
-        banner.text = tr("You can read it, but not change it");
-        if (m_context.client.isReadOnly())
-            banner.reason = tr("This connection is read-only. To change that, open File → Connections.");
-        else
-            //: %1: name of a token, %2: path of a resource.
-            banner.reason = tr("Your token “%1” has no right to write %2. Ask an administrator for it.")
-                                .arg(QString::fromUtf8(m_context.client.ownToken()->name), textOf(*m_path));
-        banner.key = u"readOnly"_s;
-        banner.dismissible = false;
-        m_hints->post(banner);
-    } else {
-        m_hints->remove(u"readOnly"_s);
-    }
-    showFailure();
-}
-
-void ResourceEditor::showFailure()
-{
-    if (!m_failure) {
-        m_hints->remove(u"failure"_s);
-        return;
-    }
-    Banner banner;
-    banner.severity = Banner::Severity::Error;
-    banner.text = m_failure->mayBeWritten ? tr("It is not known whether it was saved") : tr("It was not saved");
-    banner.reason = m_failure->problem ? problemText(*m_failure->problem) : m_failure->reason;
-    if (m_failure->kind == Kind::Unreached)
-        banner.actions = {{tr("Retry"), [this] { retry(); }, false}};
-    banner.key = u"failure"_s;
-    m_hints->post(banner);
-}
-
-void ResourceEditor::retry()
-{
-    m_failure.reset();
-    showHints();
-    if (m_base && !m_writer && m_json->text() == m_sent)
-        send(m_sent, m_isGone ? ResourceSnapshot() : *m_base);
-    else
-        save(); // The text has changed since then, so the user must review the difference again.
-}
-
 void ResourceEditor::showState()
 {
-    const bool isThere = m_path && m_base;
-    const bool isLoading = m_path && !m_base && !m_isGone && m_readFailure.isEmpty() && m_loadingTimer.isActive();
-    m_document->setReadOnly(!isThere || !m_context.client.mayWrite(*m_path));
-    if (!isLoading)
-        m_stack->setCurrentWidget(isThere ? m_resourceView : static_cast<QWidget *>(m_nothing));
-    m_retry->setVisible(m_path && !m_readFailure.isEmpty());
-    if (!m_path)
-        m_nothing->setTexts(m_hintTitle, m_hint);
-    else if (m_isGone)
-        //: %1: path of a resource.
-        m_nothing->setTexts(tr("%1 is not there").arg(textOf(*m_path)), tr("It may have been deleted."));
-    else if (!m_readFailure.isEmpty())
-        //: %1: path of a resource.
-        m_nothing->setTexts(tr("%1 could not be read").arg(textOf(*m_path)), m_readFailure);
+    const EditSession::State &state = shown().state();
+    if (base())
+        m_stack->setCurrentWidget(m_resourceView);
     else
-        //: While a resource is being read. %1: its path.
-        m_nothing->setTexts(tr("Reading %1…").arg(textOf(*m_path)), {});
-    if (isThere) {
-        m_header->setState(m_base->updatedAt, m_base->etag);
+        showNothing();
+    if (state.base) {
+        m_header->setState(state.base->updatedAt, state.base->etag);
         QString remark;
-        if (m_writer)
+        if (state.isSaving)
             //: Beside the name of a resource: its changes are being sent to the node.
             remark = tr("Saving…");
-        else if (isEdited())
+        else if (state.isEdited || isEdited())
             //: Beside the name of a resource: it has unsaved changes.
             remark = tr("Edited");
         m_header->setRemark(remark);
     }
     enableActions();
+    if (base() && !m_hit.text.isEmpty())
+        m_document->select(std::exchange(m_hit, {}));
+    if (std::exchange(m_wasEdited, isEdited()) != isEdited())
+        Q_EMIT editedChanged(isEdited());
+}
+
+/// Says why no resource is shown.
+void ResourceEditor::showNothing()
+{
+    const EditSession::State &state = m_session->state();
+    const bool isReading = state.path && !state.isGone && state.readFailure.isEmpty();
+    if (!isReading || !m_loadingTimer.isActive())
+        m_stack->setCurrentWidget(m_nothing);
+    m_retry->setVisible(!state.readFailure.isEmpty());
+    if (!state.path)
+        m_nothing->setTexts(m_hintTitle, m_hint);
+    else if (state.isGone)
+        //: %1: path of a resource.
+        m_nothing->setTexts(tr("%1 is not there").arg(textOf(*state.path)), tr("It may have been deleted."));
+    else if (!isReading)
+        //: %1: path of a resource.
+        m_nothing->setTexts(tr("%1 could not be read").arg(textOf(*state.path)), state.readFailure);
+    else
+        //: While a resource is being read. %1: its path.
+        m_nothing->setTexts(tr("Reading %1…").arg(textOf(*state.path)), {});
 }
 
 void ResourceEditor::enableActions()
 {
-    const bool isThere = m_path && m_base;
-    const bool canSave = isThere && !m_writer && (isEdited() || m_isGone) && m_context.client.mayWrite(*m_path);
-    action(Action::Save)->setEnabled(canSave);
-    action(Action::Discard)->setEnabled(isThere && isEdited());
-    action(Action::Merge)->setEnabled(m_theirs.has_value());
-    action(Action::ShowChanged)->setEnabled(m_theirs.has_value());
+    const EditSession::State &state = shown().state();
+    action(Action::Save)->setEnabled(shown().canSave());
+    action(Action::Discard)->setEnabled(state.isEdited);
+    action(Action::Merge)->setEnabled(state.theirs.has_value());
+    action(Action::ShowChanged)->setEnabled(state.theirs.has_value());
     for (const Action one : {Action::CopyPath, Action::CopyGet, Action::Reload, Action::ShowHistory})
-        action(one)->setEnabled(m_path.has_value());
-    action(Action::CopyPut)->setEnabled(isThere);
-    m_saveButton->setEnabled(canSave);
-    m_discardButton->setVisible(isThere && isEdited());
+        action(one)->setEnabled(state.path.has_value());
+    action(Action::CopyPut)->setEnabled(state.base.has_value());
+    m_saveButton->setEnabled(shown().canSave());
+    m_discardButton->setVisible(state.isEdited);
 }
 
 void ResourceEditor::retranslate()
@@ -703,9 +374,8 @@ void ResourceEditor::retranslate()
     //: Button: opens a menu with more actions.
     m_more->setText(tr("More"));
     m_retry->setText(tr("Retry"));
-    if (m_path)
-        m_json->setTextName(tr("JSON of %1").arg(textOf(*m_path)));
-    showHints();
+    if (path())
+        json().setTextName(tr("JSON of %1").arg(textOf(*path())));
     showState();
 }
 

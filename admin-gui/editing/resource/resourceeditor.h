@@ -6,9 +6,8 @@
 #include "editing/form/resourceform.h"
 #include "editing/pagecontext.h"
 #include "editing/resource/drafts.h"
-#include "editing/resource/resourcewriter.h"
+#include "editing/resource/editsession.h"
 
-#include <QPointer>
 #include <QTimer>
 #include <QWidget>
 
@@ -16,7 +15,6 @@
 #include <optional>
 
 class QAction;
-class QLabel;
 class QPushButton;
 class QStackedWidget;
 class QToolButton;
@@ -28,16 +26,9 @@ class DocumentEditor;
 class EmptyState;
 class JsonEditor;
 class ResourceHeader;
-class ResourceWatch;
 
-/// Shows one resource (an application, a host, a web-hook, a token) as a form and as JSON. The user can edit both. It
-/// follows changes of the resource on all nodes.
-///
-/// Before a change is sent, the user reviews the difference. The change replaces only the version that was edited. If
-/// the resource was changed elsewhere meanwhile, the user merges both versions.
-///
-/// Invariant: an edited text is in Drafts until it is sent or discarded. So nothing is lost if another resource is
-/// shown.
+/// Shows one resource (an application, a host, a web-hook, a token) with its header, its buttons and its views. An
+/// EditSession edits it. Another one edits the schema of an application.
 class ResourceEditor : public QWidget
 {
     Q_OBJECT
@@ -52,22 +43,42 @@ public:
     void setForm(const ResourceForm::Maker &makeForm); ///< See DocumentEditor::setForm().
     void open(const ResourcePath &path);
     void close(); ///< Shows no resource, but the hint.
-    [[nodiscard]] const std::optional<ResourcePath> &path() const { return m_path; }
+    [[nodiscard]] const std::optional<ResourcePath> &path() const { return m_session->state().path; }
+    /// Returns the path of the schema while its tab is shown, otherwise path(). Save and the other actions act on it.
+    [[nodiscard]] const std::optional<ResourcePath> &shownPath() const { return shown().state().path; }
+    /// Selects the search hit of a place as soon as its resource is shown. Does nothing if this is not the open one.
+    void selectHit(const Place &place);
     /// Sets the text that is shown while no resource is open.
     void setHint(const QString &title, const QString &hint);
 
-    void save(); ///< Checks the text, shows the difference, and sends it if the user confirms.
-    void discard(); ///< Restores the newest version that was read. The user can undo this.
-    [[nodiscard]] bool isEdited() const;
+    void save() { shown().save(); }
+    void discard() { m_session->discard(); }
+    /// Replaces the document in a way that the user can undo, and shows its first view.
+    void edit(const QByteArray &document);
+    [[nodiscard]] bool isEdited() const { return m_session->state().isEdited; }
+    [[nodiscard]] QByteArray document() const; ///< Returns the edited text.
+    [[nodiscard]] bool isValid() const; ///< If the edited text has an error, goes there.
+    /// The version that is edited.
+    [[nodiscard]] const std::optional<ResourceSnapshot> &base() const { return m_session->state().base; }
+    /// Returns the stored schema of an application; null if it has none.
+    [[nodiscard]] const QByteArray &schema() const { return m_session->partner(); }
 
     /// Returns an action for use in menus. Its shortcut works only there.
     [[nodiscard]] QAction *action(Action action) const { return m_actions.at(static_cast<size_t>(action)); }
-    [[nodiscard]] JsonEditor &json() const { return *m_json; }
+    [[nodiscard]] JsonEditor &json() const; ///< The view with the whole document.
+    [[nodiscard]] DocumentEditor &views() const { return *m_document; }
+    [[nodiscard]] BannerStack &hints() const { return *m_hints; } ///< Above the tabs.
+    [[nodiscard]] bool isInText(const QWidget *widget) const; ///< Returns whether it is part of a text editor here.
     /// Adds actions to the menu of the button "More".
     void addMoreActions(const QList<QAction *> &actions);
-
-    /// The version that is edited.
-    [[nodiscard]] const std::optional<ResourceSnapshot> &base() const { return m_base; }
+    void addButton(QWidget *button); ///< To the left of "Save".
+    /// Adds a tab. title: returns it in the current language.
+    void addTab(QWidget *widget, std::function<QString()> title);
+    /// Adds and returns the tab that edits the schema of the open application.
+    QWidget *addSchemaTab(EditSession::Proposer propose);
+    void showTab(QWidget *widget);
+    void setTabVisible(QWidget *widget, bool isVisible);
+    void updateTabs(); ///< Asks for the titles again.
 
 Q_SIGNALS:
     void pathChanged(); ///< Emitted when another resource is shown, or none.
@@ -81,52 +92,18 @@ private:
     void createLayout();
     void retranslate();
     void enableActions();
-
-    // Changes of the resource
-    void processVersion(const ResourceSnapshot &theirs);
-    void showFirstVersion(const ResourceSnapshot &theirs);
-    void setBase(const ResourceSnapshot &base);
-    void showVersion(const ResourceSnapshot &fresh);
-    void reset();
-    void resourceGone();
-    void readFailed(const QString &reason);
-
-    // Actions of the user
-    void textEdited();
-    void updateDraft();
-    void useTheirs();
-    void merge();
-    void applyMerged(const QByteArray &merged, const ResourceSnapshot &theirs);
-    void review(const ResourceSnapshot &base);
-    void send(const QByteArray &text, const ResourceSnapshot &base);
-    void finished(ResourceWriter *writer, const WriteOutcome &outcome);
-    void finishedElsewhere(const ResourcePath &path, const WriteOutcome &outcome);
-    void written(const QByteArray &sent, const ResourceSnapshot &now);
-    void showChanged();
+    void copyCurl(bool writes);
     void copy(const QString &text, const QString &what);
-    [[nodiscard]] bool hasToken() const;
-
-    void showHints();
-    void showFailure();
-    void retry();
+    void followSchema();
+    [[nodiscard]] EditSession &shown() const;
     void showState();
+    void showNothing();
 
     PageContext &m_context;
-    ResourceWatch *m_watch;
     std::array<QAction *, actionCount> m_actions{};
-
-    std::optional<ResourcePath> m_path;
-    std::optional<ResourceSnapshot> m_base; ///< The version that is edited; nothing until it has been read.
-    /// A different, newer version that was written elsewhere while the user edited m_base.
-    std::optional<ResourceSnapshot> m_theirs;
-    bool m_isGone = false;
-    QString m_readFailure;
     QTimer m_loadingTimer; ///< While it runs, the previous resource stays visible.
-    std::optional<WriteOutcome> m_failure; ///< Why the text could not be sent the last time.
-    QByteArray m_sent; ///< The text that was sent last.
-    QPointer<ResourceWriter> m_writer; ///< Not null while this resource is being saved.
-    bool m_isSettingText = false; ///< The program changes the text, not the user.
-
+    TextHit m_hit; ///< To be selected when the resource has been read.
+    bool m_wasEdited = false;
     QString m_hintTitle;
     QString m_hint;
 
@@ -138,9 +115,11 @@ private:
     QPushButton *m_saveButton;
     QPushButton *m_discardButton;
     QToolButton *m_more;
-    BannerStack *m_hints;
     DocumentEditor *m_document;
-    JsonEditor *m_json; ///< The text in m_document.
+    EditSession *m_session;
+    BannerStack *m_hints;
+    QWidget *m_schemaTab = nullptr;
+    EditSession *m_schema = nullptr; ///< It has a path only while its tab is shown.
 };
 
 } // namespace nesoi

@@ -92,9 +92,9 @@ void ResourceHeader::setFacts(const QString &facts)
     m_facts->setVisible(!facts.isEmpty());
 }
 
-void ResourceHeader::addButton(QWidget *button)
+void ResourceHeader::addButton(QWidget *button, const QWidget *before)
 {
-    m_buttons->addWidget(button);
+    m_buttons->insertWidget(m_buttons->indexOf(before), button);
 }
 
 void ResourceHeader::showState()

@@ -30,7 +30,7 @@ public:
     void setRemark(const QString &remark);
     /// Shows other facts about the resource beside the path; empty: none.
     void setFacts(const QString &facts);
-    void addButton(QWidget *button);
+    void addButton(QWidget *button, const QWidget *before = nullptr); ///< before: null adds it at the end.
 
 protected:
     void changeEvent(QEvent *event) override;

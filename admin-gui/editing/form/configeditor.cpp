@@ -1,0 +1,190 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/form/configeditor.h"
+
+#include "client/jobs/applicationfile.h"
+#include "client/jobs/resourcetexts.h"
+#include "editor/errortext.h"
+#include "editor/jsoneditor.h"
+#include "editor/pane/codepane.h"
+#include "resource/application.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/label.h"
+#include "shell/window/navigator.h"
+
+#include <QComboBox>
+#include <QScopedValueRollback>
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+constexpr int formatCount = static_cast<int>(ConfigFormat::Text) + 1;
+
+QByteArray withMember(QByteArray json, QByteArrayView name, const QByteArray &value)
+{
+    const TextEdit edit = editMember(json, name, value);
+    return json.replace(edit.range.begin, edit.range.size, edit.text);
+}
+
+} // namespace
+
+ConfigEditor::ConfigEditor(JsonEditor &document)
+    : m_document(document)
+    , m_json(new JsonEditor(this))
+    , m_format(new QComboBox(this))
+    , m_notice(new Label(Label::Rank::Warning, this))
+{
+    m_format->setObjectName(u"format"_s);
+    m_format->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_format->addItems(QStringList(formatCount + 1)); // The first one stands for no file.
+    m_notice->setObjectName(u"configNotice"_s);
+    m_notice->setMargin(8);
+    boxColumn(0, {m_notice, {m_json, 1}}, this);
+    setFocusProxy(m_json);
+    m_json->setConfiguration(m_format);
+    m_json->setCheck([this](const QByteArray & /*text*/) {
+        flush();
+        return m_document.problem();
+    });
+    document.addStandIn(m_json);
+    connect(&document, &JsonEditor::checked, this, &ConfigEditor::refresh);
+    connect(m_json, &JsonEditor::checked, this, &ConfigEditor::flush);
+    connect(m_json, &JsonEditor::textChanged, this, [this] {
+        if (m_isBusy)
+            return;
+        m_isPending = true;
+        Q_EMIT typed();
+    });
+    connect(m_format, &QComboBox::activated, this,
+            [this](int index) { setFormat(index == 0 ? std::nullopt : std::optional(ConfigFormat(index - 1))); });
+    keepTranslated(*this, [this] { retranslate(); });
+}
+
+void ConfigEditor::setFormat(std::optional<ConfigFormat> format)
+{
+    flush();
+    if (!m_isReadable || m_hasOwnMember)
+        return;
+    {
+        const QScopedValueRollback busy(m_isBusy, true);
+        if (const auto before = m_json->fileFormat(); before && !format) {
+            const auto values = parseConfig(*before, asStd(m_json->text()));
+            if (values)
+                m_json->replaceText(toByteArray(printIndented(*values)));
+        }
+        if (!format)
+            takeConfig(withMember(frame(), "config_file", {}));
+        m_json->setFormat(format);
+    }
+    m_isMismatch = false;
+    m_isPending = true;
+    refresh();
+}
+
+void ConfigEditor::flush()
+{
+    if (!std::exchange(m_isPending, false))
+        return;
+    const QScopedValueRollback busy(m_isBusy, true);
+    const QByteArray text = m_json->text();
+    if (const std::optional<ConfigFormat> format = m_json->fileFormat())
+        m_known = withFile(frame(), {*format, m_encoding, text.toStdString()});
+    else
+        m_known = m_before + (text.endsWith('\n') ? text.chopped(1) : QByteArray(text)).replace('\n', "\n  ") + m_after;
+    if (m_known != m_document.text())
+        m_document.replaceText(m_known);
+    m_document.check();
+}
+
+void ConfigEditor::refresh()
+{
+    if (m_isBusy)
+        return;
+    const QScopedValueRollback busy(m_isBusy, true);
+    if (m_document.text() != m_known)
+        readDocument();
+    m_json->setReadOnly(m_document.isReadOnly() || !m_isReadable);
+    m_json->setChecking(m_isReadable);
+    const std::optional<ConfigFormat> format = m_json->fileFormat();
+    m_format->setCurrentIndex(format ? static_cast<int>(*format) + 1 : 0);
+    m_format->setEnabled(!m_json->isReadOnly() && !m_hasOwnMember);
+    m_notice->setVisible(!m_isReadable || m_isMismatch);
+    m_notice->setText(m_isReadable ? tr("The stored file disagrees with these values, which programs get. To change "
+                                        "them, first choose a format below. This replaces the file.")
+                                   : tr("The configuration cannot be shown. Correct the tab “Document” first."));
+}
+
+void ConfigEditor::readDocument()
+{
+    m_known = m_document.text();
+    m_isPending = false;
+    const bool isStoredVersion = !m_document.pane().isUndoAvailable() && !m_document.pane().isRedoAvailable();
+    std::optional<ConfigFile> file = configFileOf(m_known);
+    m_hasOwnMember = !file && m_known.contains("\n  \"config_file\": ");
+    m_isMismatch = (isStoredVersion || m_isMismatch) && hasFileMismatch(m_known);
+    if (m_isMismatch)
+        file.reset();
+    const std::optional<QByteArray> config = takeConfig(file ? withMember(m_known, "config", "null") : m_known);
+    m_isReadable = config.has_value();
+    m_encoding = file ? file->encoding : Encoding::Utf8;
+    const QByteArray text = file ? toByteArray(file->text) : config.value_or("");
+    m_json->setReadOnly(false);
+    if (isStoredVersion)
+        m_json->setText({}); // The old text need not be checked in the new format.
+    m_json->setFormat(file ? std::optional(file->format) : std::nullopt);
+    if (isStoredVersion)
+        m_json->setText(text);
+    else if (text != m_json->text())
+        m_json->replaceText(text);
+}
+
+/// Returns the text of `config`, and keeps what is around it. Returns nothing if the document has errors elsewhere.
+std::optional<QByteArray> ConfigEditor::takeConfig(const QByteArray &document)
+{
+    // If the document is no JSON, `config` is found only as long as the text around it stays the same.
+    if (const auto members = findMembers(document)) {
+        const auto config = std::ranges::find(*members, QByteArrayView("config"), &PlacedMember::name);
+        if (config == members->end())
+            return std::nullopt;
+        m_before = document.first(config->value.begin);
+        m_after = document.sliced(config->value.begin + config->value.size);
+    }
+    const qsizetype size = document.size() - m_before.size() - m_after.size();
+    if (size < 0 || !document.startsWith(m_before) || !document.endsWith(m_after)
+        || !parseCanonicalObject(frame(), DocumentLimits().maxDepth))
+        return std::nullopt;
+    return withoutIndent(document.sliced(m_before.size(), size));
+}
+
+std::optional<int> ConfigEditor::lineOf(const TextHit &hit) const
+{
+    const bool isFile = m_json->fileFormat().has_value();
+    const int line = hit.line - 1 - (isFile ? 0 : static_cast<int>(m_before.count('\n')));
+    const bool isHere = isFile ? hit.isInFile : line >= 0 && line < m_json->pane().lines() - 1;
+    return isHere ? std::optional(line) : std::nullopt;
+}
+
+void ConfigEditor::retranslate()
+{
+    m_format->setItemText(0, u"JSON"_s);
+    for (int format = 0; format < formatCount; ++format)
+        m_format->setItemText(format + 1, formatTitle(ConfigFormat(format)));
+    //: Of a configuration, such as YAML.
+    m_format->setAccessibleName(tr("Format"));
+    m_format->setToolTip(tr("With “JSON”, only the values are stored. All other formats store the text as a file, "
+                            "with its comments."));
+    m_json->setTextName(tr("Configuration"));
+    refresh();
+}
+
+} // namespace nesoi

@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/configfile.h"
+
+#include <QByteArray>
+#include <QWidget>
+
+#include <optional>
+
+class QComboBox;
+
+namespace nesoi
+{
+
+class JsonEditor;
+class Label;
+struct TextHit;
+
+/// Edits the configuration of an application: its file in the file's format, or else `config` as JSON.
+///
+/// As for a form, the text in another JsonEditor is the document. What the user types gets there after a pause, or in
+/// flush(), also if it is invalid.
+class ConfigEditor : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit ConfigEditor(JsonEditor &document); ///< document: lives as long as this object.
+
+    [[nodiscard]] JsonEditor &json() const { return *m_json; }
+    /// Makes the text a file of this format. Nothing: the application gives up its file, and keeps the values.
+    void setFormat(std::optional<ConfigFormat> format);
+    void flush();
+    void refresh(); ///< Shows the present document, its errors, and whether it can be changed.
+    /// Returns the line of a hit in this editor, from 0. Returns nothing if only the document has it.
+    [[nodiscard]] std::optional<int> lineOf(const TextHit &hit) const;
+
+Q_SIGNALS:
+    void typed(); ///< The document is out of date until flush().
+
+private:
+    void readDocument();
+    std::optional<QByteArray> takeConfig(const QByteArray &document);
+    [[nodiscard]] QByteArray frame() const { return m_before + "null" + m_after; }
+    void retranslate();
+
+    JsonEditor &m_document;
+    JsonEditor *m_json;
+    QComboBox *m_format;
+    Label *m_notice;
+    QByteArray m_known; ///< The document that is shown.
+    QByteArray m_before; ///< Its text before the value of `config`.
+    QByteArray m_after;
+    Encoding m_encoding = Encoding::Utf8;
+    bool m_isReadable = false; ///< The configuration was found in the document.
+    bool m_isMismatch = false; ///< The stored file disagrees with `config`, which counts and is shown.
+    bool m_hasOwnMember = false; ///< `config_file` is the user's, so there is no room for a file.
+    bool m_isPending = false; ///< The user has typed since the last flush().
+    bool m_isBusy = false; ///< This object is changing one of the two texts.
+};
+
+} // namespace nesoi

@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/resource/editorhints.h"
+
+#include "editing/form/documenteditor.h"
+#include "editing/resource/editsession.h"
+#include "editing/rightsnotice.h"
+#include "editor/errortext.h"
+#include "shell/language/keeptranslated.h"
+
+#include <QJsonDocument>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+EditorHints::EditorHints(PageContext &context, EditSession &session)
+    : m_context(context)
+    , m_session(session)
+{
+    connect(&session, &EditSession::changed, this, &EditorHints::showHints);
+    connect(this, &BannerStack::focusLost, &session.document(), &DocumentEditor::restoreFocus);
+    keepTranslated(*this, [this] { showHints(); });
+}
+
+void EditorHints::showHints()
+{
+    const EditSession::State &state = m_session.state();
+    if (state.theirs && state.theirs->etag != m_authorEtag)
+        readAuthor();
+    showHint(u"changed"_s, state.theirs.has_value(), &EditorHints::changedBanner);
+    showHint(u"gone"_s, state.isGone && state.base, &EditorHints::goneBanner);
+    showHint(u"readOnly"_s, state.path && !m_context.client.mayWrite(*state.path), &EditorHints::readOnlyBanner);
+    showHint(u"failure"_s, state.failure.has_value(), &EditorHints::failureBanner);
+}
+
+void EditorHints::showHint(const QString &key, bool isDue, Banner (EditorHints::*make)() const)
+{
+    if (!isDue) {
+        remove(key);
+        return;
+    }
+    Banner banner = (this->*make)();
+    banner.key = key;
+    banner.dismissible = banner.severity == Banner::Severity::Error;
+    post(banner);
+}
+
+void EditorHints::readAuthor()
+{
+    const EditSession::State &state = m_session.state();
+    m_authorEtag = state.theirs->etag;
+    m_author.clear();
+    const ApiRequest request{.path = state.path->text() + "/history", .query = {{"limit", "1"}}};
+    m_request = m_context.client.send(request, this, [this](const ApiResponse &response) {
+        m_author = QJsonDocument::fromJson(response.body)[0]["by"_L1].toString();
+        showHints();
+    });
+}
+
+Banner EditorHints::changedBanner() const
+{
+    const QString advice = tr("Your text is kept. Saving shows both, to be merged.");
+    const auto takeTheirs = [this] {
+        m_session.discard();
+        m_session.document().restoreFocus();
+    };
+    return {.text = tr("It was changed elsewhere while you edited it"),
+            //: %1: name of a token, or an IP address.
+            .reason = m_author.isEmpty() ? advice : tr("Changed by %1.").arg(m_author) + u' ' + advice,
+            //: Button: shows the difference between two texts.
+            .actions = {{tr("Show what changed"), [this] { m_session.showChanged(); }, false},
+                        //: Button: merges two texts.
+                        {tr("Merge…"), [this] { m_session.merge(); }, false},
+                        //: Button: replaces the user's own text with the one of another user.
+                        {tr("Take theirs"), takeTheirs, false}}};
+}
+
+Banner EditorHints::goneBanner() const
+{
+    if (m_session.state().base->etag.isEmpty())
+        return {.text = tr("This application has no schema yet"),
+                .reason = tr("This is a proposal from its present configuration. After you save it, nodes refuse "
+                             "configurations that violate it.")};
+    return {.severity = Banner::Severity::Warning,
+            .text = tr("It was deleted elsewhere"),
+            .reason = tr("What you see here is all that is left of it."),
+            .actions = {{tr("Create again…"), [this] { m_session.save(); }, false}}};
+}
+
+Banner EditorHints::readOnlyBanner() const
+{
+    const ClusterClient &client = m_context.client;
+    Banner banner{.text = tr("You can read it, but not change it")};
+    if (client.isReadOnly()) {
+        banner.reason = tr("This connection is read-only. To change that, open File → Connections.");
+        return banner;
+    }
+    //: %1: name of a token, %2: path of a resource.
+    banner.reason
+        = tr("Your token “%1” has no right to write %2. Ask an administrator for it.")
+              .arg(QString::fromUtf8(client.ownToken()->name), QString::fromLatin1(m_session.state().path->text()));
+    banner.actions = {{RightsNotice::buttonText(client), [this] { m_context.client.requestSignIn(); }, false}};
+    return banner;
+}
+
+Banner EditorHints::failureBanner() const
+{
+    const WriteOutcome &failure = *m_session.state().failure;
+    Banner banner
+        = Banner::failed(failure.mayBeWritten ? tr("It is not known whether it was saved") : tr("It was not saved"),
+                         failure.problem ? problemText(*failure.problem) : failure.reason);
+    if (failure.kind == WriteOutcome::Kind::Unreached)
+        banner.actions = {{tr("Retry"), [this] { m_session.save(); }, false}};
+    return banner;
+}
+
+} // namespace nesoi

@@ -1,0 +1,369 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/resource/editsession.h"
+
+#include "editing/form/documenteditor.h"
+#include "editing/places.h"
+#include "editing/plan/plan.h"
+#include "editing/resource/drafts.h"
+#include "editing/resource/mergedialog.h"
+#include "editing/resource/resourcewatch.h"
+#include "editor/diffview.h"
+#include "editor/jsoneditor.h"
+#include "editor/text/jsontext.h"
+#include "resource/document.h"
+#include "resource/schemaviolations.h"
+#include "shell/banner/bannerstack.h"
+#include "shell/look/dialog.h"
+
+#include <QPushButton>
+#include <QScopedValueRollback>
+
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+EditSession::EditSession(PageContext &context, DocumentEditor &document, Proposer propose)
+    : QObject(&document)
+    , m_context(context)
+    , m_document(document)
+    , m_propose(std::move(propose))
+    , m_watch(new ResourceWatch(context.client, this))
+    , m_partnerWatch(new ResourceWatch(context.client, this))
+{
+    connect(m_watch, &ResourceWatch::read, this, &EditSession::processVersion);
+    connect(m_watch, &ResourceWatch::gone, this, &EditSession::resourceGone);
+    connect(m_watch, &ResourceWatch::failed, this, [this](const QString &reason) {
+        m_state.readFailure = reason; // If the resource is already shown, the window says that it may be out of date.
+        update();
+    });
+    connect(m_partnerWatch, &ResourceWatch::read, this, [this](const ResourceSnapshot &now) { setPartner(now.text); });
+    connect(m_partnerWatch, &ResourceWatch::gone, this, [this] { setPartner({}); });
+    connect(&document.json(), &JsonEditor::textChanged, this, &EditSession::textEdited);
+    connect(&document, &DocumentEditor::typed, this, [this] {
+        if (!m_state.isEdited)
+            textEdited(); // The first key counts at once, so that no new version replaces it.
+    });
+    connect(&context.client, &ClusterClient::reloadNeeded, this, [this] {
+        // An earlier text could not be sent because no node answered. This has changed, but the user decides whether to
+        // send it.
+        if (m_state.failure && m_state.failure->kind == WriteOutcome::Kind::Unreached)
+            m_state.failure.reset();
+        update();
+    });
+    connect(&context.client, &ClusterClient::rightsChanged, this, &EditSession::update);
+    document.json().setCheck([this](const QByteArray &text) { return check(text, m_state.base); });
+    update();
+}
+
+void EditSession::open(const std::optional<ResourcePath> &path)
+{
+    Q_EMIT closing();
+    static_cast<void>(m_document.text()); // Puts the last keys into the draft.
+    m_watch->stop();
+    m_partnerWatch->stop();
+    m_partner = {};
+    m_state = {.path = path};
+    if (!path) {
+        m_document.setText({});
+    } else {
+        m_watch->follow(*path);
+        if (path->kind() == ResourceKind::Application)
+            m_partnerWatch->follow(path->part(ResourceKind::Schema));
+        else if (path->kind() == ResourceKind::Schema)
+            m_partnerWatch->follow(path->subject());
+    }
+    update();
+}
+
+void EditSession::readAgain()
+{
+    m_watch->readNow();
+    m_partnerWatch->readNow();
+}
+
+void EditSession::update()
+{
+    m_document.setReadOnly(!m_state.base || !m_context.client.mayWrite(*m_state.path));
+    Q_EMIT changed();
+}
+
+// ---- Changes of the resource
+
+void EditSession::processVersion(const ResourceSnapshot &theirs)
+{
+    if (std::exchange(m_state.isGone, false))
+        m_state.failure.reset();
+    m_state.readFailure.clear();
+    restoreDraft();
+    const QByteArray text = m_document.text();
+    if (m_state.base && theirs.text == m_state.base->text)
+        setBase(theirs, text);
+    else if (!m_state.isEdited)
+        showVersion(theirs);
+    else if (theirs.text == canonicalJson(text, m_state.path->text()))
+        setBase(theirs, theirs.text);
+    else
+        m_state.theirs = theirs;
+    update();
+    Q_EMIT read(theirs);
+}
+
+void EditSession::resourceGone()
+{
+    m_state.isGone = true;
+    m_state.readFailure.clear();
+    m_state.theirs.reset();
+    restoreDraft();
+    if (m_propose && !m_state.isEdited)
+        showVersion({m_propose(m_partner.isNull() ? QByteArray(R"({"config": {}})") : m_partner)});
+    update();
+}
+
+void EditSession::setPartner(const QByteArray &text)
+{
+    if (std::exchange(m_partner, text) == text)
+        return;
+    if (m_propose && m_state.isGone)
+        resourceGone(); // The proposal follows the application.
+    m_document.json().check();
+}
+
+/// Shows a version in place of an unedited text.
+void EditSession::showVersion(const ResourceSnapshot &version)
+{
+    const QScopedValueRollback setting(m_isSettingText, true);
+    const bool isFirst = !m_state.base;
+    m_state.base = version;
+    m_state.theirs.reset();
+    m_document.setText(version.text, !isFirst);
+}
+
+/// Shows the draft, if there is one and nothing is shown yet. The user can undo its changes.
+void EditSession::restoreDraft()
+{
+    if (const Draft *kept = m_state.base ? nullptr : m_context.drafts.find(*m_state.path)) {
+        const Draft draft = *kept;
+        showVersion(draft.base);
+        setBase(draft.base, draft.text);
+    }
+}
+
+/// Makes this version the one that is edited, and changes the text in a way that the user can undo.
+void EditSession::setBase(const ResourceSnapshot &base, const QByteArray &text)
+{
+    const QScopedValueRollback setting(m_isSettingText, true);
+    m_state.base = base;
+    m_state.theirs.reset();
+    m_watch->setKnownEtag(base.etag);
+    if (text != m_document.text()) {
+        m_document.setReadOnly(false);
+        m_document.replaceText(text);
+    }
+    updateDraft();
+    if (!m_state.isEdited)
+        m_document.json().setModified(false);
+}
+
+// ---- Editing
+
+void EditSession::textEdited()
+{
+    if (m_isSettingText || !m_state.base)
+        return;
+    const bool wasEdited = m_state.isEdited;
+    updateDraft();
+    const bool wasRefused = m_state.failure && m_state.failure->kind == WriteOutcome::Kind::Refused;
+    if (wasRefused)
+        m_state.failure.reset(); // It was about the previous text.
+    if (wasRefused || wasEdited != m_state.isEdited)
+        Q_EMIT changed();
+}
+
+void EditSession::updateDraft()
+{
+    const QByteArray text = m_document.text();
+    m_state.isEdited = text != m_state.base->text;
+    if (m_state.isEdited)
+        m_context.drafts.put(*m_state.path, {*m_state.base, text});
+    else
+        m_context.drafts.remove(*m_state.path);
+}
+
+/// Applies the rules of a node, and checks an application and its schema against each other.
+std::optional<Problem> EditSession::check(const QByteArray &text, const std::optional<ResourceSnapshot> &base) const
+{
+    if (!base)
+        return std::nullopt;
+    const bool isSchema = m_state.path->kind() == ResourceKind::Schema;
+    std::optional<Problem> problem = findProblem(*m_state.path, text, &*base);
+    if (problem || (!isSchema && m_partner.isNull()))
+        return problem;
+    const auto schema = compileSchemaText(isSchema ? text : m_partner);
+    if (!schema) // The node decides about a stored schema that the console cannot compile.
+        return isSchema ? std::optional(schema.error()) : std::nullopt;
+    if (m_partner.isNull())
+        return std::nullopt;
+    // A file without `config` gets its values first.
+    const auto application = parseDocument(m_state.path->subject(), isSchema ? m_partner : text, storedLimits);
+    SchemaBudget budget;
+    problem = application ? findViolations(*schema, application->path, application->text, budget) : std::nullopt;
+    if (problem && isSchema)
+        problem->errors.clear(); // Their places are not in this text.
+    return problem;
+}
+
+void EditSession::discard()
+{
+    if (!m_state.isEdited && !m_state.theirs)
+        return;
+    const ResourceSnapshot newest = m_state.theirs.value_or(*m_state.base);
+    setBase(newest, newest.text);
+    m_state.failure.reset();
+    update();
+}
+
+// ---- Saving
+
+bool EditSession::canSave() const
+{
+    return m_state.base && !m_state.isSaving && (m_state.isEdited || m_state.isGone)
+        && m_context.client.mayWrite(*m_state.path);
+}
+
+void EditSession::save()
+{
+    const QByteArray text = m_document.text();
+    if (!canSave())
+        return;
+    if (!m_document.isValid()) {
+        m_document.goToError();
+    } else if (m_state.theirs) {
+        merge();
+    } else if (!m_state.isGone && canonicalJson(text, m_state.path->text()) == m_state.base->text) {
+        discard(); // Only the white space differs, so there is nothing to send.
+    } else {
+        Plan plan = writePlan(*m_state.path, text, m_state.isGone ? ResourceSnapshot() : *m_state.base);
+        plan.closesOnFailure = true;
+        plan.sending = [this] {
+            m_state.failure.reset();
+            m_state.isSaving = true;
+            update();
+        };
+        plan.finished = [this, text](const PlanResult &result) { finished(result.first(), text); };
+        connect(this, &EditSession::closing, &review(PlanTarget::of(m_context), plan, m_document), &QDialog::reject);
+    }
+}
+
+/// reviewed: the text of the editor when the review began.
+void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
+{
+    using Kind = WriteOutcome::Kind;
+    if (!item.outcome) {
+        m_state.isSaving = false;
+        update();
+        m_document.restoreFocus();
+        return;
+    }
+    const WriteOutcome &outcome = *item.outcome;
+    // Changes that the user has left out stay in the editor.
+    const bool isAllSent = outcome.kind == Kind::Written && item.text == item.planned;
+    if (m_state.path != item.path || !m_state.base) {
+        finishedElsewhere(item, isAllSent);
+        return;
+    }
+    m_state.isSaving = false;
+    m_document.restoreFocus();
+    switch (outcome.kind) {
+    case Kind::Written:
+        m_state.isGone = false;
+        setBase(outcome.now, isAllSent && m_document.text() == reviewed ? outcome.now.text : m_document.text());
+        m_watch->readNow(); // A newer version may have arrived meanwhile.
+        Q_EMIT saved(item.path);
+        Q_EMIT read(outcome.now);
+        break;
+    case Kind::Conflict:
+        processVersion(outcome.now);
+        merge(); // Does nothing if the text is the same as the one of the other user.
+        break;
+    case Kind::Gone:
+        m_state.isGone = true;
+        break;
+    case Kind::Refused:
+    case Kind::Unreached:
+        m_state.failure = outcome;
+        if (outcome.problem && !outcome.problem->pointer.isNull()) {
+            m_document.json().showProblem(*outcome.problem);
+            m_document.goToError();
+        }
+        break;
+    }
+    update();
+}
+
+/// Handles the result if another resource was opened meanwhile.
+void EditSession::finishedElsewhere(const PlanItem &item, bool isAllSent)
+{
+    if (isAllSent)
+        m_context.drafts.remove(item.path);
+    if (item.outcome->kind == WriteOutcome::Kind::Written)
+        return;
+    const Place place = placeOf(item.path);
+    //: %1: path of a resource.
+    Banner banner = Banner::failed(tr("%1 was not saved").arg(place.selection), item.outcome->reason);
+    //: Button: shows the resource that could not be saved.
+    banner.actions = {{tr("Show it"), [open = m_context.open, place] { open(place); }}};
+    m_context.banners.post(banner);
+}
+
+void EditSession::merge()
+{
+    const QByteArray mine = m_document.text();
+    if (!m_state.theirs || !m_state.isEdited)
+        return;
+    const ResourceSnapshot theirs = *m_state.theirs;
+    auto *dialog = new MergeDialog(
+        {m_state.base->text, mine, theirs.text}, QString::fromLatin1(m_state.path->text()),
+        [this, theirs](const QByteArray &text) { return check(text, theirs); }, &m_document);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, theirs] {
+        setBase(theirs, dialog->mergedText());
+        update();
+        save();
+    });
+    openDialog(dialog);
+}
+
+void EditSession::showChanged()
+{
+    if (!m_state.theirs)
+        return;
+    auto *dialog = new Dialog(&m_document);
+    auto *diff = new DiffView(dialog);
+    dialog->setObjectName(u"changedElsewhere"_s);
+    //: %1: path of a resource.
+    dialog->setHeading(tr("What was changed elsewhere in %1").arg(QString::fromLatin1(m_state.path->text())));
+    dialog->addContent({{diff, 1}});
+    dialog->cancelButton().setText(tr("&Close"));
+    dialog->resize(960, 600);
+    //: Title of the version that the user began to edit.
+    diff->setTitles(tr("When you began"),
+                    //: Title of the version that is stored on the server.
+                    tr("Now"));
+    diff->setDocuments(*m_state.path, m_state.base->text, m_state.theirs->text, m_propose ? QByteArray() : m_partner);
+    diff->setFocus();
+    openDialog(dialog);
+}
+
+void EditSession::openDialog(QDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(this, &EditSession::closing, dialog, &QDialog::reject);
+    connect(dialog, &QDialog::rejected, &m_document, &DocumentEditor::restoreFocus);
+    dialog->open();
+}
+
+} // namespace nesoi
