@@ -3,24 +3,15 @@
 
 #include "models/deliverymodel.h"
 
-#include "models/agetext.h"
-
 #include <QLocale>
 
 #include <algorithm>
-
-using namespace Qt::StringLiterals;
 
 namespace nesoi
 {
 
 namespace
 {
-
-bool isNumber(int column)
-{
-    return column == DeliveryModel::Status || column == DeliveryModel::Duration;
-}
 
 QString nameOf(const QByteArray &node, const ClusterStatus &cluster)
 {
@@ -31,150 +22,65 @@ QString nameOf(const QByteArray &node, const ClusterStatus &cluster)
 } // namespace
 
 DeliveryModel::DeliveryModel(QObject *parent)
-    : TableModel(parent)
+    : RowModel(parent)
 {
-    follow(m_rows);
-    setAgeColumns({Time});
+    using Row = DeliveryRow;
+    const auto details = [](const Row &row) { return (reasonText(row) + u'\n' + row.response).trimmed(); };
+    //: Title of a column: when a notification was sent to a web-hook.
+    addColumn({.title = QT_TR_NOOP("Sent"),
+               .text = [](const Row &row) { return ageText(row.at, nowMicroseconds()); },
+               .toolTip = [](const Row &row) -> QString { return timeText(row.at) + u'\n' + row.sender; },
+               .isAge = true});
+    //: Title of a column: whether a notification was received, and if not, why.
+    addColumn({.title = QT_TR_NOOP("Outcome"),
+               .text = [](const Row &row) { return outcomeText(row.outcome); },
+               .toolTip = details});
+    //: Title of a column: the HTTP status code of the receiver's response, such as 200.
+    addColumn({.title = QT_TR_NOOP("Status"),
+               .text = [](const Row &row) { return row.status > 0 ? QString::number(row.status) : QString(); },
+               .toolTip = details,
+               .isNumber = true});
+    //: Title of a column: how long a delivery took.
+    addColumn({.title = QT_TR_NOOP("Took"),
+               .text = [](const Row &row) { return durationText(row.durationMs); },
+               .isNumber = true});
+    //: Title of a column: why a web-hook was notified: "change" or "test".
+    addColumn({QT_TR_NOOP("Cause"), [](const Row &row) {
+                   //: Why a web-hook was notified: a user asked for a test.
+                   return row.isTest ? tr("test")
+                                     //: Why a web-hook was notified: the resource that it watches has changed.
+                                     : tr("change");
+               }});
+    setRole(PathRole, &Row::id);
+    setRole(StateRole,
+            [](const Row &row) { return static_cast<int>(row.isReceived() ? State::Received : State::NotReceived); });
 }
 
 void DeliveryModel::setAttempts(const QList<DeliveryAttempt> &attempts, const ClusterStatus &cluster)
 {
-    QList<Row> fresh;
+    QList<DeliveryRow> fresh;
     for (const DeliveryAttempt &attempt : attempts)
         fresh.append({attempt, nameOf(attempt.node, cluster)});
-    std::ranges::sort(fresh, {}, &Row::key);
-    const auto [first, last] = std::ranges::unique(fresh, {}, &Row::key);
+    std::ranges::sort(fresh, {}, &DeliveryRow::key);
+    const auto [first, last] = std::ranges::unique(fresh, {}, &DeliveryRow::key);
     fresh.erase(first, last);
     m_rows.replace(0, m_rows.size(), std::move(fresh));
 }
 
-int DeliveryModel::rowOf(const DeliveryAttempt &attempt) const
-{
-    return static_cast<int>(m_rows.find({-attempt.at, attempt.id}));
-}
-
-int DeliveryModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int DeliveryModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant DeliveryModel::data(const QModelIndex &index, int role) const
-{
-    if (!index.isValid())
-        return {};
-    const Row &row = m_rows.at(index.row());
-    const int column = index.column();
-    switch (role) {
-    case Qt::DisplayRole:
-        return textOf(row, column);
-    case Qt::ToolTipRole:
-        return toolTipOf(row, column);
-    case Qt::TextAlignmentRole:
-        return isNumber(column) ? QVariant(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
-    case SortRole:
-        return sortKeyOf(row, column);
-    case PathRole:
-        return row.attempt.id;
-    case StateRole:
-        return static_cast<int>(row.attempt.isReceived() ? State::Received : State::NotReceived);
-    default:
-        return {};
-    }
-}
-
-QString DeliveryModel::textOf(const Row &row, int column)
-{
-    const DeliveryAttempt &attempt = row.attempt;
-    switch (column) {
-    case Time:
-        return ageText(attempt.at, nowMicroseconds());
-    case Outcome:
-        return outcomeText(attempt.outcome);
-    case Status:
-        return attempt.status > 0 ? QString::number(attempt.status) : QString();
-    case Duration:
-        return durationText(attempt.durationMs);
-    case Cause:
-        //: Why a web-hook was notified: a user asked for a test.
-        return attempt.isTest ? tr("test")
-                              //: Why a web-hook was notified: the resource that it watches has changed.
-                              : tr("change");
-    default:
-        return row.node;
-    }
-}
-
-QString DeliveryModel::toolTipOf(const Row &row, int column)
-{
-    if (column == Time)
-        return timeText(row.attempt.at) + u'\n' + row.node;
-    if (column == Node)
-        return row.node;
-    QStringList lines;
-    if (!row.attempt.reason.isEmpty())
-        lines << row.attempt.reason;
-    if (!row.attempt.response.isEmpty())
-        lines << row.attempt.response;
-    if (lines.isEmpty())
-        return textOf(row, column);
-    // Escaped, because the receiver may send HTML.
-    return u"<p style='white-space: pre-wrap'>%1</p>"_s.arg(lines.join(u'\n').toHtmlEscaped());
-}
-
-QVariant DeliveryModel::sortKeyOf(const Row &row, int column)
-{
-    switch (column) {
-    case Time:
-        return row.attempt.at;
-    case Status:
-        return row.attempt.status;
-    case Duration:
-        return row.attempt.durationMs;
-    default:
-        return textOf(row, column);
-    }
-}
-
-QVariant DeliveryModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation != Qt::Horizontal)
-        return {};
-    if (role == Qt::TextAlignmentRole)
-        return QVariant((isNumber(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
-    if (role != Qt::DisplayRole)
-        return {};
-    switch (section) {
-    case Time:
-        //: Title of a column: when a notification was sent to a web-hook.
-        return tr("Sent");
-    case Outcome:
-        //: Title of a column: whether a notification was received, and if not, why.
-        return tr("Outcome");
-    case Status:
-        //: Title of a column: the HTTP status code of the receiver's response, such as 200.
-        return tr("Status");
-    case Duration:
-        //: Title of a column: how long a delivery took.
-        return tr("Took");
-    case Cause:
-        //: Title of a column: why a web-hook was notified: "change" or "test".
-        return tr("Cause");
-    default:
-        //: Title of a column: the node that sent a notification.
-        return tr("Node");
-    }
-}
-
 bool DeliveryModel::matches(int row, QByteArrayView folded) const
 {
-    const Row &one = m_rows.at(row);
-    return containsFolded(one.attempt.outcome, folded) || containsFolded(one.attempt.id, folded)
-        || containsFolded(one.node.toUtf8(), folded);
+    return containsFolded(at(row).outcome, folded) || containsFolded(at(row).id, folded);
+}
+
+QString DeliveryModel::reasonText(const DeliveryAttempt &attempt)
+{
+    if (attempt.outcome == "refused" && attempt.status > 0)
+        //: %1: an HTTP status, such as 503.
+        return tr("The receiver responded with status %1.").arg(attempt.status);
+    if (attempt.outcome == "timeout")
+        //: %1: a duration, such as "10.0 s".
+        return tr("The receiver did not respond within %1.").arg(durationText(attempt.durationMs));
+    return attempt.reason;
 }
 
 QString DeliveryModel::outcomeText(const QByteArray &outcome)

@@ -3,7 +3,7 @@
 
 #include "models/hookmodel.h"
 
-#include "models/agetext.h"
+#include "config/secrets.h"
 
 #include <QLocale>
 
@@ -28,16 +28,46 @@ QByteArray name(const HookRow &row)
 } // namespace
 
 HookModel::HookModel(const SortedTable<HookRow> &table, QObject *parent)
-    : TableModel(parent)
-    , m_table(table)
+    : RowModel(table, parent)
 {
-    follow(table);
-    setAgeColumns({LastDelivery});
+    //: Title of a column: the resource that a web-hook watches, "/app/shop".
+    addColumn({QT_TR_NOOP("Watches"), [](const HookRow &row) { return QString::fromLatin1(subject(row)); }});
+    //: Title of a column: the name of a web-hook.
+    addColumn({QT_TR_NOOP("Web-hook"), [](const HookRow &row) { return QString::fromLatin1(name(row)); }});
+    //: Title of a column: the URL to which a web-hook's notifications are sent.
+    addColumn({QT_TR_NOOP("Endpoint"), [this](const HookRow &row) { return endpointText(row); }});
+    //: Title of a column: the delivery state of a web-hook, such as "healthy" or "retrying".
+    addColumn({.title = QT_TR_NOOP("State"),
+               .text = statusText,
+               .sortKey = [](const HookRow &row) { return -static_cast<int>(stateOf(row)); }, // Problems come first.
+               .toolTip = statusToolTip});
+    //: Title of a column: how many deliveries in a row have failed.
+    addColumn(
+        {.title = QT_TR_NOOP("Failures"),
+         .text = [](const HookRow &row) { return row.failures > 0 ? QLocale().toString(row.failures) : QString(); },
+         .sortKey = &HookRow::failures,
+         .isNumber = true});
+    //: Title of a column: when the last notification was sent to a web-hook.
+    addAgeColumn(QT_TR_NOOP("Last delivery"), &HookRow::lastDelivery);
+    setRole(PathRole, &HookRow::path);
+    setRole(StateRole, [](const HookRow &row) { return static_cast<int>(stateOf(row)); });
+}
+
+void HookModel::setShowsSecrets(bool showsSecrets)
+{
+    m_showsSecrets = showsSecrets;
+    retranslate();
+}
+
+QString HookModel::endpointText(const HookRow &row) const
+{
+    const std::string endpoint = row.endpoint.toStdString();
+    return QString::fromStdString(m_showsSecrets ? endpoint : maskSecretsInText(endpoint));
 }
 
 QByteArray HookModel::subjectOf(int row) const
 {
-    return subject(m_table.at(row));
+    return subject(at(row));
 }
 
 HookModel::State HookModel::stateOf(const HookRow &row)
@@ -51,58 +81,6 @@ HookModel::State HookModel::stateOf(const HookRow &row)
     if (row.lastStatus.isEmpty())
         return State::Idle;
     return row.lastStatus.startsWith('2') ? State::Healthy : State::LastFailed;
-}
-
-int HookModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : static_cast<int>(m_table.size());
-}
-
-int HookModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant HookModel::data(const QModelIndex &index, int role) const
-{
-    if (!index.isValid())
-        return {};
-    const HookRow &row = m_table.at(index.row());
-    const int column = index.column();
-    switch (role) {
-    case Qt::DisplayRole:
-        return textOf(row, column);
-    case Qt::ToolTipRole:
-        return toolTipOf(row, column);
-    case Qt::TextAlignmentRole:
-        return column == Failures ? QVariant(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
-    case SortRole:
-        return sortKeyOf(row, column);
-    case PathRole:
-        return row.path;
-    case StateRole:
-        return static_cast<int>(stateOf(row));
-    default:
-        return {};
-    }
-}
-
-QString HookModel::textOf(const HookRow &row, int column)
-{
-    switch (column) {
-    case Subject:
-        return QString::fromLatin1(subject(row));
-    case Name:
-        return QString::fromLatin1(name(row));
-    case Endpoint:
-        return QString::fromUtf8(row.endpoint);
-    case Status:
-        return statusText(row);
-    case Failures:
-        return row.failures > 0 ? QLocale().toString(row.failures) : QString();
-    default:
-        return ageText(row.lastDelivery, nowMicroseconds());
-    }
 }
 
 QString HookModel::statusText(const HookRow &row)
@@ -129,61 +107,19 @@ QString HookModel::statusText(const HookRow &row)
     return {};
 }
 
-QString HookModel::toolTipOf(const HookRow &row, int column)
+QString HookModel::statusToolTip(const HookRow &row)
 {
-    if (column == LastDelivery)
-        return timeText(row.lastDelivery);
-    if (column != Status || row.lastStatus.isEmpty())
-        return textOf(row, column);
+    if (row.lastStatus.isEmpty())
+        return statusText(row);
     //: Result of the last delivery to a web-hook: %1 is an HTTP status code, such as 503, or a word such as "timeout".
     const QString last = tr("Last answer: %1.").arg(QString::fromLatin1(row.lastStatus));
     //: When a delivery to a web-hook will be repeated: %1 is a date and time.
     return row.nextTry > 0 ? last + u'\n' + tr("Next try: %1.").arg(timeText(row.nextTry)) : last;
 }
 
-QVariant HookModel::sortKeyOf(const HookRow &row, int column)
-{
-    switch (column) {
-    case Status:
-        return -static_cast<int>(stateOf(row)); // Web-hooks with problems come first.
-    case Failures:
-        return row.failures;
-    case LastDelivery:
-        return row.lastDelivery;
-    default:
-        return textOf(row, column);
-    }
-}
-
-QVariant HookModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
-        return {};
-    switch (section) {
-    case Subject:
-        //: Title of a column: the resource that a web-hook watches, "/app/shop".
-        return tr("Watches");
-    case Name:
-        //: Title of a column: the name of a web-hook.
-        return tr("Web-hook");
-    case Endpoint:
-        //: Title of a column: the URL to which a web-hook's notifications are sent.
-        return tr("Endpoint");
-    case Status:
-        //: Title of a column: the delivery state of a web-hook, such as "healthy" or "retrying".
-        return tr("State");
-    case Failures:
-        //: Title of a column: how many deliveries in a row have failed.
-        return tr("Failures");
-    default:
-        //: Title of a column: when the last notification was sent to a web-hook.
-        return tr("Last delivery");
-    }
-}
-
 bool HookModel::matches(int row, QByteArrayView folded) const
 {
-    return containsFolded(m_table.at(row).path, folded) || containsFolded(m_table.at(row).endpoint, folded);
+    return containsFolded(at(row).path, folded) || containsFolded(at(row).endpoint, folded);
 }
 
 } // namespace nesoi

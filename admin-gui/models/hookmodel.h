@@ -4,13 +4,13 @@
 #pragma once
 
 #include "client/catalog/hookcatalog.h"
-#include "models/tablemodel.h"
+#include "models/rowmodel.h"
 
 namespace nesoi
 {
 
 /// The web-hooks of all resources. For those of one resource, use a FilterModel with a condition on subjectOf().
-class HookModel : public TableModel
+class HookModel : public RowModel<HookRow>
 {
     Q_OBJECT
 
@@ -27,25 +27,19 @@ public:
 
     explicit HookModel(const SortedTable<HookRow> &table, QObject *parent = nullptr);
 
-    /// Returns −1 if there is none.
-    [[nodiscard]] int rowOf(const QByteArray &path) const { return static_cast<int>(m_table.find(path)); }
+    void setShowsSecrets(bool showsSecrets); ///< By default, passwords in endpoints are masked.
     /// Returns the path of the resource that the web-hook watches, such as "/app/dm".
     [[nodiscard]] QByteArray subjectOf(int row) const;
     [[nodiscard]] static State stateOf(const HookRow &row);
 
-    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
 
 private:
-    [[nodiscard]] static QString textOf(const HookRow &row, int column);
-    [[nodiscard]] static QVariant sortKeyOf(const HookRow &row, int column);
+    [[nodiscard]] QString endpointText(const HookRow &row) const;
     [[nodiscard]] static QString statusText(const HookRow &row);
-    [[nodiscard]] static QString toolTipOf(const HookRow &row, int column);
+    [[nodiscard]] static QString statusToolTip(const HookRow &row);
 
-    const SortedTable<HookRow> &m_table;
+    bool m_showsSecrets = false;
 };
 
 } // namespace nesoi

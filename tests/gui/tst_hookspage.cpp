@@ -156,6 +156,8 @@ private Q_SLOTS:
     void describesEveryState();
     void highlightsFailingHooks();
     void showsDeliveriesWithResponses();
+    void masksPasswordsUntilAsked();
+    void textsDoNotOverlapTheDeliveries();
     void showsOnlyDeliveriesOfTheSelectedHook();
     void showsTestResults_data();
     void showsTestResults();
@@ -415,7 +417,7 @@ void HooksPageTest::showsDeliveriesWithResponses()
     QCOMPARE(f.delivery(last, DeliveryModel::Outcome), u"refused"_s);
     QCOMPARE(f.delivery(last, DeliveryModel::Status), u"500"_s);
     QCOMPARE(f.delivery(last, DeliveryModel::Cause), u"change"_s);
-    QCOMPARE(f.delivery(last, DeliveryModel::Node), f.address().toText());
+    QVERIFY(f.deliveries().index(last, 0).data(Qt::ToolTipRole).toString().contains(f.address().toText()));
     QVERIFY(f.delivery(last, DeliveryModel::Duration).contains(QRegularExpression(u"\\d m?s$"_s)));
     QVERIFY(f.deliveries().index(last, 1).data(Qt::ToolTipRole).toString().contains(u"Traceback"_s));
 
@@ -432,6 +434,49 @@ void HooksPageTest::showsDeliveriesWithResponses()
     QVERIFY(waitFor([&] { return f.deliveries().rowCount() > rows; }));
     QCOMPARE(table.currentIndex().data(TableModel::PathRole).toByteArray(), before);
     QVERIFY(table.currentIndex().row() > 0);
+}
+
+void HooksPageTest::masksPasswordsUntilAsked()
+{
+    Fixture f;
+    QVERIFY(f.begin({}));
+    const QByteArray url = f.receiver.url("/status?code=500&body=http%3A%2F%2Fci%3Ahunter%32%40x");
+    f.rest().post("/app/dm/web-hooks", hookBody("mine", QByteArray(url).replace("://", "://ci:hunter2@")));
+    QVERIFY(waitFor([&] { return f.column(HookModel::Endpoint).join(u' ').contains("ci:***@"_L1); }));
+    f.clickRow(0);
+    QVERIFY(f.waitForShown("/app/dm/web-hooks/mine"));
+    QVERIFY(click(f.window, u"deliveriesTest"_s));
+    QVERIFY(f.testResult().contains("ci:***@x"_L1));
+    QVERIFY(waitFor([&] { return f.deliveries().rowCount() > 0; }));
+    const auto passwords = [&f] {
+        return QStringList{f.column(HookModel::Endpoint).first(),
+                           f.view().model()->index(0, HookModel::Endpoint).data(Qt::ToolTipRole).toString(),
+                           f.deliveries().index(0, DeliveryModel::Outcome).data(Qt::ToolTipRole).toString(),
+                           f.page->findChild<QPlainTextEdit *>(u"deliveriesResponse"_s)->toPlainText()}
+            .filter(u"hunter2"_s)
+            .size();
+    };
+    QCOMPARE(passwords(), 0);
+    QVERIFY(click(f.window, u"hookSecrets"_s));
+    QCOMPARE(passwords(), 4);
+}
+
+void HooksPageTest::textsDoNotOverlapTheDeliveries()
+{
+    Fixture f;
+    QVERIFY(f.begin({}));
+    f.add("/app/dm", "mine", "/status?code=401&body=no");
+    QVERIFY(waitFor([&] { return f.names().size() == 1; }));
+    f.window.setFixedSize(900, 560); // Here English texts need more space than German ones at 1366 × 768.
+    f.clickRow(0);
+    f.change("dm");
+    const auto *reason = f.page->findChild<QLabel *>(u"deliveriesReason"_s);
+    const QTreeView &table = f.page->deliveries().table();
+    QVERIFY(waitFor([&] { return reason->isVisible() && table.isVisible(); }));
+    QVERIFY(
+        waitFor([&] { return reason->mapToGlobal(QPoint()).y() >= table.mapToGlobal(QPoint(0, table.height())).y(); }));
+    QCOMPARE(reason->text(), DeliveryModel::tr("The receiver responded with status %1.").arg(401));
+    takePicture(f.window, u"hooks-small"_s);
 }
 
 void HooksPageTest::showsOnlyDeliveriesOfTheSelectedHook()

@@ -5,11 +5,13 @@
 
 #include "client/catalog/catalog.h"
 #include "client/transport/clusterclient.h"
+#include "editor/text/masking.h"
 #include "models/agetext.h"
 #include "models/deliverymodel.h"
 #include "pages/hooks/hookdeliveries.h"
 #include "pages/hooks/hooktexts.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/look/boxes.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
@@ -17,15 +19,14 @@
 #include <QAction>
 #include <QEvent>
 #include <QFontDatabase>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QStackedWidget>
 #include <QStyledItemDelegate>
 #include <QTextOption>
 #include <QTreeView>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -36,6 +37,7 @@ using namespace std::chrono_literals;
 namespace
 {
 
+constexpr int maxDeliveries = 50; // Of GET …/deliveries.
 constexpr int responseLines = 4;
 constexpr int minHeight = 96; // Minimum height of the table: a few rows.
 // Initial height of the pane. It can be large, because the JSON of a web-hook above it is short.
@@ -111,7 +113,6 @@ void DeliveriesPane::createLayout()
     header.setSectionResizeMode(QHeaderView::ResizeToContents);
     header.setStretchLastSection(true);
     header.setSectionsMovable(false);
-    m_table->setColumnHidden(DeliveryModel::Node, true); // The tool tip of the time shows the node.
     m_test->setAutoDefault(false);
     m_empty->setAlignment(Qt::AlignCenter);
     m_responseView->setReadOnly(true);
@@ -121,24 +122,18 @@ void DeliveriesPane::createLayout()
     m_responseView->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_responseView->setFixedHeight(m_responseView->fontMetrics().lineSpacing() * responseLines + 20);
 
-    auto *head = new QHBoxLayout;
-    head->setSpacing(8);
-    head->addWidget(m_icon);
-    head->addWidget(m_title, 1);
-    head->addWidget(m_test);
     m_stack->addWidget(m_table);
     m_stack->addWidget(m_empty);
     m_stack->setMinimumHeight(minHeight);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
-    column->setSpacing(8);
-    column->addLayout(head);
-    column->addWidget(m_state);
-    column->addWidget(m_advice);
-    column->addWidget(m_result);
-    column->addWidget(m_stack, 1);
-    column->addWidget(m_reason);
-    column->addWidget(m_responseView);
+    m_stack->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    // A splitter ignores the height of wrapped texts. So they would overlap the table in a small window.
+    auto *area = new QScrollArea(this);
+    area->setWidget(new QWidget);
+    area->setWidgetResizable(true);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    boxColumn(8, {m_result, m_state, m_advice, {m_stack, 1}, m_reason, m_responseView}, area->widget());
+    boxColumn(8, {boxRow(8, {m_icon, {m_title, 1}, m_test}), {area, 1}}, this)->setContentsMargins(0, 8, 0, 0);
     new FocusForwarder(*this, *m_table);
 }
 
@@ -147,7 +142,13 @@ void DeliveriesPane::connectSignals()
     connect(m_testAction, &QAction::triggered, this, &DeliveriesPane::test);
     connect(m_test, &QPushButton::clicked, m_testAction, &QAction::trigger);
     connect(m_result, &BannerStack::focusLost, m_test, qOverload<>(&QWidget::setFocus));
-    connect(m_deliveries, &HookDeliveries::read, this, &DeliveriesPane::showAttempts);
+    connect(m_deliveries, &HookDeliveries::read, this, [this](const QList<DeliveryAttempt> &attempts) {
+        m_isGone = false;
+        m_isRead = true;
+        m_failure.clear();
+        m_attempts = attempts;
+        showAttempts();
+    });
     connect(m_deliveries, &HookDeliveries::notFound, this, [this] {
         m_isGone = true;
         showState();
@@ -156,7 +157,8 @@ void DeliveriesPane::connectSignals()
         m_failure = reason;
         showState();
     });
-    connect(m_deliveries, &HookDeliveries::tested, this, &DeliveriesPane::showTested);
+    connect(m_deliveries, &HookDeliveries::tested, this,
+            [this](const DeliveryAttempt &attempt) { showTested(masked(attempt)); });
     connect(m_deliveries, &HookDeliveries::testFailed, this, &DeliveriesPane::showTestFailed);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &DeliveriesPane::showResponse);
     connect(&m_context.client, &ClusterClient::stateChanged, this, &DeliveriesPane::showState);
@@ -174,13 +176,29 @@ void DeliveriesPane::follow(const std::optional<ResourcePath> &hook)
     m_isGone = false;
     m_isRead = false;
     m_failure.clear();
-    m_model->setAttempts({}, {});
+    m_attempts.clear();
     m_result->remove(u"test"_s);
     m_deliveries->follow(hook);
     m_row.reset();
     updateRow();
-    showState();
-    showResponse();
+    showAttempts();
+}
+
+void DeliveriesPane::setShowsSecrets(bool showsSecrets)
+{
+    m_showsSecrets = showsSecrets;
+    m_result->remove(u"test"_s);
+    showAttempts();
+}
+
+/// A receiver may repeat the address or the password in its response.
+DeliveryAttempt DeliveriesPane::masked(DeliveryAttempt attempt) const
+{
+    if (!m_showsSecrets) {
+        attempt.reason = maskedText(attempt.reason);
+        attempt.response = maskedText(attempt.response);
+    }
+    return attempt;
 }
 
 /// Called after each change of the catalog's web-hooks. It may concern another web-hook.
@@ -200,11 +218,11 @@ void DeliveriesPane::updateRow()
     m_deliveries->readNow();
 }
 
-void DeliveriesPane::showAttempts(const QList<DeliveryAttempt> &attempts)
+void DeliveriesPane::showAttempts()
 {
-    m_isGone = false;
-    m_isRead = true;
-    m_failure.clear();
+    QList<DeliveryAttempt> attempts;
+    for (const DeliveryAttempt &attempt : std::as_const(m_attempts))
+        attempts << masked(attempt);
     m_model->setAttempts(attempts, m_context.client.status());
     showState();
     showResponse();
@@ -240,7 +258,7 @@ void DeliveriesPane::showTested(const DeliveryAttempt &attempt)
         //: Result of testing a web-hook. %1: "refused", "timeout", …
         banner.text = tr("The test was not received: %1").arg(DeliveryModel::outcomeText(attempt.outcome));
         //: Duration of a delivery. %1: such as "3 ms".
-        reason << attempt.reason << tr("It took %1.").arg(duration);
+        reason << DeliveryModel::reasonText(attempt) << tr("It took %1.").arg(duration);
     }
     const QString response = attempt.response.simplified();
     if (!response.isEmpty())
@@ -274,7 +292,11 @@ void DeliveriesPane::showState()
     //: Button while a test is being sent to a web-hook.
     m_test->setText(m_deliveries->isTesting() ? tr("Sending…") : tr("Send a &Test"));
     const HookModel::State state = m_row ? HookModel::stateOf(*m_row) : HookModel::State::Unknown;
-    const QString description = m_row ? HookTexts::description(*m_row, nowMicroseconds()) : QString();
+    QString description = m_row ? HookTexts::description(*m_row, nowMicroseconds()) : QString();
+    if (m_model->rowCount() > 0 && !m_failure.isEmpty())
+        description += u' ' + emptyText();
+    else if (m_model->rowCount() >= maxDeliveries)
+        description += u' ' + tr("Nodes keep only the last %Ln attempt(s).", nullptr, maxDeliveries);
     m_icon->setPixmap(HookTexts::icon(state).pixmap(QSize(20, 20), devicePixelRatioF()));
     m_icon->setVisible(state != HookModel::State::Unknown);
     m_title->setText(HookTexts::title(state));
@@ -301,9 +323,9 @@ const DeliveryAttempt *DeliveriesPane::shownAttempt() const
 {
     const QModelIndexList selected = m_table->selectionModel()->selectedRows();
     if (!selected.isEmpty())
-        return &m_model->attempt(selected.first().row());
-    const bool hasFailed = m_model->rowCount() > 0 && !m_model->attempt(0).isReceived();
-    return hasFailed ? &m_model->attempt(0) : nullptr;
+        return &m_model->at(selected.first().row());
+    const bool hasFailed = m_model->rowCount() > 0 && !m_model->at(0).isReceived();
+    return hasFailed ? &m_model->at(0) : nullptr;
 }
 
 void DeliveriesPane::showResponse()
@@ -315,7 +337,7 @@ void DeliveriesPane::showResponse()
         return;
     }
     const DeliveryAttempt &attempt = *shown;
-    QString reason = attempt.reason;
+    QString reason = DeliveryModel::reasonText(attempt);
     if (attempt.response.isEmpty())
         //: The response to a web-hook has no content.
         reason += (reason.isEmpty() ? QString() : u" "_s) + tr("There is no answer to be shown.");

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "client/catalog/catalogrows.h"
+#include "client/jobs/deliveries.h"
 #include "editing/pagecontext.h"
 
 #include <QTimer>
@@ -24,7 +25,6 @@ namespace nesoi
 class DeliveryModel;
 class HookDeliveries;
 class Label;
-struct DeliveryAttempt;
 
 /// Describes the state of one web-hook, lists the last attempts to deliver to it, and sends tests. The pane is hidden
 /// if there is no web-hook.
@@ -37,6 +37,7 @@ public:
     explicit DeliveriesPane(PageContext &context, QWidget *parent = nullptr);
 
     void follow(const std::optional<ResourcePath> &hook); ///< Shows this web-hook; nothing: hides the pane.
+    void setShowsSecrets(bool showsSecrets);
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QAction *testAction() const { return m_testAction; }
@@ -53,7 +54,8 @@ private:
     void connectSignals();
     void retranslate();
     void updateRow();
-    void showAttempts(const QList<DeliveryAttempt> &attempts);
+    void showAttempts();
+    [[nodiscard]] DeliveryAttempt masked(DeliveryAttempt attempt) const;
     void test();
     void showTested(const DeliveryAttempt &attempt);
     void showTestFailed(const QString &reason);
@@ -65,6 +67,8 @@ private:
     PageContext &m_context;
     HookDeliveries *m_deliveries;
     std::optional<HookRow> m_row; ///< The web-hook's row in the catalog.
+    QList<DeliveryAttempt> m_attempts; ///< With their secrets.
+    bool m_showsSecrets = false;
     bool m_isGone = false;
     bool m_isRead = false;
     QString m_failure; ///< Why the deliveries could not be read.

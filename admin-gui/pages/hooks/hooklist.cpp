@@ -5,14 +5,16 @@
 
 #include "charts/membertexts.h"
 #include "client/catalog/catalog.h"
+#include "client/transport/clusterclient.h"
 #include "models/filtermodel.h"
 #include "models/hookmodel.h"
 #include "pages/hooks/hookdelegate.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/symbol.h"
 
 #include <QButtonGroup>
-#include <QEvent>
-#include <QHBoxLayout>
+#include <QCheckBox>
 #include <QHeaderView>
 #include <QLocale>
 #include <QToolButton>
@@ -56,6 +58,7 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     , m_all(choice(u"hookAll"_s, this))
     , m_failing(choice(u"hookFailing"_s, this))
     , m_subjectButton(new QToolButton(this))
+    , m_secrets(new QCheckBox(this))
 {
     view().setItemDelegate(new HookDelegate(drafts, view()));
     QHeaderView &header = *view().header();
@@ -75,7 +78,10 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     connect(choices, &QButtonGroup::buttonToggled, this, &HookList::setCondition);
     connect(m_subjectButton, &QToolButton::clicked, this, &HookList::removeSubject);
     connect(&catalog, &Catalog::countsChanged, this, &HookList::showCounts);
-    retranslateFilterButtons();
+    connect(m_secrets, &QCheckBox::toggled, model, &HookModel::setShowsSecrets);
+    connect(m_secrets, &QCheckBox::toggled, this, &HookList::secretsToggled);
+    connect(&client, &ClusterClient::clusterLeft, this, [this] { m_secrets->setChecked(false); });
+    keepTranslated(*this, [this] { retranslateFilterButtons(); });
     retranslate();
 }
 
@@ -86,15 +92,10 @@ void HookList::createFilterButtons()
     m_subjectButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_subjectButton->setFocusPolicy(Qt::StrongFocus);
     m_subjectButton->hide();
+    m_secrets->setObjectName(u"hookSecrets"_s);
 
     auto *above = new QWidget(this);
-    auto *row = new QHBoxLayout(above);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
-    row->addWidget(m_all);
-    row->addWidget(m_failing);
-    row->addStretch();
-    row->addWidget(m_subjectButton);
+    boxRow(4, {m_all, m_failing, m_subjectButton, freeSpace, m_secrets}, above);
     addBelowFilter(above);
 }
 
@@ -194,6 +195,7 @@ void HookList::retranslateFilterButtons()
 {
     //: Filter: all web-hooks.
     m_all->setText(tr("All"));
+    m_secrets->setText(tr("Show secrets"));
     showCounts();
     if (!m_subject)
         return;
@@ -206,13 +208,6 @@ void HookList::retranslateFilterButtons()
     if (path.size() > maxCharacters)
         path = path.first(maxCharacters / 2) + u'…' + path.last(maxCharacters / 2);
     m_subjectButton->setText(tr("Only of %1").arg(MemberTexts::isolated(path)));
-}
-
-void HookList::changeEvent(QEvent *event)
-{
-    if (event->type() == QEvent::LanguageChange)
-        retranslateFilterButtons();
-    ResourceList::changeEvent(event);
 }
 
 } // namespace nesoi

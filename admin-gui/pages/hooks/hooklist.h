@@ -5,6 +5,7 @@
 
 #include "editing/resource/resourcelist.h"
 
+class QCheckBox;
 class QToolButton;
 
 namespace nesoi
@@ -30,14 +31,13 @@ public:
 
 Q_SIGNALS:
     void subjectRemoved(); ///< Emitted when the user removes the filter for one resource.
+    void secretsToggled(bool areShown);
 
 protected:
     [[nodiscard]] Texts texts() const override;
     [[nodiscard]] int sourceRowOf(const ResourcePath &path) const override;
     [[nodiscard]] bool hasCondition() const override;
     void removeCondition() override;
-
-    void changeEvent(QEvent *event) override;
 
 private:
     HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, HookModel *model, QWidget *parent);
@@ -53,6 +53,7 @@ private:
     QToolButton *m_all;
     QToolButton *m_failing; ///< Shows only web-hooks that are failing.
     QToolButton *m_subjectButton; ///< Shows the subject. A click removes this filter.
+    QCheckBox *m_secrets;
 };
 
 } // namespace nesoi

@@ -61,6 +61,7 @@ HooksPage::HooksPage(PageContext context, QWidget *parent)
     ResourceEditor &editor = m_browser->editor();
     connect(&editor, &ResourceEditor::pathChanged, m_deliveries,
             [this, &editor] { m_deliveries->follow(editor.path()); });
+    connect(m_list, &HookList::secretsToggled, m_deliveries, &DeliveriesPane::setShowsSecrets);
     connect(m_list, &HookList::subjectRemoved, this, [this] { m_context.visit(placeOf(ResourcePath::allHooks())); });
 }
 
