@@ -3,90 +3,87 @@
 
 #include "models/changemodel.h"
 
-#include "models/agetext.h"
+#include "client/transport/clusterclient.h"
 
 #include <QCoreApplication>
+
+#include <algorithm>
+#include <utility>
 
 namespace nesoi
 {
 
 ChangeModel::ChangeModel(QObject *parent)
-    : TableModel(parent)
+    : RowModel(parent)
 {
-    setAgeColumns({Time});
+    const auto resource = [](const RecentChange &row) {
+        const QString path = QString::fromLatin1(row.path.text());
+        //: %1: path of a host.
+        return row.earlier == 0 ? path : tr("%1, and %Ln more change(s) of hosts", nullptr, row.earlier).arg(path);
+    };
+    //: Title of a column: when something changed.
+    addAgeColumn(QT_TR_NOOP("When"), &RecentChange::updatedAt);
+    //: Title of a column: what happened to a resource ("created").
+    addColumn({QT_TR_NOOP("What"), [](const RecentChange &row) { return changeKindText(row.kind); }});
+    //: Title of a column: the path of the resource that changed ("/app/shop").
+    addColumn({QT_TR_NOOP("Resource"), resource});
+    setRole(PathRole, [](const RecentChange &row) { return row.path.text(); });
+    setRole(StateRole, [](const RecentChange &row) { return static_cast<int>(row.kind); });
+}
+
+void ChangeModel::followHistory(ClusterClient &client)
+{
+    connect(&client, &ClusterClient::clusterLeft, this, &ChangeModel::clear);
+    connect(&client, &ClusterClient::reloadNeeded, this, [this, &client] { readHistory(client); });
+    if (client.isOnline())
+        readHistory(client);
+}
+
+void ChangeModel::readHistory(ClusterClient &client)
+{
+    const ApiRequest request{.path = "/history", .query = {{"limit", QByteArray::number(maxRows)}}};
+    m_request = client.send(request, this, [this](const ApiResponse &response) {
+        const qint64 known
+            = rowCount() == 0 ? 0 : std::ranges::max(m_rows.rows(), {}, &RecentChange::updatedAt).updatedAt;
+        m_history = parseVersions(response.body).value_or(QList<ShownVersion>());
+        for (auto version = m_history.crbegin(); version != m_history.crend(); ++version) {
+            if (version->updatedAt > known)
+                addRow(*version);
+        }
+        for (const ChangeEvent &event : std::exchange(m_pending, {}))
+            add(event);
+    });
 }
 
 void ChangeModel::add(const ChangeEvent &event)
 {
-    if (std::ssize(m_changes) == maxRows) {
-        beginRemoveRows({}, maxRows - 1, maxRows - 1);
-        m_changes.pop_back();
-        endRemoveRows();
-    }
-    beginInsertRows({}, 0, 0);
-    m_changes.push_front(event);
-    endInsertRows();
+    const auto isRepeated = [&event](const ShownVersion &version) {
+        return version.updatedAt == event.updatedAt && version.path == event.path
+            && event.kind <= ChangeEvent::Kind::Deleted;
+    };
+    if (m_request.isActive())
+        m_pending << event;
+    else if (std::ranges::none_of(m_history, isRepeated))
+        addRow(event);
+}
+
+void ChangeModel::addRow(const ChangeEvent &event)
+{
+    const auto isReport = [](const ChangeEvent &one) {
+        return one.path.kind() == ResourcePath::Kind::Host && one.kind <= ChangeEvent::Kind::Deleted;
+    };
+    if (rowCount() > 0 && isReport(event) && isReport(at(0)))
+        m_rows.set(0, {event, at(0).number, at(0).earlier + 1});
+    else
+        m_rows.put({event, rowCount() > 0 ? at(0).number + 1 : 0});
+    m_rows.remove(maxRows, m_rows.size() - 1);
 }
 
 void ChangeModel::clear()
 {
-    beginResetModel();
-    m_changes.clear();
-    endResetModel();
-}
-
-int ChangeModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : static_cast<int>(m_changes.size());
-}
-
-int ChangeModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant ChangeModel::data(const QModelIndex &index, int role) const
-{
-    if (!index.isValid())
-        return {};
-    const ChangeEvent &event = change(index.row());
-    const int column = index.column();
-    switch (role) {
-    case Qt::DisplayRole:
-        if (column == Time)
-            return ageText(event.updatedAt, nowMicroseconds());
-        return column == Change ? changeKindText(event.kind) : QString::fromLatin1(event.path.text());
-    case Qt::ToolTipRole:
-        return timeText(event.updatedAt);
-    case SortRole:
-        if (column == Time)
-            return -index.row();
-        return column == Change ? QVariant(static_cast<int>(event.kind))
-                                : QVariant(QString::fromLatin1(event.path.text()));
-    case PathRole:
-        return event.path.text();
-    case StateRole:
-        return static_cast<int>(event.kind);
-    default:
-        return {};
-    }
-}
-
-QVariant ChangeModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
-        return {};
-    switch (section) {
-    case Time:
-        //: Title of a column: when something changed.
-        return tr("When");
-    case Change:
-        //: Title of a column: what happened to a resource ("created").
-        return tr("What");
-    default:
-        //: Title of a column: the path of the resource that changed ("/app/shop").
-        return tr("Resource");
-    }
+    m_request.cancel();
+    m_pending.clear();
+    m_rows.clear();
 }
 
 bool ChangeModel::matches(int row, QByteArrayView folded) const

@@ -3,16 +3,25 @@
 
 #pragma once
 
-#include "client/transport/changeevent.h"
-#include "models/tablemodel.h"
-
-#include <deque>
+#include "client/transport/httpclient.h"
+#include "models/versionmodel.h"
 
 namespace nesoi
 {
 
-/// The latest changes in the cluster, newest first. StateRole returns the ChangeEvent::Kind.
-class ChangeModel : public TableModel
+class ClusterClient;
+
+struct RecentChange : ChangeEvent {
+    qint64 number = 0; ///< Counts the rows in the order of their arrival.
+    int earlier = 0; ///< Number of the earlier changes of hosts that the row stands for, too.
+
+    [[nodiscard]] qint64 key() const { return -number; }
+    bool operator==(const RecentChange &) const = default;
+};
+
+/// The latest changes in the cluster, newest first. Consecutive changes of hosts share a row, because each instance
+/// reports a new configuration with one. StateRole returns the ChangeEvent::Kind.
+class ChangeModel : public RowModel<RecentChange>
 {
     Q_OBJECT
 
@@ -23,18 +32,21 @@ public:
 
     explicit ChangeModel(QObject *parent = nullptr);
 
+    /// Adds the latest changes from the history whenever the client may have missed some, also at its start.
+    void followHistory(ClusterClient &client);
     void add(const ChangeEvent &event);
     void clear();
-    [[nodiscard]] const ChangeEvent &change(int row) const { return m_changes[static_cast<size_t>(row)]; }
+    [[nodiscard]] const ChangeEvent &change(int row) const { return at(row); }
 
-    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
 
 private:
-    std::deque<ChangeEvent> m_changes;
+    void readHistory(ClusterClient &client);
+    void addRow(const ChangeEvent &event);
+
+    RequestHandle m_request;
+    QList<ShownVersion> m_history; ///< The last response. Events may repeat its changes.
+    QList<ChangeEvent> m_pending; ///< Events that arrive while the history is read.
 };
 
 /// Returns "created", "changed", …, in the user's language.

@@ -3,7 +3,6 @@
 
 #include "models/versionmodel.h"
 
-#include "models/agetext.h"
 #include "models/changemodel.h"
 
 #include <QJsonArray>
@@ -26,8 +25,13 @@ std::optional<ShownVersion> parseVersion(const QJsonObject &object)
     const auto change = parseChangeEvent(object["event"_L1].toString().toLatin1(), object);
     if (!change)
         return std::nullopt;
-    return ShownVersion{*change, object["replaces"_L1].toString().toLatin1(), object["overwritten"_L1].toBool(),
-                        object["by"_L1].toString(), object["size"_L1].toInteger()};
+    return ShownVersion{*change,
+                        object["replaces"_L1].toString().toLatin1(),
+                        object["overwritten"_L1].toBool(),
+                        object["by"_L1].toString(),
+                        object["size"_L1].toInteger(),
+                        object["reason"_L1].toString(),
+                        object["follows_gap"_L1].toBool()};
 }
 
 } // namespace
@@ -47,10 +51,31 @@ std::optional<QList<ShownVersion>> parseVersions(const QByteArray &json)
 }
 
 VersionModel::VersionModel(QObject *parent)
-    : TableModel(parent)
+    : RowModel(parent)
 {
-    follow(m_rows);
-    setAgeColumns({Time});
+    const auto size = [](const ShownVersion &row) {
+        return row.kind == ChangeEvent::Kind::Deleted ? QString() : QLocale().formattedDataSize(row.size);
+    };
+    addAgeColumn(QT_TR_NOOP("Time"), &ShownVersion::updatedAt);
+    addColumn({QT_TR_NOOP("Resource"), [](const ShownVersion &row) { return QString::fromLatin1(row.path.text()); }});
+    addColumn({QT_TR_NOOP("Change"), changeText});
+    //: Title of a column: who made a change.
+    addColumn({QT_TR_NOOP("By"), &ShownVersion::by});
+    //: Title of a column: why a change was made.
+    addColumn({QT_TR_NOOP("Reason"), &ShownVersion::reason});
+    addColumn({.title = QT_TR_NOOP("Size"), .text = size, .isNumber = true});
+    setRole(PathRole, [](const ShownVersion &row) { return row.path.text(); });
+    setRole(StateRole, [](const ShownVersion &row) { return static_cast<int>(row.kind); });
+}
+
+QString VersionModel::changeText(const ShownVersion &version)
+{
+    const QString kind = changeKindText(version.kind);
+    if (version.isOverwritten)
+        //: %1: what happened to a resource, such as "changed". Another user changed it at the same time and won.
+        return tr("%1, but overwritten").arg(kind);
+    //: %1: what happened to a resource, such as "changed". The version before is missing in the history.
+    return version.followsGap ? tr("%1, after a gap").arg(kind) : kind;
 }
 
 QByteArray VersionModel::addPage(const QByteArray &before, const QList<ShownVersion> &page, bool hasMore)
@@ -58,12 +83,21 @@ QByteArray VersionModel::addPage(const QByteArray &before, const QList<ShownVers
     const qsizetype first = before.isEmpty() ? 0 : rowAfter(before);
     const qsizetype end = hasMore && !page.isEmpty() ? rowAfter(page.last().etag) : m_rows.size();
     const bool isConnected = end == m_rows.size() || (end > first && m_rows.at(end - 1).etag == page.last().etag);
+    const qsizetype count = m_rows.size();
+    if (end == count)
+        m_hasOlder = hasMore && !page.isEmpty(); // Pages of newer nodes may have only events that are unknown here.
     m_rows.replace(first, end, page);
     const qsizetype next = first + page.size();
-    if (!isConnected && next > maxNewRows)
-        m_rows.remove(next, m_rows.size() - 1);
-    m_rows.remove(maxRows, m_rows.size() - 1);
+    const qsizetype kept = !isConnected && next > maxNewRows ? next : std::max({qsizetype(maxRows), count, next});
+    m_hasOlder = m_hasOlder || kept < m_rows.size();
+    m_rows.remove(kept, m_rows.size() - 1);
     return isConnected || next >= m_rows.size() ? QByteArray() : page.last().etag;
+}
+
+void VersionModel::clear()
+{
+    m_hasOlder = false;
+    m_rows.clear();
 }
 
 /// Returns the first row that is older than this version.
@@ -79,74 +113,11 @@ QByteArray VersionModel::newestOf(const ResourcePath &path) const
     return newest == m_rows.rows().end() ? QByteArray() : newest->etag;
 }
 
-int VersionModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int VersionModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant VersionModel::data(const QModelIndex &index, int role) const
-{
-    if (!index.isValid())
-        return {};
-    const ShownVersion &version = m_rows.at(index.row());
-    const int column = index.column();
-    if (role == Qt::TextAlignmentRole && column == Size)
-        return QVariant(Qt::AlignRight | Qt::AlignVCenter);
-    if (role == Qt::ToolTipRole && column == Time)
-        return timeText(version.updatedAt);
-    if (role == StateRole)
-        return static_cast<int>(version.kind);
-    if (role == PathRole)
-        return version.path.text();
-    if (role != Qt::DisplayRole)
-        return {};
-    switch (column) {
-    case Time:
-        return ageText(version.updatedAt, nowMicroseconds());
-    case Resource:
-        return QString::fromLatin1(version.path.text());
-    case What:
-        return version.isOverwritten
-            //: %1: what happened to a resource, such as "changed". Another user changed it at the same time and won.
-            ? tr("%1, but overwritten").arg(changeKindText(version.kind))
-            : changeKindText(version.kind);
-    case By:
-        return version.by;
-    default:
-        return version.kind == ChangeEvent::Kind::Deleted ? QString() : QLocale().formattedDataSize(version.size);
-    }
-}
-
-QVariant VersionModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (role == Qt::TextAlignmentRole && section == Size)
-        return QVariant(Qt::AlignRight | Qt::AlignVCenter);
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
-        return {};
-    switch (section) {
-    case Time:
-        return tr("Time");
-    case Resource:
-        return tr("Resource");
-    case What:
-        return tr("Change");
-    case By:
-        //: Title of a column: who made a change.
-        return tr("By");
-    default:
-        return tr("Size");
-    }
-}
-
 bool VersionModel::matches(int row, QByteArrayView folded) const
 {
     const ShownVersion &version = m_rows.at(row);
-    return containsFolded(version.path.text(), folded) || containsFolded(version.by.toUtf8(), folded);
+    return containsFolded(version.path.text(), folded) || containsFolded(version.by.toUtf8(), folded)
+        || version.reason.toLower().toUtf8().contains(folded);
 }
 
 } // namespace nesoi

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "client/transport/changeevent.h"
-#include "models/tablemodel.h"
+#include "models/rowmodel.h"
 
 #include <QList>
 #include <QString>
@@ -20,6 +20,8 @@ struct ShownVersion : ChangeEvent {
     bool isOverwritten = false; ///< Another node accepted a newer change without knowing this one.
     QString by{}; ///< Who made the change. Empty: unknown.
     qint64 size = 0; ///< Of the text, in bytes.
+    QString reason{}; ///< Why the change was made. Empty: none was given.
+    bool followsGap = false; ///< The version before this one is not kept.
 
     /// Returns the ETag of the text that a user wants back: this one, or the one that was deleted.
     [[nodiscard]] const QByteArray &restorable() const { return kind == Kind::Deleted ? replaces : etag; }
@@ -39,16 +41,17 @@ struct ShownVersion : ChangeEvent {
 [[nodiscard]] std::optional<QList<ShownVersion>> parseVersions(const QByteArray &json);
 
 /// Versions of resources, the newest first. StateRole returns the ChangeEvent::Kind.
-class VersionModel : public TableModel
+class VersionModel : public RowModel<ShownVersion>
 {
     Q_OBJECT
 
 public:
-    static constexpr int maxRows = 50'000; ///< Older versions are removed.
+    /// New versions push out the oldest ones beyond this number, or beyond the number that the user has read.
+    static constexpr int maxRows = 50'000;
     /// If more versions than these are new at once, all older ones are removed instead of reading what is between.
     static constexpr int maxNewRows = 10'000;
 
-    enum Column : quint8 { Time, Resource, What, By, Size, ColumnCount };
+    enum Column : quint8 { Time, Resource, What, By, Reason, Size, ColumnCount };
 
     explicit VersionModel(QObject *parent = nullptr);
 
@@ -56,21 +59,19 @@ public:
     /// hasMore: there are older versions. Returns the ETag of the last version in the page if versions are missing
     /// between the page and the next row, otherwise an empty one.
     QByteArray addPage(const QByteArray &before, const QList<ShownVersion> &page, bool hasMore);
-    void clear() { m_rows.clear(); }
-    [[nodiscard]] const ShownVersion &version(int row) const { return m_rows.at(row); }
+    void clear();
+    [[nodiscard]] bool hasOlder() const { return m_hasOlder; } ///< Returns whether versions follow the last row.
+    [[nodiscard]] const QList<ShownVersion> &versions() const { return m_rows.rows(); }
     /// Returns the ETag of the newest version of this resource; empty if there is none.
     [[nodiscard]] QByteArray newestOf(const ResourcePath &path) const;
 
-    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
-    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override; ///< By path and author.
+    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override; ///< By path, author and reason.
 
 private:
+    [[nodiscard]] static QString changeText(const ShownVersion &version);
     [[nodiscard]] qsizetype rowAfter(const QByteArray &etag) const;
 
-    SortedTable<ShownVersion> m_rows;
+    bool m_hasOlder = false;
 };
 
 } // namespace nesoi

@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
-#include "editing/plan/bulkdialog.h"
 #include "editing/resource/importdialog.h"
 #include "editor/diffview.h"
-#include "editor/reviewdialog.h"
+#include "editor/pane/codepane.h"
+#include "models/changemodel.h"
 #include "pages/changes/changespage.h"
 #include "pages/compare/comparedialog.h"
 #include "pagewindow.h"
+#include "planreview.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
@@ -57,6 +58,35 @@ struct Fixture : PageWindow {
         const VersionList &versions = page->versions();
         versions.selectionModel()->select(versions.rows().index(row, 0), flags | QItemSelectionModel::Rows);
     }
+    [[nodiscard]] bool importMany(int count)
+    {
+        QByteArrayList resources;
+        for (int i = 0; i < count; ++i) {
+            const QByteArray name = "many" + QByteArray::number(i);
+            resources << "\"/app/" + name + "\": " + applicationBody(name);
+        }
+        return rest().post("/import", R"({"nesoi_export": 1, "resources": {)" + resources.join(',') + "}}").status
+            == 200;
+    }
+    /// Replaces the page by one that has read nothing yet.
+    void reopen()
+    {
+        delete page;
+        page = new ChangesPage(context);
+        show(page);
+    }
+    [[nodiscard]] bool waitForLabel(const QString &name, const QString &part) const
+    {
+        const auto *label = page->findChild<QLabel *>(name);
+        return waitFor([&] { return label->isVisible() && label->text().contains(part); });
+    }
+    [[nodiscard]] QString diffText() const
+    {
+        QString text;
+        for (const CodePane *pane : page->diff().findChildren<CodePane *>())
+            text += pane->text();
+        return text;
+    }
     [[nodiscard]] QByteArray config() { return jsonOf(rest().get("/app/shop"))["config"_L1].toVariant().toByteArray(); }
 };
 
@@ -76,6 +106,15 @@ private Q_SLOTS:
     void aPausedListStaysAsItIs();
     void manyChangesAtOnceAreAllListed();
     void shownChangesAreExported();
+    void theFilterReadsTheWholeHistory();
+    void theExportReadsTheWholeHistory();
+    void reasonsAreShownAndFound();
+    void changesOfHostsAreHiddenVisibly();
+    void differencesShowMaskedLinesOfFiles();
+    void aSchemaIsRestored();
+    void gapsAreNamed();
+    void anUnreadHistoryIsNotCalledEmpty();
+    void recentChangesBeginWithTheHistory();
     void anEarlierTimeIsComparedWithNow();
     void aTimeWithGapsIsNotCompared();
     void aFileThatDisagreesWithItsValuesIsRestored();
@@ -112,10 +151,7 @@ void ChangesPageTest::anOldVersionIsRestored()
     QVERIFY(fixture.begin());
     fixture.select(1);
     QVERIFY(click(*fixture.page, u"restore"_s));
-    auto *review = openDialog<ReviewDialog>(*fixture.page);
-    QVERIFY(review);
-    review->accept();
-    QVERIFY(fixture.waitForBanner(u"/app/shop was restored"_s));
+    QVERIFY(PlanReview(fixture.window).send());
     QCOMPARE(fixture.config(), "1"_ba);
     QVERIFY(fixture.waitForRows(3));
 }
@@ -129,10 +165,7 @@ void ChangesPageTest::aDeletedResourceIsRestored()
     QCOMPARE(fixture.cell(0, 2), u"deleted"_s);
     fixture.select(0);
     QVERIFY(click(*fixture.page, u"restore"_s));
-    auto *review = openDialog<ReviewDialog>(*fixture.page);
-    QVERIFY(review);
-    review->accept();
-    QVERIFY(fixture.waitForBanner(u"/app/shop was restored"_s));
+    QVERIFY(PlanReview(fixture.window).send());
     QCOMPARE(fixture.config(), "2"_ba);
 }
 
@@ -153,9 +186,8 @@ void ChangesPageTest::severalChangesAreUndone()
     const auto undo = [&fixture](int count) {
         if (!click(*fixture.page, u"undoChanges"_s))
             return false;
-        auto *dialog = openDialog<BulkDialog>(*fixture.page);
-        return dialog && waitFor([dialog] { return dialog->findChild<QPushButton *>(u"send"_s)->isEnabled(); })
-            && dialog->change().count(BulkChange::State::Ready) == count && click(*dialog, u"send"_s);
+        const PlanReview review(fixture.window);
+        return review.isOpen() && review.rows().size() == count && review.send();
     };
     select({0, 2, 3, 4}); // news deleted, mail created, shop changed twice
     QVERIFY(undo(3));
@@ -215,14 +247,7 @@ void ChangesPageTest::manyChangesAtOnceAreAllListed()
     QVERIFY(fixture.begin());
     const ShownVersion selected = fixture.page->versions().selectedVersions().first();
     const QSignalSpy selections(&fixture.page->versions(), &VersionList::selectionRead);
-    QByteArrayList resources;
-    for (int i = 0; i < count; ++i) {
-        const QByteArray name = "many" + QByteArray::number(i);
-        resources << "\"/app/" + name + "\": " + applicationBody(name);
-    }
-    QCOMPARE(
-        fixture.rest().post("/import", R"({"nesoi_export": 1, "resources": {)" + resources.join(',') + "}}").status,
-        200);
+    QVERIFY(fixture.importMany(count));
     QVERIFY(fixture.waitForRows(count + 2));
     QCOMPARE(fixture.cell(count, 1), u"/app/shop"_s);
     QCOMPARE(fixture.page->versions().selectedVersions(), QList{selected});
@@ -256,6 +281,152 @@ void ChangesPageTest::shownChangesAreExported()
 
     fixture.page->exportTo(folder.filePath(u"missing/changes.txt"_s));
     QVERIFY(fixture.waitForBanner(folder.filePath(u"missing/changes.txt"_s) + u" could not be written"_s));
+}
+
+void ChangesPageTest::theFilterReadsTheWholeHistory()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    QVERIFY(fixture.importMany(5200));
+    fixture.reopen();
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u"Only the newest 100 "_s));
+    QVERIFY(button(*fixture.page, u"loadAll"_s));
+    takePicture(fixture.window, u"changes-newest"_s);
+    fixture.page->findChild<QLineEdit *>(u"filter"_s)->setText(u"shop"_s);
+    QVERIFY(fixture.waitForRows(2));
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u"2 of "_s));
+    QVERIFY(!button(*fixture.page, u"loadAll"_s));
+}
+
+void ChangesPageTest::theExportReadsTheWholeHistory()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    QVERIFY(fixture.importMany(1200));
+    fixture.reopen();
+    QVERIFY(fixture.waitForRows(100));
+    QVERIFY(click(*fixture.page, u"loadAll"_s));
+    QVERIFY(fixture.waitForRows(1202));
+
+    fixture.reopen();
+    const QTemporaryDir folder;
+    QFile file(folder.filePath(u"changes.txt"_s));
+    fixture.page->exportTo(file.fileName());
+    QVERIFY(waitFor([&] { return file.exists(); }));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    QCOMPARE(file.readAll().count('\n'), 1202);
+    QVERIFY(!file.permissions().testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+}
+
+void ChangesPageTest::reasonsAreShownAndFound()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.select(1);
+    QVERIFY(click(*fixture.page, u"restore"_s));
+    const PlanReview review(fixture.window);
+    QVERIFY(review.isOpen());
+    review.setReason(u"Pool too small"_s);
+    QVERIFY(review.send());
+    QVERIFY(fixture.waitForRows(3));
+    fixture.page->findChild<QLineEdit *>(u"filter"_s)->setText(u"pool"_s);
+    QVERIFY(fixture.waitForRows(1));
+    QCOMPARE(fixture.cell(0, VersionModel::Reason), u"Pool too small"_s);
+}
+
+void ChangesPageTest::changesOfHostsAreHiddenVisibly()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    for (const QByteArray name : {"web1", "web2", "web3"})
+        fixture.rest().put("/srv/shop/" + name, hostBody(name));
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u"2 of 5 "_s));
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u" of hosts "_s));
+    QVERIFY(click(*fixture.page, u"showHosts"_s));
+    QVERIFY(fixture.waitForRows(5));
+    QVERIFY(click(*fixture.page, u"showHosts"_s));
+    fixture.page->select(u"/srv/shop/web1"_s);
+    QVERIFY(fixture.waitForRows(1));
+}
+
+void ChangesPageTest::differencesShowMaskedLinesOfFiles()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/shop/config?format=yaml", "pin: hunter1\npool: 20 # few\n");
+    fixture.rest().put("/app/shop/schema", R"({"properties": {"pin": {"writeOnly": true}}})");
+    fixture.rest().put("/app/shop/config?format=yaml", "pin: hunter2\npool: 30 # more\n");
+    QVERIFY(fixture.waitForRows(5));
+    fixture.select(0);
+    QVERIFY(waitFor([&] { return fixture.diffText().contains("pool: 30 # more"_L1); }));
+    QVERIFY(!fixture.diffText().contains("hunter"_L1));
+    QVERIFY(!fixture.diffText().contains("config_file"_L1));
+    takePicture(fixture.window, u"changes-file"_s);
+}
+
+void ChangesPageTest::aSchemaIsRestored()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/shop/schema", R"({"type": "number", "minimum": 1})");
+    const QByteArray before = fixture.rest().get("/app/shop/schema").body;
+    fixture.rest().put("/app/shop/schema", R"({"type": "integer"})");
+    QVERIFY(fixture.waitForRows(4));
+    fixture.select(0);
+    QVERIFY(waitFor([&] { return fixture.diffText().contains("integer"_L1); }));
+    fixture.select(1);
+    QVERIFY(click(*fixture.page, u"restore"_s));
+    QVERIFY(PlanReview(fixture.window).send());
+    QCOMPARE(fixture.rest().get("/app/shop/schema").body, before);
+}
+
+void ChangesPageTest::gapsAreNamed()
+{
+    Fixture fixture;
+    QVERIFY(fixture.start({u"--history-size"_s, u"0"_s}));
+    fixture.rest().put("/app/shop", applicationBody("shop", "1"));
+    fixture.rest().put("/app/shop", applicationBody("shop", "2"));
+    QVERIFY(waitFor([&] { return fixture.rest().get("/history").body.contains("follows_gap"); }));
+    fixture.reopen();
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u"1 gap"_s));
+    QCOMPARE(fixture.cell(0, VersionModel::What), u"changed, after a gap"_s);
+    QVERIFY(fixture.waitForLabel(u"problem"_s, u"not known"_s));
+    QVERIFY(!fixture.page->diff().isVisible()); // It does not look as if the application had been created.
+    takePicture(fixture.window, u"changes-gap"_s);
+}
+
+void ChangesPageTest::anUnreadHistoryIsNotCalledEmpty()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.page->select(u"/app/mail"_s);
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u"no changes"_s));
+    fixture.page->select(u"/app/not a name"_s);
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u"could not be read"_s));
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"changes.txt"_s);
+    fixture.page->exportTo(file);
+    QVERIFY(fixture.waitForBanner(file + u" could not be written"_s));
+    QVERIFY(!QFile::exists(file));
+}
+
+void ChangesPageTest::recentChangesBeginWithTheHistory()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    for (const QByteArray name : {"web1", "web2", "web3"})
+        fixture.rest().put("/srv/shop/" + name, hostBody(name));
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u"2 of 5 "_s));
+    ChangeModel model;
+    model.followHistory(fixture.client);
+    connect(&fixture.client, &ClusterClient::changed, &model, &ChangeModel::add);
+    fixture.rest().put("/app/mail", applicationBody("mail")); // It is both in the history and an event.
+    fixture.rest().put("/app/news", applicationBody("news"));
+    QVERIFY(waitFor([&] { return model.rowCount() > 0; }));
+    fixture.rest().remove("/app/news");
+    QVERIFY(waitFor([&] { return model.change(0).kind == ChangeEvent::Kind::Deleted; }));
+    QCOMPARE(model.rowCount(), 6);
+    QVERIFY(model.index(3, ChangeModel::Path).data().toString().startsWith("/srv/shop/web3, and 2 more"_L1));
 }
 
 void ChangesPageTest::anEarlierTimeIsComparedWithNow()
@@ -311,10 +482,7 @@ void ChangesPageTest::aFileThatDisagreesWithItsValuesIsRestored()
     QVERIFY(fixture.waitForRows(4));
     fixture.select(1);
     QVERIFY(click(*fixture.page, u"restore"_s));
-    auto *review = openDialog<ReviewDialog>(*fixture.page);
-    QVERIFY(review);
-    review->accept();
-    QVERIFY(fixture.waitForBanner(u"/app/shop was restored"_s));
+    QVERIFY(PlanReview(fixture.window).send());
     QCOMPARE(withoutTimes(fixture.rest().get("/app/shop")), before);
 }
 

@@ -3,27 +3,25 @@
 
 #include "pages/changes/changespage.h"
 
-#include "client/jobs/resourcetexts.h"
 #include "editing/places.h"
-#include "editing/plan/bulkoperations.h"
+#include "editing/plan/plan.h"
 #include "editing/resource/mergedialog.h"
-#include "editing/resource/secretdialog.h"
+#include "editing/rightsnotice.h"
 #include "editor/diffview.h"
-#include "editor/errortext.h"
-#include "editor/reviewdialog.h"
 #include "models/agetext.h"
 #include "pages/compare/comparedialog.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "store/hybridclock.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDateTimeEdit>
 #include <QFileDialog>
-#include <QHBoxLayout>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLineEdit>
@@ -32,6 +30,7 @@
 #include <QSplitter>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 namespace nesoi
@@ -42,6 +41,20 @@ using namespace std::chrono_literals;
 
 namespace
 {
+
+// These stand for versions, beside ETags. An empty one is a version that is not known.
+constexpr auto currentVersion = "current";
+constexpr auto absentVersion = "absent"; ///< The resource did not exist.
+
+QByteArray versionAfter(const ShownVersion &change)
+{
+    return change.kind == ShownVersion::Kind::Deleted ? QByteArray(absentVersion) : change.etag;
+}
+
+QByteArray versionBefore(const ShownVersion &change)
+{
+    return change.kind == ShownVersion::Kind::Created ? QByteArray(absentVersion) : change.replaces;
+}
 
 QByteArray timeOf(const ShownVersion &version)
 {
@@ -61,13 +74,18 @@ QByteArray toJsonLine(const ShownVersion &version)
                        {u"updated_at"_s, QString::fromLatin1(timeOf(version))}};
     if (version.isOverwritten)
         object[u"overwritten"_s] = true;
+    if (version.followsGap)
+        object[u"follows_gap"_s] = true;
+    if (!version.reason.isEmpty())
+        object[u"reason"_s] = version.reason;
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
 QByteArray toTextLine(const ShownVersion &version)
 {
     return timeOf(version) + ' ' + eventName(version.kind).toLatin1() + ' ' + version.path.text() + " by "
-        + (version.by.isEmpty() ? "?"_ba : version.by.toUtf8());
+        + (version.by.isEmpty() ? "?"_ba : version.by.toUtf8()) + (version.followsGap ? " (after a gap)" : "")
+        + (version.reason.isEmpty() ? ""_ba : ": "_ba.append(version.reason.simplified().toUtf8()));
 }
 
 } // namespace
@@ -75,7 +93,6 @@ QByteArray toTextLine(const ShownVersion &version)
 ChangesPage::ChangesPage(PageContext context, QWidget *parent)
     : QWidget(parent)
     , m_context(std::move(context))
-    , m_bulk(new BulkOperations(m_context, *this))
     , m_title(new Label(Label::Rank::Title, this))
     , m_hint(new Label(Label::Rank::Hint, this))
     , m_pause(new QPushButton(this))
@@ -84,11 +101,16 @@ ChangesPage::ChangesPage(PageContext context, QWidget *parent)
     , m_filter(new QLineEdit(this))
     , m_time(new QDateTimeEdit(QDateTime::currentDateTime().addDays(-1), this))
     , m_compareTime(new QPushButton(this))
+    , m_rights(new RightsNotice(m_context.client, "/", this))
+    , m_summary(new Label(Label::Rank::Hint, this))
+    , m_loadAll(new QPushButton(this))
+    , m_hosts(new QCheckBox(this))
     , m_versions(new VersionList(m_context.client, this))
     , m_other(new QComboBox(this))
     , m_merge(new QPushButton(this))
     , m_restore(new QPushButton(this))
     , m_undo(new QPushButton(this))
+    , m_problem(new Label(Label::Rank::Warning, this))
     , m_diff(new DiffView(this))
 {
     createLayout();
@@ -105,6 +127,10 @@ void ChangesPage::createLayout()
     m_filter->setObjectName(u"filter"_s);
     m_time->setObjectName(u"time"_s);
     m_compareTime->setObjectName(u"compareTime"_s);
+    m_summary->setObjectName(u"summary"_s);
+    m_loadAll->setObjectName(u"loadAll"_s);
+    m_hosts->setObjectName(u"showHosts"_s);
+    m_problem->setObjectName(u"problem"_s);
     m_other->setObjectName(u"other"_s);
     m_merge->setObjectName(u"merge"_s);
     m_restore->setObjectName(u"restore"_s);
@@ -117,69 +143,46 @@ void ChangesPage::createLayout()
     m_time->setCalendarPopup(true);
     m_other->addItems({{}, {}}); // In the order of Other.
 
-    auto *head = new QHBoxLayout;
-    head->setSpacing(8);
-    head->addWidget(m_title, 1);
-    head->addWidget(m_pause);
-    head->addWidget(m_export);
-    auto *top = new QHBoxLayout;
-    top->setSpacing(8);
-    top->addWidget(m_path, 1);
-    top->addWidget(m_filter, 1);
-    top->addSpacing(16);
-    top->addWidget(m_time);
-    top->addWidget(m_compareTime);
+    m_problem->setAlignment(Qt::AlignCenter);
 
-    auto *buttons = new QHBoxLayout;
-    buttons->addWidget(m_other);
-    buttons->addStretch();
-    buttons->addWidget(m_merge);
-    buttons->addWidget(m_restore);
-    buttons->addWidget(m_undo);
+    auto *list = new QWidget(this);
+    boxColumn(4, {boxRow(12, {{m_summary, 1}, m_loadAll, m_hosts}), {m_versions, 1}}, list);
     auto *detail = new QWidget(this);
-    auto *lower = new QVBoxLayout(detail);
-    lower->setContentsMargins(0, 0, 0, 0);
-    lower->setSpacing(8);
-    lower->addLayout(buttons);
-    lower->addWidget(m_diff, 1);
+    boxColumn(8, {boxRow(6, {m_other, freeSpace, m_merge, m_restore, m_undo}), {m_problem, 1}, {m_diff, 1}}, detail);
     auto *splitter = new QSplitter(Qt::Vertical, this);
     splitter->setObjectName(u"changes"_s);
     splitter->setChildrenCollapsible(false);
-    splitter->addWidget(m_versions);
+    splitter->addWidget(list);
     splitter->addWidget(detail);
     splitter->setSizes({260, 340});
-
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 16, 20, 16);
-    column->setSpacing(4);
-    column->addLayout(head);
-    column->addWidget(m_hint);
-    column->addSpacing(8);
-    column->addLayout(top);
-    column->addSpacing(8);
-    column->addWidget(splitter, 1);
+    auto *head = boxColumn(4, {boxRow(8, {{m_title, 1}, m_pause, m_export}), m_hint});
+    auto *fields = boxRow(24, {{boxRow(8, {m_path, m_filter}), 1}, boxRow(8, {m_time, m_compareTime})});
+    boxColumn(10, {head, fields, m_rights, {splitter, 1}}, this)->setContentsMargins(20, 16, 20, 16);
     new FocusForwarder(*this, *m_versions);
 }
 
 void ChangesPage::connectSignals()
 {
-    connect(m_path, &QLineEdit::textChanged, this, [this](const QString &path) {
-        if (path.isEmpty() || path.startsWith(u'/'))
-            m_versions->setPath(path.toUtf8());
+    connect(m_path, &QLineEdit::textChanged, this, [this] {
+        m_rights->setPath(path().isEmpty() ? "/" : path());
+        m_hosts->setChecked(path().startsWith("/srv"));
+        m_versions->setPath(path());
     });
     connect(m_filter, &QLineEdit::textChanged, m_versions, &VersionList::setFilter);
-    connect(m_pause, &QPushButton::toggled, this, &ChangesPage::setPaused);
+    connect(m_hosts, &QCheckBox::toggled, m_versions, &VersionList::setShowsHosts);
+    connect(m_loadAll, &QPushButton::clicked, this, [this] { m_versions->readAll(); });
+    connect(m_pause, &QPushButton::toggled, m_versions, &VersionList::setPaused);
+    connect(m_pause, &QPushButton::toggled, this, &ChangesPage::retranslate);
     connect(m_export, &QPushButton::clicked, this, &ChangesPage::askToExport);
     connect(m_compareTime, &QPushButton::clicked, this, &ChangesPage::compareWithTime);
     connect(m_versions, &VersionList::selectionRead, this, &ChangesPage::showState);
-    connect(m_versions, &VersionList::failed, this, [this](const QString &reason) {
-        Banner banner = Banner::failed(tr("The history could not be read"), reason);
-        banner.key = u"history"_s;
-        m_context.banners.post(banner);
-    });
+    connect(m_versions, &VersionList::summaryChanged, this, &ChangesPage::showSummary);
     connect(m_other, &QComboBox::currentIndexChanged, this, &ChangesPage::showDifference);
     connect(m_merge, &QPushButton::clicked, this, &ChangesPage::merge);
-    connect(m_restore, &QPushButton::clicked, this, &ChangesPage::restore);
+    connect(m_restore, &QPushButton::clicked, this, [this] {
+        const ShownVersion version = m_versions->selectedVersions().first();
+        review(PlanTarget::of(m_context), restorePlan(version.path, version.restorable()), *this);
+    });
     connect(m_undo, &QPushButton::clicked, this, &ChangesPage::undo);
 }
 
@@ -188,10 +191,16 @@ void ChangesPage::select(const QString &path)
     m_path->setText(path);
 }
 
-void ChangesPage::setPaused(bool isPaused)
+QByteArray ChangesPage::path() const
 {
-    m_versions->setPaused(isPaused);
-    retranslate();
+    const QByteArray typed = m_path->text().trimmed().toUtf8();
+    return typed.isEmpty() || typed.startsWith('/') ? typed : "/"_ba.append(typed);
+}
+
+void ChangesPage::showSummary()
+{
+    m_summary->setText((QStringList(m_versions->summary()) + m_versions->caveats()).join(u' '));
+    m_loadAll->setVisible(!m_versions->isComplete() && !m_versions->isReading());
 }
 
 void ChangesPage::showState()
@@ -214,97 +223,74 @@ void ChangesPage::showState()
 void ChangesPage::showDifference()
 {
     const QList<ShownVersion> selected = m_versions->selectedVersions();
-    ++m_comparison;
     if (selected.size() == 2 && selected.first().path == selected.last().path) {
-        compare(selected.last(), selected.first());
+        compare(selected.first().path, {versionAfter(selected.last()), versionAfter(selected.first())},
+                {timeText(selected.last().updatedAt), timeText(selected.first().updatedAt)});
     } else if (selected.size() != 1) {
-        m_diff->setTexts({}, {});
+        m_requests.clear();
+        showProblem({});
     } else if (m_other->currentIndex() == static_cast<int>(Other::Before)) {
-        ShownVersion before = selected.first();
-        before.etag = before.replaces;
-        compare(before, selected.first());
+        compare(selected.first().path, {versionBefore(selected.first()), versionAfter(selected.first())}, {});
     } else {
-        const ShownVersion &version = selected.first();
-        readText(version.path, version.restorable(), [=, this, number = m_comparison](const QByteArray &then) {
-            readCurrent(version.path, [=, this](const ResourceSnapshot &now) {
-                showTexts(number, {tr("Then"), then}, {tr("Now"), now.text});
-            });
-        });
+        compare(selected.first().path, {selected.first().restorable(), currentVersion}, {tr("Then"), tr("Now")});
     }
 }
 
-void ChangesPage::compare(const ShownVersion &before, const ShownVersion &after)
+void ChangesPage::compare(const ResourcePath &path, const QByteArrayList &versions, const QStringList &titles)
 {
-    const bool isSameTime = before.updatedAt == after.updatedAt;
-    readText(before.path, before.etag, [=, this, number = m_comparison](const QByteArray &textBefore) {
-        readText(after.path, after.etag, [=, this](const QByteArray &textAfter) {
-            showTexts(number, {isSameTime ? QString() : timeText(before.updatedAt), textBefore},
-                      {isSameTime ? QString() : timeText(after.updatedAt), textAfter});
-        });
+    readTexts(path, versions, [this, path, titles](const QList<ResourceSnapshot> &texts) {
+        m_diff->setTitles(titles.value(0), titles.value(1));
+        m_diff->setDocuments(path, texts[0].text, texts[1].text, texts[2].text);
+        m_problem->hide();
+        m_diff->show();
     });
 }
 
-/// Shows both texts, unless the user has selected something else meanwhile.
-void ChangesPage::showTexts(quint64 comparison, const TitledText &before, const TitledText &after)
+/// Shows this text instead of a difference.
+void ChangesPage::showProblem(const QString &problem)
 {
-    if (comparison != m_comparison)
-        return;
-    m_diff->setTitles(before.title, after.title);
-    m_diff->setTexts(before.text, after.text);
+    m_diff->setTexts({}, {});
+    m_diff->hide();
+    m_problem->setText(problem);
+    m_problem->show();
 }
 
-/// Reads the text of a version. A deletion, or a version that is no longer known, has an empty text.
-void ChangesPage::readText(const ResourcePath &path, const QByteArray &etag, TextRead read)
+/// Reads versions of a resource, and ends an earlier call. If one cannot be read, shows why and does not call done.
+void ChangesPage::readTexts(const ResourcePath &path, const QByteArrayList &versions, const TextsRead &done)
 {
-    if (etag.isEmpty()) {
-        read({});
+    m_requests.clear();
+    if (versions.contains(QByteArray())) {
+        showProblem(tr("The difference is not known: the history does not have the earlier version."));
         return;
     }
-    const auto processResponse = [kind = path.kind(), read = std::move(read)](const ApiResponse &response) {
-        read(response.ok() ? storedText(kind, response.body).value_or(response.body) : QByteArray());
+    const auto texts = std::make_shared<QList<ResourceSnapshot>>(versions.size() + 1);
+    const auto read = [&](qsizetype index, const ResourcePath &of, const QByteArray &version) {
+        const bool isCurrent = version == currentVersion;
+        const auto processResponse = [=, this](const ApiResponse &response) {
+            const bool isMissing = isCurrent && (response.status == 404 || (of != path && response.status == 403));
+            const auto text = response.ok() ? parseSnapshot(of, response) : std::nullopt;
+            (*texts)[index] = text.value_or(ResourceSnapshot());
+            if (!text && !isMissing) {
+                showProblem(tr("The difference is not known. %1").arg(response.reason()));
+                m_requests.clear();
+            } else if (std::ranges::none_of(m_requests, &RequestHandle::isActive)) {
+                done(*texts);
+            }
+        };
+        const ApiRequest request = isCurrent ? ApiRequest::get(of) : ApiRequest::earlier(of, version);
+        m_requests.push_back(m_context.client.send(request, this, processResponse));
     };
-    m_context.client.send(ApiRequest::earlier(path, etag), this, processResponse).detach();
-}
-
-/// Reads the current version. If the resource does not exist, it is empty.
-void ChangesPage::readCurrent(const ResourcePath &path, std::function<void(const ResourceSnapshot &now)> read)
-{
-    const auto processResponse = [this, path, read = std::move(read)](const ApiResponse &response) {
-        const auto now = response.ok() ? parseSnapshot(path, response) : std::nullopt;
-        if (now || response.status == 404)
-            read(now.value_or(ResourceSnapshot()));
-        else
-            m_context.banners.post(Banner::failed(tr("The current version could not be read"), response.reason()));
-    };
-    m_context.client.send(ApiRequest::get(path), this, processResponse).detach();
+    for (qsizetype i = 0; i < versions.size(); ++i) {
+        if (versions[i] != absentVersion)
+            read(i, path, versions[i]);
+    }
+    if (path.kind() == ResourceKind::Application)
+        read(versions.size(), path.part(ResourceKind::Schema), currentVersion);
+    if (m_requests.empty())
+        done(*texts);
 }
 
 // ---- Going back
-
-/// Shows what would change, and writes the old version if the user confirms it.
-void ChangesPage::restore()
-{
-    const ShownVersion version = m_versions->selectedVersions().first();
-    readText(version.path, version.restorable(), [this, path = version.path](const QByteArray &text) {
-        if (text.isEmpty()) { // To write it would delete the resource.
-            m_context.banners.post(Banner::failed(tr("%1 was not restored").arg(QString::fromLatin1(path.text())),
-                                                  tr("The earlier version could not be read.")));
-            return;
-        }
-        readCurrent(path, [this, path, text](const ResourceSnapshot &now) {
-            const auto kind = now.etag.isEmpty() ? ReviewedChange::Kind::Create : ReviewedChange::Kind::Replace;
-            auto *dialog = new ReviewDialog({.kind = kind,
-                                             .path = QString::fromLatin1(path.text()),
-                                             .node = m_context.client.state().node.toText(),
-                                             .before = now.text,
-                                             .after = text},
-                                            this);
-            dialog->setAttribute(Qt::WA_DeleteOnClose);
-            connect(dialog, &QDialog::accepted, this, [this, path, text, now] { write(path, text, now); });
-            dialog->open();
-        });
-    });
-}
 
 /// Undoes the selected changes. If several of them changed the same resource one after the other, undoes them together.
 void ChangesPage::undo()
@@ -331,49 +317,24 @@ void ChangesPage::undo()
             changes << change;
         }
     }
-    m_bulk->undo(changes);
+    review(PlanTarget::of(m_context), undoPlan(changes), *this);
 }
 
 /// Merges an overwritten change with the current version.
 void ChangesPage::merge()
 {
     const ShownVersion version = m_versions->selectedVersions().first();
-    readText(version.path, version.replaces, [this, version](const QByteArray &base) {
-        readText(version.path, version.etag, [this, version, base](const QByteArray &mine) {
-            readCurrent(version.path, [this, version, base, mine](const ResourceSnapshot &now) {
-                const auto check
-                    = [path = version.path, now](const QByteArray &json) { return findProblem(path, json, &now); };
-                auto *dialog
-                    = new MergeDialog({base, mine, now.text}, QString::fromLatin1(version.path.text()), check, this);
-                dialog->setAttribute(Qt::WA_DeleteOnClose);
-                connect(dialog, &QDialog::accepted, this,
-                        [this, dialog, version, now] { write(version.path, dialog->mergedText(), now); });
-                dialog->open();
-            });
+    const ResourcePath path = version.path;
+    readTexts(path, {version.replaces, version.etag, currentVersion}, [=, this](const QList<ResourceSnapshot> &texts) {
+        const auto check = [=](const QByteArray &json) { return findProblem(path, json, &texts[2]); };
+        auto *dialog = new MergeDialog({texts[0].text, texts[1].text, texts[2].text}, QString::fromLatin1(path.text()),
+                                       check, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QDialog::accepted, this, [=, this] {
+            review(PlanTarget::of(m_context), writePlan(path, dialog->mergedText(), texts[2]), *this);
         });
+        dialog->open();
     });
-}
-
-void ChangesPage::write(const ResourcePath &path, const QByteArray &text, const ResourceSnapshot &base)
-{
-    auto *writer = new ResourceWriter(m_context.client, path, text, base, this);
-    connect(writer, &ResourceWriter::finished, this, [this, writer](const WriteOutcome &outcome) {
-        writer->deleteLater();
-        showSecret(writer->path(), outcome.secret, this); // If a deleted token was restored.
-        const QString name = QString::fromLatin1(writer->path().text());
-        if (outcome.kind == WriteOutcome::Kind::Written)
-            //: %1: path of a resource.
-            m_context.banners.post(Banner::done(tr("%1 was restored").arg(name), u"restored"_s, 4s));
-        else if (outcome.kind == WriteOutcome::Kind::Conflict || outcome.kind == WriteOutcome::Kind::Gone)
-            m_context.banners.post(
-                //: %1: path of a resource.
-                Banner::failed(tr("%1 was not restored").arg(name),
-                               tr("Another user has just changed it. Try again.")));
-        else
-            m_context.banners.post(Banner::failed(tr("%1 was not restored").arg(name),
-                                                  outcome.problem ? problemText(*outcome.problem) : outcome.reason));
-    });
-    writer->start();
 }
 
 /// Shows the differences between an earlier time and now, of all resources at the path.
@@ -383,14 +344,15 @@ void ChangesPage::compareWithTime()
     ClusterClient &client = m_context.client;
     ApiRequest then{.path = "/history", .query = {{"at", time.toUTC().toString(Qt::ISODate).toLatin1()}}};
     ApiRequest now{.path = "/export"};
-    if (!m_path->text().isEmpty()) {
-        then.query.append({"path", m_path->text().toUtf8()});
-        now.query.append({"path", m_path->text().toUtf8()});
+    if (!path().isEmpty()) {
+        then.query.append({"path", path()});
+        now.query.append({"path", path()});
     }
     const CompareDialog::Side left{.shown = {.title = QLocale().toString(time, QLocale::ShortFormat)},
                                    .content = {.client = &client, .request = then}};
-    const CompareDialog::Side right{
-        .shown = {.title = client.status().cluster}, .content = {.client = &client, .request = now}, .target = &client};
+    const CompareDialog::Side right{.shown = {.title = m_context.connectionName()},
+                                    .content = {.client = &client, .request = now},
+                                    .target = &client};
     auto *dialog = new CompareDialog({left, right}, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->open();
@@ -416,10 +378,19 @@ void ChangesPage::askToExport()
 
 void ChangesPage::exportTo(const QString &file)
 {
+    m_versions->readAll([this, file] { writeFile(file); });
+}
+
+void ChangesPage::writeFile(const QString &file)
+{
+    if (!m_versions->isComplete()) {
+        m_context.banners.post(Banner::failed(tr("%1 could not be written").arg(file), m_versions->summary()));
+        return;
+    }
     const auto toLine = file.endsWith(u".jsonl"_s) ? toJsonLine : toTextLine;
     const int count = m_versions->rows().rowCount();
     QSaveFile saved(file); // Replaces the file only if everything could be written.
-    bool isWritten = saved.open(QIODevice::WriteOnly);
+    bool isWritten = saved.open(QIODevice::WriteOnly) && saved.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
     for (int row = count - 1; row >= 0 && isWritten; --row)
         isWritten = saved.write(toLine(m_versions->version(row)) + '\n') > 0;
     if (!isWritten || !saved.commit()) {
@@ -427,8 +398,12 @@ void ChangesPage::exportTo(const QString &file)
         m_context.banners.post(Banner::failed(tr("%1 could not be written").arg(file), saved.errorString()));
         return;
     }
-    Banner banner = Banner::done(tr("%Ln change(s) were exported", nullptr, count), {}, 8s);
-    banner.reason = file;
+    QStringList caveats = m_versions->caveats()
+        << RightsNotice::text(m_context.client, path().isEmpty() ? "/" : path());
+    caveats.removeAll(QString());
+    Banner banner = Banner::done(tr("%Ln change(s) were exported", nullptr, count), {}, caveats.isEmpty() ? 8s : 0s);
+    banner.severity = caveats.isEmpty() ? Banner::Severity::Good : Banner::Severity::Warning;
+    banner.reason = (QStringList(file) + caveats).join(u'\n');
     m_context.banners.post(banner);
 }
 
@@ -443,11 +418,16 @@ void ChangesPage::retranslate()
     //: Button: the list no longer follows changes.
     m_pause->setText(m_pause->isChecked() ? tr("Con&tinue") : tr("&Pause"));
     m_export->setText(tr("E&xport…"));
-    m_export->setToolTip(tr("Writes the listed changes to a file"));
+    m_export->setToolTip(tr("Writes the listed changes to a file, also the older ones"));
     m_path->setPlaceholderText(tr("Path, such as /app/shop or /srv/"));
     m_path->setAccessibleName(tr("Path"));
-    m_filter->setPlaceholderText(tr("Filter by author or path"));
+    m_filter->setPlaceholderText(tr("Filter by path, author or reason"));
     m_filter->setAccessibleName(m_filter->placeholderText());
+    //: Button: reads the whole history.
+    m_loadAll->setText(tr("&Load All"));
+    m_hosts->setText(tr("Show &hosts"));
+    m_hosts->setToolTip(tr("Each instance changes its host when it gets a new configuration"));
+    showSummary();
     m_time->setAccessibleName(tr("Point in time"));
     //: Button beside a point in time.
     m_compareTime->setText(tr("&Compare With Now…"));

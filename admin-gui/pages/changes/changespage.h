@@ -5,13 +5,15 @@
 
 #include "editing/consolepage.h"
 #include "editing/pagecontext.h"
-#include "editing/resource/resourcewriter.h"
+#include "editing/resource/snapshot.h"
 #include "pages/changes/versionlist.h"
 
 #include <QWidget>
 
 #include <functional>
+#include <vector>
 
+class QCheckBox;
 class QComboBox;
 class QDateTimeEdit;
 class QLineEdit;
@@ -20,9 +22,9 @@ class QPushButton;
 namespace nesoi
 {
 
-class BulkOperations;
 class DiffView;
 class Label;
+class RightsNotice;
 
 /// Shows who changed what and when, with the differences. Old versions can be restored, also those of deleted
 /// resources, several changes can be undone at once, and the cluster can be compared with an earlier point in time.
@@ -34,8 +36,8 @@ public:
     explicit ChangesPage(PageContext context, QWidget *parent = nullptr);
 
     void select(const QString &path); ///< Shows only the versions of this resource.
-    /// Writes the shown changes to a file, the oldest first: as lines of JSON if its name ends in ".jsonl", otherwise
-    /// as text.
+    /// Reads the whole history. Then writes the listed changes to a file, the oldest first: as lines of JSON if its
+    /// name ends in ".jsonl", otherwise as text.
     void exportTo(const QString &file);
 
     [[nodiscard]] VersionList &versions() const { return *m_versions; }
@@ -44,32 +46,27 @@ public:
 private:
     /// What is compared with the selected version.
     enum class Other : quint8 { Before, Now };
-    using TextRead = std::function<void(const QByteArray &text)>;
-    struct TitledText {
-        QString title; ///< Null: the default title.
-        QByteArray text;
-    };
+    /// Gets the texts in the order of the versions, and then the schema.
+    using TextsRead = std::function<void(const QList<ResourceSnapshot> &texts)>;
 
     void createLayout();
     void connectSignals();
     void retranslate();
     void showState();
+    void showSummary();
     void showDifference();
-    void compare(const ShownVersion &before, const ShownVersion &after);
-    void showTexts(quint64 comparison, const TitledText &before, const TitledText &after);
-    void readText(const ResourcePath &path, const QByteArray &etag, TextRead read);
-    void readCurrent(const ResourcePath &path, std::function<void(const ResourceSnapshot &now)> read);
-    void restore();
+    void compare(const ResourcePath &path, const QByteArrayList &versions, const QStringList &titles);
+    void showProblem(const QString &problem);
+    void readTexts(const ResourcePath &path, const QByteArrayList &versions, const TextsRead &done);
     void undo();
     void merge();
-    void write(const ResourcePath &path, const QByteArray &text, const ResourceSnapshot &base);
     void compareWithTime();
-    void setPaused(bool isPaused);
     void askToExport();
+    void writeFile(const QString &file);
+    [[nodiscard]] QByteArray path() const;
 
     PageContext m_context;
-    BulkOperations *m_bulk;
-    quint64 m_comparison = 0; ///< Number of the last comparison. Texts for earlier ones are ignored.
+    std::vector<RequestHandle> m_requests; ///< Of readTexts().
 
     Label *m_title;
     Label *m_hint;
@@ -79,11 +76,16 @@ private:
     QLineEdit *m_filter;
     QDateTimeEdit *m_time;
     QPushButton *m_compareTime;
+    RightsNotice *m_rights;
+    Label *m_summary;
+    QPushButton *m_loadAll;
+    QCheckBox *m_hosts;
     VersionList *m_versions;
     QComboBox *m_other;
     QPushButton *m_merge;
     QPushButton *m_restore;
     QPushButton *m_undo;
+    Label *m_problem; ///< Why the difference is not shown.
     DiffView *m_diff;
 };
 

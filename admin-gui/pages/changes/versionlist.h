@@ -10,13 +10,14 @@
 #include <QTimer>
 #include <QTreeView>
 
+#include <functional>
 #include <utility>
 
 namespace nesoi
 {
 
 /// Lists versions of resources, the newest first. It follows changes, and reads older versions when the user scrolls to
-/// the end.
+/// the end. While there is a filter, it reads all.
 class VersionList : public QTreeView
 {
     Q_OBJECT
@@ -26,28 +27,36 @@ public:
 
     /// Shows only versions at this path, as for GET /history. Empty: all.
     void setPath(const QByteArray &path);
-    /// Shows only versions whose path or author contains all words of the text.
+    /// Shows only versions whose path, author or reason contains all words of the text.
     void setFilter(const QString &text);
+    /// Shows or hides the changes that hosts make themselves: each instance reports a new configuration with them.
+    void setShowsHosts(bool showsHosts);
     /// Stops to follow changes, or continues.
     void setPaused(bool isPaused);
+    /// Reads all older versions. Calls done when it has them, or has failed: isComplete() tells which.
+    void readAll(std::function<void()> done = [] {});
 
     [[nodiscard]] FilterModel &rows() const { return *m_rows; } ///< The rows that are shown.
     [[nodiscard]] const ShownVersion &version(int row) const; ///< row: of rows().
     [[nodiscard]] QList<ShownVersion> selectedVersions() const; ///< Returns them in the order of the list.
+    [[nodiscard]] bool isComplete() const; ///< Returns whether all versions were read.
+    [[nodiscard]] bool isReading() const { return !isComplete() && m_request.isActive(); }
+    [[nodiscard]] QString summary() const; ///< Says how many changes are listed, or why they are not all.
+    [[nodiscard]] QStringList caveats() const; ///< Says what is missing even if all versions were read.
 
 Q_SIGNALS:
     void selectionRead(); ///< The selection has changed, or the resource that is selected.
-    void failed(const QString &reason);
+    void summaryChanged(); ///< Or caveats().
 
 protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    void retranslate();
+    void restart();
     void reportSelection();
     void readChanges();
-    void readMore();
-    void searchMore();
+    void readOn();
+    void readOlder();
     void read(const QByteArray &before);
     void processPage(const QByteArray &before, const ApiResponse &response);
     void addPage(const QByteArray &before, const QList<ShownVersion> &page, bool hasMore);
@@ -58,12 +67,14 @@ private:
     RequestHandle m_request;
     QTimer m_refresh; ///< Several changes cause only one request.
     QByteArray m_path{};
-    bool m_isOtherPath = false; ///< The rows are those of another path.
+    bool m_isRead = false; ///< The first page has arrived.
     bool m_isPaused = false;
+    bool m_showsHosts = false;
+    QString m_failure{}; ///< Why the last request has failed.
+    QList<std::function<void()>> m_waiting; ///< The arguments of readAll().
     /// The selected versions and the newest version of their resource at the last selectionRead().
     std::pair<QList<ShownVersion>, QByteArray> m_reported;
     QByteArray m_gap{}; ///< Some versions that are older than this one were not read yet. Empty: none.
-    bool m_hasMore = false; ///< There are versions that are older than the last row.
 };
 
 } // namespace nesoi
