@@ -13,6 +13,7 @@
 #include "editor/pane/codepane.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/overview/overviewpage.h"
+#include "pages/search/hitmodel.h"
 #include "pages/search/searchpage.h"
 #include "reservedport.h"
 #include "shell/connection/connectionband.h"
@@ -447,7 +448,7 @@ void ConsoleTest::contentsAreSearchedFromEverywhere()
     QTest::keyClicks(query, u"db1.example"_s);
     QTest::keyClick(query, Qt::Key_Return);
     QCOMPARE(window.currentPage(), QString(pageId::search));
-    const auto *matches = page->findChild<QListWidget *>(u"matches"_s);
+    const auto *matches = page->findChild<HitModel *>();
     QVERIFY(fixture.waitUntil([&] { return matches->count() == 1; }));
 }
 

@@ -31,8 +31,6 @@ private Q_SLOTS:
     void editsOneMember_data();
     void editsOneMember();
     void editsKeepCharactersWhole();
-    void replacesTexts_data();
-    void replacesTexts();
     void supportsDeepNesting();
 };
 
@@ -280,38 +278,6 @@ void JsonTextTest::editsKeepCharactersWhole()
         QCOMPARE(edit.range, (TextRange{8, 2}));
         QCOMPARE(edit.text, QByteArray(other));
     }
-}
-
-void JsonTextTest::replacesTexts_data()
-{
-    QTest::addColumn<QByteArray>("json");
-    QTest::addColumn<QByteArray>("text");
-    QTest::addColumn<QByteArray>("replacement");
-    QTest::addColumn<QByteArray>("result");
-
-    const auto row = [](const char *name, const char *json, const char *text, const char *replacement,
-                        const char *result) {
-        QTest::newRow(name) << QByteArray(json) << QByteArray(text) << QByteArray(replacement) << QByteArray(result);
-    };
-    row("several places", R"({"db1": "x.DB1, db1"})", "db1", "db22", R"({"db22": "x.db22, db22"})");
-    row("nothing instead", R"(["aa-b"])", "a", "", R"(["-b"])");
-    row("a quote and a backslash", R"(["say \"hi\""])", "\"hi\"", R"(C:\temp)", R"(["say C:\\temp"])");
-    row("an escape in a string", R"(["a\nb", "n"])", "n", "m", R"(["a\nb", "m"])");
-    row("a backslash that is part of an escape", R"(["\n\\"])", "\\", "/", R"(["\n/"])");
-    row("an escape itself", R"(["a\nb"])", R"(\n)", R"(\t)", R"(["a\tb"])");
-    row("a number", R"({"a": 60, "b": "60"})", "60", "\"1\"", R"({"a": "1", "b": "\"1\""})");
-    row("JSON", R"({"a": "b", "c": "b"})", R"("c": "b")", R"("c": {"b": "a"})", R"({"a": "b", "c": {"b": "a"}})");
-    row("after a closing quote", R"({"a": "b", "c": "b"})", R"(b", "c)", "-", R"({"a": "-": "b"})");
-}
-
-void JsonTextTest::replacesTexts()
-{
-    QFETCH(QByteArray, json);
-    QFETCH(QByteArray, text);
-    QFETCH(QByteArray, replacement);
-    QFETCH(QByteArray, result);
-    QCOMPARE(replaceInJson(json, text, replacement, false), result);
-    QCOMPARE(replaceInJson(R"(["Aa"])", "a", "b", true), QByteArray(R"(["Ab"])"));
 }
 
 void JsonTextTest::supportsDeepNesting()

@@ -7,10 +7,13 @@
 #include "consolefixture.h"
 #include "editing/places.h"
 #include "manyresources.h"
+#include "pages/search/hitmodel.h"
+#include "pages/search/searchjob.h"
 #include "pages/search/searchpage.h"
 
+#include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
+#include <QListView>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTreeView>
@@ -55,7 +58,7 @@ private Q_SLOTS:
     void scrolls();
     void showsChangesElsewhere();
     void paletteSearchesAllResources();
-    void searchOfContentsEndsAtItsLimit();
+    void searchOfContentsPausesAtItsLimit();
 
 private:
     [[nodiscard]] QTreeView &view()
@@ -141,15 +144,21 @@ void ManyResourcesTest::paletteSearchesAllResources()
     QTest::keyClick(query, Qt::Key_Escape);
 }
 
-void ManyResourcesTest::searchOfContentsEndsAtItsLimit()
+void ManyResourcesTest::searchOfContentsPausesAtItsLimit()
 {
     MainWindow &window = m_fixture.console().window();
     window.open({pageId::search, u"replicas"_s});
-    auto &list = *window.findChild<QListWidget *>(u"matches"_s);
-    const auto &button = *window.findChild<SearchPage *>()->findChild<QPushButton *>(u"replace"_s);
-    QVERIFY(m_fixture.waitUntil([&] { return button.isEnabled(); }));
-    QVERIFY(list.count() >= SearchJob::maxMatches);
-    QVERIFY(list.count() < applications);
+    const SearchPage &page = *window.findChild<SearchPage *>();
+    const HitModel &hits = *page.findChild<HitModel *>();
+    auto &resume = *page.findChild<QPushButton *>(u"resume"_s);
+    QVERIFY(m_fixture.waitUntil([&] { return resume.isVisible(); }));
+    QVERIFY(hits.count() >= SearchJob::maxHits);
+    QVERIFY(hits.count() < applications);
+    QVERIFY(page.findChild<QLabel *>(u"state"_s)->text().contains("There may be more"_L1));
+    resume.click();
+    QVERIFY(m_fixture.waitUntil([&] { return page.findChild<QPushButton *>(u"replace"_s)->isEnabled(); }));
+    QCOMPARE(hits.count(), applications);
+    QVERIFY(!resume.isVisible());
 }
 
 QTEST_MAIN(ManyResourcesTest)

@@ -3,17 +3,17 @@
 
 #include "applicationfiles.h"
 #include "editing/places.h"
-#include "editing/plan/bulkdialog.h"
-#include "editor/diffview.h"
+#include "keyfile.h"
 #include "manyresources.h"
+#include "pages/search/hitmodel.h"
 #include "pages/search/searchpage.h"
 #include "pagewindow.h"
+#include "planreview.h"
 
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
-#include <QTreeWidget>
+#include <QListView>
 
 namespace tst_searchpage
 {
@@ -40,49 +40,51 @@ struct Fixture : PageWindow {
         show(page);
         return true;
     }
-    [[nodiscard]] QListWidget &matches() const { return *page->findChild<QListWidget *>(u"matches"_s); }
+    [[nodiscard]] QListView &list() const { return *page->findChild<QListView *>(u"matches"_s); }
+    [[nodiscard]] HitModel &hits() const { return *page->findChild<HitModel *>(); }
     [[nodiscard]] bool waitForMatches(int count) const
     {
         return waitFor([&] {
-            return matches().count() == count && page->findChild<QPushButton *>(u"search"_s)->text() == "&Search"_L1;
+            return hits().matches().size() == count
+                && page->findChild<QPushButton *>(u"search"_s)->text() == "&Search"_L1;
         });
     }
-    [[nodiscard]] QLineEdit &field(const QString &name) const { return *page->findChild<QLineEdit *>(name); }
-    /// Searches for a text and enters what replaces it.
-    [[nodiscard]] BulkDialog *reviewReplacement(const QString &text, const QString &replacement, int count)
+    [[nodiscard]] bool search(const QString &text, int count) const
     {
         page->select(text);
-        if (!waitForMatches(count))
-            return nullptr;
+        return waitForMatches(count);
+    }
+    [[nodiscard]] QStringList rows() const
+    {
+        QStringList rows;
+        for (int row = 0; row < hits().rowCount(); ++row)
+            rows << hits().index(row).data().toString();
+        return rows;
+    }
+    /// Presses a key in the last row with this text.
+    void press(const QString &row, Qt::Key key) const
+    {
+        list().setCurrentIndex(hits().index(static_cast<int>(rows().lastIndexOf(row))));
+        QTest::keyClick(&list(), key);
+    }
+    [[nodiscard]] QLineEdit &field(const QString &name) const { return *page->findChild<QLineEdit *>(name); }
+    /// Opens the review.
+    void replaceWith(const QString &replacement) const
+    {
         field(u"replacement"_s).setText(replacement);
         QTest::keyClick(&field(u"replacement"_s), Qt::Key_Return);
-        return openDialog<BulkDialog>(*page);
+    }
+    [[nodiscard]] bool sendReplacement(const QString &replacement)
+    {
+        replaceWith(replacement);
+        return PlanReview(window).send();
+    }
+    [[nodiscard]] bool clickUndo() const
+    {
+        return waitFor([&] { return click(window, u"Undo…"_s); });
     }
     [[nodiscard]] QByteArray text(const char *path) { return withoutTimes(rest().get(path)); }
 };
-
-/// Waits until the dialog can send the changes.
-bool waitUntilRead(const BulkDialog &dialog)
-{
-    return waitFor([&] { return dialog.findChild<QPushButton *>(u"send"_s)->isEnabled(); });
-}
-
-QString summary(const BulkDialog &dialog)
-{
-    return dialog.findChild<QLabel *>(u"summary"_s)->text();
-}
-
-/// Returns the rows of the dialog: path and reason.
-QStringList rows(const BulkDialog &dialog)
-{
-    const auto *list = dialog.findChild<QTreeWidget *>(u"items"_s);
-    QStringList rows;
-    for (int i = 0; i < list->topLevelItemCount(); ++i) {
-        if (!list->topLevelItem(i)->isHidden())
-            rows << list->topLevelItem(i)->text(0) + u": "_s + list->topLevelItem(i)->text(1);
-    }
-    return rows;
-}
 
 } // namespace
 
@@ -92,12 +94,17 @@ class SearchPageTest : public QObject
 
 private Q_SLOTS:
     void showsTheLinesWithTheText();
+    void showsTheLinesOfAFile();
+    void masksSecretsUntilAsked();
     void searchesAPart();
+    void saysThatATokenReadsOnlyAPart();
     void opensAMatchAndReturns();
     void readsAllPartsOfALongSearch();
     void replacesATextEverywhereAndUndoesIt();
     void replacesOnlyWhatIsChosen();
+    void replacesWholeWords();
     void doesNotOverwriteNewerChanges();
+    void aChoiceOfHitsDoesNotFitAnotherText();
     void undoLeavesNewerChanges();
     void refusesInvalidResults();
     void replacesATextInFilesAndUndoesIt();
@@ -112,11 +119,13 @@ void SearchPageTest::showsTheLinesWithTheText()
     QTest::keyClicks(QApplication::focusWidget(), u"db1.example"_s);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
     QVERIFY(fixture.waitForMatches(3));
-    QCOMPARE(fixture.matches().item(0)->text(), u"/app/mail"_s);
-    QCOMPARE(fixture.matches().item(1)->text(), u"/app/shop"_s);
-    QCOMPARE(fixture.matches().item(2)->text(), u"/srv/db/db1.example"_s);
-    QCOMPARE(fixture.matches().item(1)->data(Qt::AccessibleTextRole).toString(),
-             uR"(/app/shop, "db": "db1.example",)"_s);
+    QCOMPARE(fixture.rows().filter(QRegularExpression(u"^/"_s)),
+             (QStringList{u"/app/mail"_s, u"/app/shop"_s, u"/srv/db/db1.example"_s}));
+    QCOMPARE(fixture.rows().mid(4, 4),
+             (QStringList{u"/app/shop"_s, uR"(3: "cache": 60,)"_s, uR"(4: "db": "db1.example",)"_s,
+                          uR"(5: "debug": false)"_s}));
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+    QVERIFY(fixture.list().hasFocus());
     takePicture(fixture.window, u"search"_s);
 
     QVERIFY(click(*fixture.page, u"matchCase"_s));
@@ -128,6 +137,39 @@ void SearchPageTest::showsTheLinesWithTheText()
     }));
 }
 
+void SearchPageTest::showsTheLinesOfAFile()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/a/config?format=yaml", "# Hosts\r\nhosts:\r\n" + "  - node7\r\n"_ba.repeated(8));
+    QVERIFY(fixture.search(u"NODE7"_s, 1));
+    QCOMPARE(fixture.hits().count(), 8); // The node shows only five lines.
+    QCOMPARE(fixture.rows().first(3), (QStringList{u"/app/a"_s, u"2: hosts:"_s, u"3: - node7"_s}));
+    QCOMPARE(fixture.rows().last(), u"10: - node7"_s);
+    fixture.press(u"9: - node7"_s, Qt::Key_Return);
+    QCOMPARE(fixture.opened, (QList<Place>{{pageId::applications, u"/app/a"_s, {u"node7"_s, 9, true}}}));
+}
+
+void SearchPageTest::masksSecretsUntilAsked()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/a/config?format=yaml", "password: hunter1\nhost: pg.example\npin: hunter2\n");
+    fixture.rest().put("/app/b", applicationBody("b", R"({"pin": "hunter3", "url": "pg://me:hunter4@pg.example/"})"));
+    for (const QByteArray path : {"/app/a/schema", "/app/b/schema"})
+        QCOMPARE(fixture.rest().put(path, R"({"properties": {"pin": {"writeOnly": true}}})").status, 201);
+    bool wasShown = false;
+    connect(&fixture.hits(), &HitModel::rowsInserted, fixture.page,
+            [&] { wasShown = wasShown || fixture.rows().join(u' ').contains("hunter"_L1); });
+    QVERIFY(fixture.search(u"hunter"_s, 2));
+    QVERIFY(fixture.search(u"pg.example"_s, 2));
+    QVERIFY(!wasShown);
+    QCOMPARE(fixture.rows().join(u' ').count("***"_L1), 4);
+    takePicture(fixture.window, u"search-secrets"_s);
+    QVERIFY(click(*fixture.page, u"showSecrets"_s));
+    QCOMPARE(fixture.rows().join(u' ').count("hunter"_L1), 4);
+}
+
 void SearchPageTest::searchesAPart()
 {
     Fixture fixture;
@@ -135,7 +177,30 @@ void SearchPageTest::searchesAPart()
     fixture.page->findChild<QComboBox *>(u"scope"_s)->setCurrentIndex(2);
     fixture.page->select(u"db1.example"_s);
     QVERIFY(fixture.waitForMatches(1));
-    QCOMPARE(fixture.matches().item(0)->text(), u"/srv/db/db1.example"_s);
+    QCOMPARE(fixture.rows().first(), u"/srv/db/db1.example"_s);
+}
+
+void SearchPageTest::saysThatATokenReadsOnlyAPart()
+{
+    KeyFile key;
+    Fixture fixture;
+    QVERIFY(key.create() && fixture.node.start(key.options()));
+    fixture.client.connectTo({fixture.address()}, {.token = key.adminToken()});
+    QVERIFY(fixture.waitUntilRead());
+    QByteArray secret;
+    const ApiRequest request = ApiRequest::create(*ResourcePath::tokens().member("guest"),
+                                                  R"({"name": "guest", "allow": {"/app/shop": "read"}})");
+    const RequestHandle handle = fixture.client.send(request, this, [&secret](const ApiResponse &response) {
+        secret = QJsonDocument::fromJson(response.body)["token"_L1].toString().toLatin1();
+    });
+    QVERIFY(waitFor([&] { return !secret.isEmpty(); }));
+    fixture.client.connectTo({fixture.address()}, {.token = secret});
+    QVERIFY(waitFor([&] { return fixture.client.isOnline() && fixture.client.ownToken(); }));
+    fixture.page = new SearchPage(fixture.context);
+    fixture.show(fixture.page);
+    QVERIFY(fixture.search(u"db1"_s, 0));
+    QVERIFY(fixture.page->findChild<QLabel *>(u"rightsNotice"_s)->isVisible());
+    QCOMPARE(fixture.page->findChild<QLabel *>(u"title"_s)->text(), u"Nothing that you may read contains “db1”"_s);
 }
 
 void SearchPageTest::opensAMatchAndReturns()
@@ -145,14 +210,13 @@ void SearchPageTest::opensAMatchAndReturns()
     fixture.page->select(u"db1.example"_s);
     QVERIFY(fixture.waitForMatches(3));
     QCOMPARE(fixture.visited.last(), (Place{pageId::search, u"db1.example"_s}));
-    fixture.matches().setCurrentRow(1);
-    QTest::keyClick(&fixture.matches(), Qt::Key_Return);
-    QCOMPARE(fixture.opened, (QList<Place>{{pageId::applications, u"/app/shop"_s}}));
+    fixture.press(u"/app/shop"_s, Qt::Key_Return);
+    QCOMPARE(fixture.opened, (QList<Place>{{pageId::applications, u"/app/shop"_s, {u"db1.example"_s, 4, false}}}));
 
     fixture.page->select(u"db1.example"_s); // As the window does when the user goes back.
     fixture.page->setFocus();
-    QVERIFY(fixture.matches().hasFocus());
-    QCOMPARE(fixture.matches().currentRow(), 1);
+    QVERIFY(fixture.list().hasFocus());
+    QCOMPARE(fixture.list().currentIndex().data().toString(), u"/app/shop"_s);
 }
 
 void SearchPageTest::readsAllPartsOfALongSearch()
@@ -174,29 +238,22 @@ void SearchPageTest::replacesATextEverywhereAndUndoesIt()
     QVERIFY(fixture.begin());
     const QByteArray shop = fixture.text("/app/shop");
     const QByteArray host = fixture.text("/srv/db/db1.example");
-    BulkDialog *dialog = fixture.reviewReplacement(u"db1.example"_s, u"db2.example"_s, 3);
-    QVERIFY(dialog);
-    QVERIFY(waitUntilRead(*dialog));
-    QVERIFY2(summary(*dialog).startsWith("3 "_L1), qPrintable(summary(*dialog)));
-    QCOMPARE(dialog->diff().changeCount(), 1);
-    takePicture(*dialog, u"search-replace"_s);
+    QVERIFY(fixture.search(u"db1.example"_s, 3));
+    fixture.replaceWith(u"db2.example"_s);
+    const PlanReview review(fixture.window);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.rows().size(), 3);
     QCOMPARE(fixture.text("/app/shop"), shop); // Nothing has been sent yet.
-    QTest::keyClick(dialog, Qt::Key_Return);
-
-    QVERIFY(waitFor([&] { return fixture.text("/app/shop") == QByteArray(shop).replace("db1", "db2"); }));
-    QVERIFY(waitFor([&] { return button(fixture.window, u"Undo…"_s) != nullptr; }));
-    QCOMPARE(fixture.text("/srv/db/db1.example"),
-             QByteArray(host).replace(": \"db1.example\",\n  \"updated", ": \"db2.example\",\n  \"updated"));
+    QVERIFY(review.send());
+    QCOMPARE(fixture.text("/app/shop"), QByteArray(shop).replace("db1", "db2"));
+    QVERIFY(fixture.text("/srv/db/db1.example").contains(R"("note": "db2.example")"));
     QVERIFY(fixture.text("/app/mail").contains("db2.example:5432"));
     QVERIFY(fixture.waitForMatches(1)); // The name of the host.
+    QVERIFY(!button(*fixture.page, u"replace"_s)->isEnabled());
     takePicture(fixture.window, u"search-replaced"_s);
 
-    QVERIFY(click(fixture.window, u"Undo…"_s));
-    auto *undo = openDialog<BulkDialog>(*fixture.page);
-    QVERIFY(undo);
-    QVERIFY(waitUntilRead(*undo));
-    takePicture(*undo, u"search-undo"_s);
-    QTest::keyClick(undo, Qt::Key_Return);
+    QVERIFY(fixture.clickUndo());
+    QVERIFY(PlanReview(fixture.window).send());
     QVERIFY(fixture.waitForMatches(3));
     QCOMPARE(fixture.text("/app/shop"), shop);
     QCOMPARE(fixture.text("/srv/db/db1.example"), host);
@@ -207,65 +264,80 @@ void SearchPageTest::replacesOnlyWhatIsChosen()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    fixture.page->select(u"db1.example"_s);
-    QVERIFY(fixture.waitForMatches(3));
-    fixture.matches().item(0)->setSelected(true);
-    fixture.matches().item(1)->setSelected(true);
-    fixture.field(u"replacement"_s).setText(u"x"_s);
-    QVERIFY(click(*fixture.page, u"replace"_s));
-    auto *dialog = openDialog<BulkDialog>(*fixture.page);
-    QVERIFY(dialog);
-    QVERIFY(waitUntilRead(*dialog));
-    QCOMPARE(rows(*dialog), (QStringList{u"/app/mail: "_s, u"/app/shop: "_s}));
-    dialog->findChild<QTreeWidget *>(u"items"_s)->topLevelItem(0)->setCheckState(0, Qt::Unchecked);
-    QVERIFY2(summary(*dialog).startsWith("1 "_L1), qPrintable(summary(*dialog)));
-    QVERIFY(click(*dialog, u"send"_s));
-    QVERIFY(waitFor([&] { return fixture.text("/app/shop").contains(R"("db": "x")"); }));
+    fixture.rest().put("/app/a/config?format=yaml", "hosts: [db1.example, db1.example]\n");
+    QVERIFY(fixture.search(u"db1.example"_s, 4));
+    QVERIFY(click(*fixture.page, u"allHits"_s));
+    QVERIFY(!button(*fixture.page, u"replace"_s)->isEnabled());
+    fixture.press(u"/app/shop"_s, Qt::Key_Space);
+    fixture.press(u"1: hosts: [db1.example, db1.example]"_s, Qt::Key_Space);
+    takePicture(fixture.window, u"search-chosen"_s);
+    QVERIFY(fixture.sendReplacement(u"x"_s));
+    QCOMPARE(fixture.rest().get("/app/a/config").body, "hosts: [db1.example, x]\n");
+    QVERIFY(fixture.text("/app/shop").contains(R"("db": "x")"));
     QVERIFY(fixture.text("/app/mail").contains("DB1.example:5432"));
+}
+
+void SearchPageTest::replacesWholeWords()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/a/config?format=yaml", "a: mongodb1.example\nb: db1.example\n");
+    fixture.rest().put("/app/b", applicationBody("b", R"("mongodb1.example")"));
+    QVERIFY(fixture.search(u"db1.example"_s, 5));
+    QVERIFY(click(*fixture.page, u"wholeWord"_s));
+    QVERIFY(fixture.waitForMatches(4));
+    QVERIFY(fixture.sendReplacement(u"pg"_s));
+    QCOMPARE(fixture.rest().get("/app/a/config").body, "a: mongodb1.example\nb: pg\n");
+    QVERIFY(fixture.text("/app/b").contains("mongodb1.example"));
 }
 
 void SearchPageTest::doesNotOverwriteNewerChanges()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    BulkDialog *dialog = fixture.reviewReplacement(u"db1.example"_s, u"db2.example"_s, 3);
-    QVERIFY(dialog);
-    QVERIFY(waitUntilRead(*dialog));
+    QVERIFY(fixture.search(u"db1.example"_s, 3));
+    fixture.replaceWith(u"db2.example"_s);
+    const PlanReview review(fixture.window);
+    QVERIFY(review.isOpen());
     fixture.rest().put("/app/shop", applicationBody("shop", R"({"db": "db1.example", "new": true})"));
-    QVERIFY(click(*dialog, u"send"_s));
-    QVERIFY(waitFor([&] { return rows(*dialog).size() == 1; }));
-    QCOMPARE(rows(*dialog), QStringList{u"/app/shop: Another user has just changed it."_s});
-    takePicture(*dialog, u"search-conflict"_s);
+    QVERIFY(review.sendAndFail());
+    QVERIFY(fixture.text("/app/shop").contains("db1.example"));
 
-    QVERIFY(click(*dialog, u"Review Again"_s));
-    QVERIFY(waitFor([&] { return dialog->diff().changeCount() == 1; }));
-    QVERIFY(waitUntilRead(*dialog));
-    QVERIFY(click(*dialog, u"Send"_s));
-    QVERIFY(waitFor([&] { return fixture.text("/app/shop").contains("db2.example"); }));
-    QVERIFY(fixture.text("/app/shop").contains(R"("new": true)"));
+    QVERIFY(review.reviewAgain());
+    QVERIFY(review.send());
+    QVERIFY(fixture.text("/app/shop").simplified().contains(R"("db": "db2.example", "new": true)"));
+}
+
+void SearchPageTest::aChoiceOfHitsDoesNotFitAnotherText()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/a/config?format=yaml", "a: old\nb: old\n");
+    QVERIFY(fixture.search(u"old"_s, 1));
+    fixture.press(u"1: a: old"_s, Qt::Key_Space);
+    fixture.rest().put("/app/a/config?format=yaml", "b: old\na: old\n");
+    fixture.replaceWith(u"new"_s);
+    const PlanReview review(fixture.window);
+    QVERIFY(review.isOpen());
+    QVERIFY2(review.text().contains("changed since the search"_L1), qPrintable(review.text()));
 }
 
 void SearchPageTest::undoLeavesNewerChanges()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    BulkDialog *dialog = fixture.reviewReplacement(u"db1.example"_s, u"db2.example"_s, 3);
-    QVERIFY(dialog);
-    QVERIFY(waitUntilRead(*dialog));
-    QVERIFY(click(*dialog, u"send"_s));
-    QVERIFY(waitFor([&] { return button(fixture.window, u"Undo…"_s) != nullptr; }));
+    QVERIFY(fixture.search(u"db1.example"_s, 3));
+    QVERIFY(fixture.sendReplacement(u"db2.example"_s));
     fixture.rest().put("/app/shop", applicationBody("shop", R"("newer")"));
     // A heartbeat gives the host a new ETag, but is no change.
     fixture.rest().put("/srv/db/db1.example", fixture.rest().get("/srv/db/db1.example").body);
-    QVERIFY(click(fixture.window, u"Undo…"_s));
-    auto *undo = openDialog<BulkDialog>(*fixture.page);
-    QVERIFY(undo);
-    QVERIFY(waitUntilRead(*undo));
-    QCOMPARE(rows(*undo),
-             (QStringList{u"/app/shop: It has been changed since."_s, u"/app/mail: "_s, u"/srv/db/db1.example: "_s}));
-    QVERIFY(click(*undo, u"send"_s));
-    QVERIFY(waitFor([&] { return fixture.text("/srv/db/db1.example").contains(R"("note": "db1.example")"); }));
-    QVERIFY(waitFor([&] { return fixture.text("/app/mail").contains("DB1.example:5432"); }));
+    QVERIFY(fixture.clickUndo());
+    const PlanReview undo(fixture.window);
+    QVERIFY(undo.isOpen());
+    QCOMPARE(undo.rows().filter(u"It has been changed since."_s).size(), 1);
+    QVERIFY(undo.send());
+    QVERIFY(fixture.text("/srv/db/db1.example").contains(R"("note": "db1.example")"));
+    QVERIFY(fixture.text("/app/mail").contains("DB1.example:5432"));
     QVERIFY(fixture.text("/app/shop").contains("newer"));
 }
 
@@ -275,18 +347,18 @@ void SearchPageTest::refusesInvalidResults()
     QVERIFY(fixture.begin());
     fixture.rest().put("/app/mail", applicationBody("mail", R"({"cache": 60})"));
     fixture.rest().put("/srv/db/db1.example", hostBody("db1.example", R"(, "ttl": 60)"));
-    BulkDialog *dialog = fixture.reviewReplacement(u": 60"_s, u": \"x\""_s, 3);
-    QVERIFY(dialog);
-    QVERIFY(waitUntilRead(*dialog));
-    QCOMPARE(rows(*dialog).size(), 3);
-    QVERIFY2(rows(*dialog).first().startsWith("/srv/db/db1.example: "_L1) && rows(*dialog).first().contains("ttl"_L1),
-             qPrintable(rows(*dialog).first()));
-    QVERIFY(click(*dialog, u"cancel"_s));
+    QVERIFY(fixture.search(u": 60"_s, 3));
+    fixture.replaceWith(u": \"x\""_s);
+    const PlanReview review(fixture.window);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.rows().size(), 3);
+    QCOMPARE(review.rows().filter(u"/srv/db/db1.example"_s).filter(u"ttl"_s).size(), 1);
+    review.cancel();
 
-    dialog = fixture.reviewReplacement(u"cache\":"_s, u"cache"_s, 2);
-    QVERIFY(dialog);
-    QVERIFY(waitFor([&] { return summary(*dialog).startsWith("0 "_L1); }));
-    QVERIFY(!dialog->findChild<QPushButton *>(u"send"_s)->isEnabled());
+    QVERIFY(fixture.search(u"cache\":"_s, 2));
+    fixture.replaceWith(u"cache"_s);
+    const PlanReview invalid(fixture.window);
+    QVERIFY(invalid.isOpen() && !invalid.canSend());
 }
 
 void SearchPageTest::replacesATextInFilesAndUndoesIt()
@@ -297,8 +369,8 @@ void SearchPageTest::replacesATextInFilesAndUndoesIt()
     fixture.rest().put("/app/a/config?format=yaml", yamlFile());
     fixture.rest().put("/app/b/config?format=text", fragileFile());
     fixture.rest().put("/app/c", applicationBody("c", R"({"z": "old", "a": 1.10})"));
-    BulkDialog *dialog = fixture.reviewReplacement(u"old"_s, u"x\\y"_s, 3);
-    QVERIFY(dialog && waitUntilRead(*dialog) && click(*dialog, u"send"_s));
+    QVERIFY(fixture.search(u"old"_s, 3));
+    QVERIFY(fixture.sendReplacement(u"x\\y"_s));
     QVERIFY(fixture.waitForMatches(0));
     QCOMPARE(fixture.rest().get("/app/a/config").body, yamlFile().replace("Old", "x\\y").replace("old", "x\\y"));
     QVERIFY(fixture.text("/app/a").contains(R"("zone": "x\\y.example")"));
@@ -306,10 +378,8 @@ void SearchPageTest::replacesATextInFilesAndUndoesIt()
     QCOMPARE(fixture.rest().get("/app/b/config").body, fragileFile().replace("old", "x\\y"));
     QVERIFY(fixture.text("/app/c").simplified().contains(R"("z": "x\\y", "a": 1.10)"));
 
-    QVERIFY(waitFor([&] { return button(fixture.window, u"Undo…"_s) != nullptr; }));
-    QVERIFY(click(fixture.window, u"Undo…"_s));
-    dialog = openDialog<BulkDialog>(*fixture.page);
-    QVERIFY(dialog && waitUntilRead(*dialog) && click(*dialog, u"send"_s));
+    QVERIFY(fixture.clickUndo());
+    QVERIFY(PlanReview(fixture.window).send());
     QVERIFY(fixture.waitForMatches(3));
     QCOMPARE(fixture.rest().get("/app/a/config").body, yamlFile());
     QCOMPARE(fixture.rest().get("/app/b/config").body, fragileFile());
@@ -319,19 +389,22 @@ void SearchPageTest::refusesToDamageFiles()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    const auto refusal = [&fixture](const QString &text, const QString &replacement) {
-        const BulkDialog *dialog = fixture.reviewReplacement(text, replacement, 1);
-        if (!dialog || !waitFor([&] { return summary(*dialog).startsWith("0 "_L1); }))
-            return QString();
-        const QString row = rows(*dialog).first();
-        return click(*dialog, u"cancel"_s) ? row : QString();
-    };
     fixture.rest().put("/app/a/config?format=yaml", yamlFile());
-    QVERIFY(refusal(u"nesoi_file"_s, u"x"_s).contains("does not contain"_L1));
-    QVERIFY(refusal(u"\"rate\": 1"_s, u"\"rate\": 2"_s).contains("nesoi edit"_L1));
-    QVERIFY(refusal(u"Old.example"_s, u"["_s).contains("line"_L1));
+    QVERIFY(fixture.search(u"nesoi_file"_s, 0));
+    QVERIFY(fixture.search(u"\"rate\": 1"_s, 1)); // Only in the values.
+    QVERIFY(!button(*fixture.page, u"replace"_s)->isEnabled());
+
+    QVERIFY(fixture.search(u"Old.example"_s, 1));
+    fixture.replaceWith(u"["_s);
+    const PlanReview review(fixture.window);
+    QVERIFY(review.isOpen());
+    QVERIFY2(review.text().contains("line"_L1), qPrintable(review.text()));
+    QVERIFY(!review.canSend());
+    review.cancel();
+
     fixture.rest().put("/app/a?restore=true", mismatchBody("a"));
-    QVERIFY(refusal(u"zone"_s, u"area"_s).contains("nesoi edit"_L1));
+    QVERIFY(fixture.search(u"zone"_s, 1));
+    QVERIFY(!button(*fixture.page, u"replace"_s)->isEnabled());
 }
 
 QTEST_MAIN(SearchPageTest)

@@ -6,6 +6,7 @@
 #include "keyfile.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/overview/issuebutton.h"
+#include "pages/search/hitmodel.h"
 #include "pagewindow.h"
 #include "shell/window/sidebarbutton.h"
 #include "signin.h"
@@ -119,7 +120,7 @@ void TasksTest::replaceAHostNameEverywhereAndUndoIt()
     user.click(*window.findChild<QLineEdit *>(u"text"_s));
     user.type(u"db1.example"_s);
     user.pressEnter();
-    QVERIFY(waitFor([&] { return window.findChild<QListWidget *>(u"matches"_s)->count() == 3; }));
+    QVERIFY(waitFor([&] { return window.findChild<HitModel *>()->count() == 3; }));
     user.click(*window.findChild<QLineEdit *>(u"replacement"_s));
     user.type(u"db2.example"_s);
     takePicture(window, u"task-search"_s);

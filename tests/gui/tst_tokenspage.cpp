@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "editing/places.h"
-#include "editing/plan/bulkdialog.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/deletedialog.h"
 #include "editing/resource/resourcebrowser.h"
@@ -14,6 +13,7 @@
 #include "pages/search/searchpage.h"
 #include "pages/tokens/tokenspage.h"
 #include "pagewindow.h"
+#include "planreview.h"
 #include "restclient.h"
 
 #include <QApplication>
@@ -348,15 +348,12 @@ void TokensPageTest::replacementNamesWhatTheTokenMayNotChange()
     QVERIFY(waitFor([&] { return button(*page, u"replace"_s)->isEnabled(); }));
     child<QLineEdit>(*page, u"replacement"_s).setText(u"db2.example"_s);
     QVERIFY(click(*page, u"replace"_s));
-    auto *dialog = openDialog<BulkDialog>(*page);
-    QVERIFY(dialog);
-    QVERIFY(waitFor([&] { return button(*dialog, u"send"_s)->isEnabled(); }));
-    auto &items = child<QTreeWidget>(*dialog, u"items"_s);
-    QCOMPARE(items.topLevelItem(0)->text(0), u"/app/mail"_s);
-    QCOMPARE(items.topLevelItem(0)->text(1), u"Your token has no right to change it."_s);
-    QCOMPARE(items.topLevelItem(1)->text(0), u"/app/shop"_s);
-    QCOMPARE(items.topLevelItem(1)->text(1), QString());
-    takePicture(*dialog, u"search-token"_s);
+    const PlanReview review(*page);
+    QVERIFY(review.canSend());
+    QCOMPARE(review.rows().size(), 2);
+    QCOMPARE(review.rows().filter(u"Your token has no right"_s).size(), 1);
+    QVERIFY(review.rows().filter(u"Your token has no right"_s).first().startsWith("/app/mail"_L1));
+    takePicture(review.dialog(), u"search-token"_s);
 }
 
 QTEST_MAIN(TokensPageTest)

@@ -108,37 +108,4 @@ ApiRequest makeWriteRequest(const ResourcePath &path, const QByteArray &text, co
     return request;
 }
 
-Result<QByteArray, Problem> rewriteWithFile(const ResourcePath &path, const QByteArray &text,
-                                            const TextRewriter &rewrite)
-{
-    Result<CanonicalObject, Problem> pair = parseMembers(text);
-    CanonicalObject others = *pair;
-    CanonicalObject file = parseMembers(memberText(*pair, "config_file"));
-    const QByteArray values = memberText(*pair, "config");
-    const JsonMember *oldFile = file.find("text");
-    const QByteArray newFile = oldFile ? rewrite.plain(oldFile->string) : QByteArray();
-    if (oldFile && newFile != oldFile->string) {
-        if (hasFileMismatch(text))
-            return mismatchProblem(); // The outdated file would replace the values that count.
-        file.set({"text", JsonMember::Type::String, jsonString(newFile), newFile});
-        pair->set({"config_file", JsonMember::Type::Object, file.print()});
-        pair = withFileValues(path, *pair);
-        if (!pair)
-            return pair.error();
-    } else if (rewrite.json(values) != values) {
-        return mismatchProblem();
-    }
-
-    others.remove("config");
-    others.remove("config_file");
-    auto result = parseCanonicalObject(rewrite.json(others.print()), DocumentLimits().maxDepth, KeyOrder::Application);
-    if (!result)
-        return result.error();
-    for (const JsonMember &member : pair->members) {
-        if (member.key == "config" || member.key == "config_file")
-            result->set(member);
-    }
-    return result->print();
-}
-
 } // namespace nesoi

@@ -11,7 +11,6 @@
 
 #include <QByteArray>
 
-#include <functional>
 #include <optional>
 
 namespace nesoi
@@ -38,16 +37,5 @@ namespace nesoi
 /// Returns the PUT for a text that a node has stored, or that checkFileChange() accepts. The node accepts it even if
 /// file and values disagree. etag: of the version to replace. If it is empty, the resource is created.
 [[nodiscard]] ApiRequest makeWriteRequest(const ResourcePath &path, const QByteArray &text, const QByteArray &etag);
-
-/// The same change, for two kinds of text.
-struct TextRewriter {
-    std::function<QByteArray(const QByteArray &)> json;
-    std::function<QByteArray(const QByteArray &)> plain;
-};
-
-/// Rewrites the file of an application and the user's other members. `config` gets the values of the new file. Fails if
-/// the change affects the values, but not the file. text: hasConfigFile() is true for it.
-[[nodiscard]] Result<QByteArray, Problem> rewriteWithFile(const ResourcePath &path, const QByteArray &text,
-                                                          const TextRewriter &rewrite);
 
 } // namespace nesoi

@@ -293,64 +293,6 @@ QByteArray escapedForJson(QByteArrayView text)
     return jsonString(text).sliced(1).chopped(1);
 }
 
-QByteArray replaceInJson(QByteArrayView json, QByteArrayView text, QByteArrayView replacement, bool matchCase)
-{
-    const QByteArray escapedText = escapedForJson(text);
-    const QByteArray escapedReplacement = escapedForJson(replacement);
-    const auto isAt = [json, matchCase](qsizetype at, QByteArrayView wanted) {
-        return json.size() - at >= wanted.size()
-            && json.sliced(at, wanted.size()).compare(wanted, matchCase ? Qt::CaseSensitive : Qt::CaseInsensitive) == 0;
-    };
-    bool isInString = false;
-    // Returns the end of the character or escape sequence.
-    const auto next = [json, &isInString](qsizetype at) {
-        if (json[at] == '"')
-            isInString = !isInString;
-        if (json[at] != '\\')
-            return at + 1;
-        return at + (json[at + 1] == 'u' ? 6 : 2);
-    };
-
-    QByteArray result;
-    for (qsizetype at = 0; at < json.size();) {
-        if (isInString && isAt(at, escapedText)) {
-            result += escapedReplacement;
-            at += escapedText.size();
-            continue;
-        }
-        const qsizetype begin = at;
-        const bool wasInString = isInString;
-        if (isAt(begin, text)) {
-            while (at < begin + text.size())
-                at = next(at);
-            if (at == begin + text.size()) {
-                result += replacement;
-                continue;
-            }
-            isInString = wasInString;
-        }
-        at = next(begin);
-        result += json.sliced(begin, at - begin);
-    }
-    return result;
-}
-
-QByteArray replaceInPlainText(const QByteArray &content, const QByteArray &text, QByteArrayView replacement,
-                              bool matchCase)
-{
-    if (text.isEmpty())
-        return content;
-    const QByteArray searched = matchCase ? content : content.toLower();
-    const QByteArray wanted = matchCase ? text : text.toLower();
-    QByteArray result;
-    qsizetype done = 0;
-    for (qsizetype at = searched.indexOf(wanted); at >= 0; at = searched.indexOf(wanted, done)) {
-        result.append(content.sliced(done, at - done)).append(replacement);
-        done = at + wanted.size();
-    }
-    return result + content.sliced(done);
-}
-
 QByteArray canonicalJson(const QByteArray &json, const QByteArray &path)
 {
     const auto resource = ResourcePath::fromKnownRecordText(path);

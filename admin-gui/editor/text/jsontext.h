@@ -62,16 +62,6 @@ struct TextEdit {
 /// Returns a text as it stands between the quotes of a JSON string.
 [[nodiscard]] QByteArray escapedForJson(QByteArrayView text);
 
-/// Replaces each match of a text. If a match is inside a JSON string, the new text is escaped, so that quotes and
-/// backslashes do no harm. Otherwise, both texts are JSON, such as `"ttl": 30`. A match never begins or ends within an
-/// escape sequence. json: valid JSON. matchCase: if false, ignores the case of ASCII letters.
-[[nodiscard]] QByteArray replaceInJson(QByteArrayView json, QByteArrayView text, QByteArrayView replacement,
-                                       bool matchCase);
-
-/// Like replaceInJson(), but for a text that is not JSON. Nothing is escaped.
-[[nodiscard]] QByteArray replaceInPlainText(const QByteArray &content, const QByteArray &text,
-                                            QByteArrayView replacement, bool matchCase);
-
 /// Converts a text to canonical JSON, the form in which resources are stored. So equal content gives equal text.
 /// Returns the text unchanged if this is not possible. path: of the resource. It decides which members keep their
 /// order.

@@ -3,10 +3,16 @@
 
 #include "pages/search/searchpage.h"
 
+#include "client/jobs/resourcetexts.h"
 #include "editing/places.h"
-#include "editing/plan/bulkoperations.h"
-#include "pages/search/matchdelegate.h"
+#include "editing/plan/plan.h"
+#include "editing/rightsnotice.h"
+#include "editor/errortext.h"
+#include "pages/search/hitdelegate.h"
+#include "pages/search/hitmodel.h"
+#include "pages/search/searchjob.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
@@ -16,11 +22,13 @@
 #include <QComboBox>
 #include <QFocusEvent>
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <QLineEdit>
-#include <QListWidget>
+#include <QListView>
 #include <QPushButton>
 #include <QStackedWidget>
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -28,22 +36,55 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
+namespace
+{
+
+/// If the resource has changed since the search, the user's choice of single hits no longer fits it.
+void decideReplacement(const PlanStep &step, TextMatch match, const TextQuery &query, const QString &replacement)
+{
+    const auto isLeftOut = [](const SearchHit &hit) { return hit.isReplaceable && !hit.isChosen; };
+    if (step.now().etag.isEmpty()) {
+        step.refuse(SearchPage::tr("It has been deleted."));
+        return;
+    }
+    if (step.now().text != match.document) {
+        if (std::ranges::any_of(match.hits, isLeftOut)) {
+            step.refuse(SearchPage::tr("It has been changed since the search. Search again."));
+            return;
+        }
+        match = findHits(match.path, step.now().text, query);
+    }
+    const QByteArray replaced = replaceHits(match, replacement.toUtf8());
+    const QByteArray text = renamedText(match.path, replaced).value_or(replaced);
+    if (const auto problem = findProblem(match.path, text, &step.now()))
+        step.refuse(problemText(*problem));
+    else
+        step.write(text);
+}
+
+} // namespace
+
 SearchPage::SearchPage(PageContext context, QWidget *parent)
     : QWidget(parent)
     , m_context(std::move(context))
     , m_job(new SearchJob(m_context.client, this))
-    , m_bulk(new BulkOperations(m_context, *this))
+    , m_hits(new HitModel(this))
     , m_open(new QAction(this))
     , m_title(new Label(Label::Rank::Title, this))
     , m_text(new QLineEdit(this))
     , m_scope(new QComboBox(this))
     , m_matchCase(new QCheckBox(this))
+    , m_wholeWord(new QCheckBox(this))
     , m_search(new QPushButton(this))
     , m_replacement(new QLineEdit(this))
     , m_replace(new QPushButton(this))
+    , m_rights(new RightsNotice(m_context.client, "/", this))
+    , m_all(new QCheckBox(this))
     , m_state(new Label(Label::Rank::Hint, this))
+    , m_resume(new QPushButton(this))
+    , m_secrets(new QCheckBox(this))
     , m_stack(new QStackedWidget(this))
-    , m_list(new QListWidget(this))
+    , m_list(new QListView(this))
     , m_nothing(new EmptyState(symbol(pageId::search), this))
 {
     createLayout();
@@ -63,35 +104,31 @@ void SearchPage::createLayout()
     for (const char *path : {"", "/app", "/srv", "/web-hooks", "/tokens"}) // In the order of the texts.
         m_scope->addItem(QString(), QByteArray(path));
     m_matchCase->setObjectName(u"matchCase"_s);
+    m_wholeWord->setObjectName(u"wholeWord"_s);
+    m_all->setObjectName(u"allHits"_s);
+    m_state->setObjectName(u"state"_s);
+    m_resume->setObjectName(u"resume"_s);
+    m_secrets->setObjectName(u"showSecrets"_s);
     m_search->setObjectName(u"search"_s);
     m_replacement->setObjectName(u"replacement"_s);
     m_replace->setObjectName(u"replace"_s);
     m_list->setObjectName(u"matches"_s);
-    m_list->setItemDelegate(new MatchDelegate(m_matches, m_searched, *m_list));
-    m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_list->setModel(m_hits);
+    m_list->setItemDelegate(new HitDelegate(m_list));
+    m_list->setUniformItemSizes(true);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_list->setMouseTracking(true);
     m_stack->addWidget(m_nothing);
     m_stack->addWidget(m_list);
 
     auto *fields = new QGridLayout;
-    fields->setHorizontalSpacing(8);
-    fields->setVerticalSpacing(8);
+    fields->setSpacing(8);
     fields->addWidget(m_text, 0, 0);
-    fields->addWidget(m_scope, 0, 1);
-    fields->addWidget(m_matchCase, 0, 2);
-    fields->addWidget(m_search, 0, 3);
+    fields->addLayout(boxRow(8, {m_scope, m_matchCase, m_wholeWord, m_search}), 0, 1);
     fields->addWidget(m_replacement, 1, 0);
-    fields->addWidget(m_replace, 1, 1, 1, 3);
+    fields->addWidget(m_replace, 1, 1);
     fields->setColumnStretch(0, 1);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 16, 20, 16);
-    column->setSpacing(8);
-    column->addWidget(m_title);
-    column->addLayout(fields);
-    column->addWidget(m_state);
-    column->addWidget(m_stack, 1);
+    auto *state = boxRow(12, {m_all, {m_state, 1}, m_resume, m_secrets});
+    boxColumn(8, {m_title, fields, m_rights, state, {m_stack, 1}}, this)->setContentsMargins(20, 16, 20, 16);
 }
 
 void SearchPage::connectSignals()
@@ -104,20 +141,25 @@ void SearchPage::connectSignals()
     const auto enable = [this] { m_open->setEnabled(m_context.client.state().phase != ConnectionState::Phase::Idle); };
     connect(&m_context.client, &ClusterClient::stateChanged, this, enable);
     enable();
-    connect(m_job, &SearchJob::found, this, &SearchPage::add);
-    connect(m_job, &SearchJob::finished, this, &SearchPage::showState);
-    connect(m_job, &SearchJob::failed, this, [this](const QString &reason) {
-        m_failure = reason;
-        showState();
-    });
+    connect(m_job, &SearchJob::progressed, m_hits, &HitModel::add);
+    connect(m_job, &SearchJob::progressed, this, &SearchPage::showState);
+    connect(m_hits, &HitModel::dataChanged, this, &SearchPage::showState);
     connect(&m_context.client, &ClusterClient::clusterLeft, this, [this] {
         m_searched = {};
-        clear();
+        m_job->cancel();
+        m_hits->clear();
+        m_secrets->setChecked(false);
+        showState();
     });
     connect(m_text, &QLineEdit::returnPressed, this, &SearchPage::search);
     connect(m_text, &QLineEdit::textChanged, this, &SearchPage::showState);
     connect(m_scope, &QComboBox::activated, this, &SearchPage::search);
     connect(m_matchCase, &QCheckBox::clicked, this, &SearchPage::search);
+    connect(m_wholeWord, &QCheckBox::clicked, this, &SearchPage::search);
+    connect(m_secrets, &QCheckBox::toggled, m_hits, &HitModel::setShowsSecrets);
+    connect(m_all, &QCheckBox::clicked, m_hits, &HitModel::chooseAll);
+    connect(m_resume, &QPushButton::clicked, m_job, &SearchJob::resume);
+    connect(m_resume, &QPushButton::clicked, this, &SearchPage::showState);
     connect(m_search, &QPushButton::clicked, this, [this] {
         if (m_job->isActive()) {
             m_job->cancel();
@@ -126,18 +168,16 @@ void SearchPage::connectSignals()
             search();
         }
     });
-    connect(m_list, &QListWidget::itemSelectionChanged, this, &SearchPage::showState);
-    connect(m_list, &QListWidget::activated, this, [this](const QModelIndex &index) { openMatch(index.row()); });
+    connect(m_list, &QListView::activated, this, &SearchPage::openHit);
     connect(m_replacement, &QLineEdit::returnPressed, m_replace, &QPushButton::click);
     connect(m_replace, &QPushButton::clicked, this, &SearchPage::replace);
-    connect(m_bulk, &BulkOperations::changed, this, &SearchPage::search);
 }
 
 // ---- Searching
 
 TextQuery SearchPage::query() const
 {
-    return {m_text->text(), m_scope->currentData().toByteArray(), m_matchCase->isChecked()};
+    return {m_text->text(), m_scope->currentData().toByteArray(), m_matchCase->isChecked(), m_wholeWord->isChecked()};
 }
 
 void SearchPage::select(const QString &text)
@@ -153,54 +193,48 @@ void SearchPage::search()
     if (m_text->text().isEmpty())
         return;
     m_searched = query();
-    clear();
+    m_rights->setPath(m_searched.path.isEmpty() ? "/" : m_searched.path);
+    m_hits->clear();
     m_job->start(m_searched);
     showState();
     if (isVisible())
         m_context.visit({pageId::search, m_searched.text});
 }
 
-void SearchPage::clear()
-{
-    m_job->cancel();
-    m_failure.clear();
-    m_list->clear();
-    m_matches.clear();
-    showState();
-}
+// ---- Hits
 
-void SearchPage::add(const QList<TextMatch> &matches)
+void SearchPage::openHit(const QModelIndex &index)
 {
-    m_matches += matches;
-    for (const TextMatch &match : matches) {
-        auto *item = new QListWidgetItem(QString::fromLatin1(match.path.text()), m_list);
-        QStringList texts{item->text()};
-        for (const TextMatch::Line &line : match.lines) {
-            if (line.isMatch)
-                texts << line.text.trimmed();
-        }
-        item->setData(Qt::AccessibleTextRole, texts.join(u", "_s)); // Otherwise the lines are only painted.
-    }
-    showState();
-}
-
-// ---- Matches
-
-void SearchPage::openMatch(int row)
-{
+    const TextMatch &match = m_hits->matchAt(index.row());
+    const SearchHit &hit = m_hits->hitAt(index.row());
+    const QByteArray text = (hit.isInFile ? match.file : match.document).sliced(hit.range.begin, hit.range.size);
+    Place place = placeOf(match.path);
+    place.hit = {QString::fromUtf8(text), hit.line, hit.isInFile};
     m_hasOpenedMatch = true;
-    m_context.open(placeOf(m_matches.at(row).path));
+    m_context.open(place);
 }
 
 void SearchPage::replace()
 {
-    QList<ResourcePath> paths;
-    const bool isAnySelected = m_list->selectionModel()->hasSelection();
-    for (int row = 0; row < m_list->count(); ++row) {
-        if (!isAnySelected || m_list->item(row)->isSelected())
-            paths << m_matches.at(row).path;
+    const QString replacement = m_replacement->text();
+    //: %1 and %2 are texts in resources.
+    Plan plan{.title = tr("Replace “%1” with “%2”").arg(m_searched.text, replacement)};
+    QList<TextMatch> chosen;
+    for (const TextMatch &match : m_hits->matches()) {
+        if (std::ranges::any_of(match.hits, &SearchHit::isChosen)) {
+            chosen << match;
+            plan.paths << match.path;
+        }
     }
-    m_bulk->replace(paths, m_searched, m_replacement->text());
+    if (!m_job->isComplete())
+        plan.notes << tr("The search is not complete. Other resources may contain the text, too.");
+    if (const QString rights = RightsNotice::text(m_context.client, "/"); !rights.isEmpty())
+        plan.notes << rights;
+    plan.decide = [chosen, replacement, query = m_searched](const PlanStep &step) {
+        decideReplacement(step, chosen.at(step.index()), query, replacement);
+    };
+    plan.changed = [this] { search(); };
+    review(PlanTarget::of(m_context), std::move(plan), *this);
 }
 
 // ---- Texts
@@ -208,36 +242,51 @@ void SearchPage::replace()
 void SearchPage::showState()
 {
     const bool isSearching = m_job->isActive();
-    const bool isAny = !m_matches.isEmpty();
-    const int count = static_cast<int>(m_matches.size());
+    const bool isAny = m_hits->rowCount() > 0;
+    const bool isStopped = !m_searched.text.isEmpty() && !isSearching && !m_job->isComplete();
+    const int chosen = m_hits->count(&SearchHit::isChosen);
     m_stack->setCurrentWidget(isAny ? static_cast<QWidget *>(m_list) : m_nothing);
     //: Button: stops a search.
     m_search->setText(isSearching ? tr("&Stop") : tr("&Search"));
-    const int selected = static_cast<int>(m_list->selectionModel()->selectedIndexes().size());
-    m_replace->setText(isAny ? tr("&Replace in %Ln resource(s)…", nullptr, selected > 0 ? selected : count)
-                             : tr("&Replace…"));
-    m_replace->setEnabled(isAny && !isSearching && query() == m_searched);
+    m_replace->setText(chosen > 0 ? tr("&Replace %Ln hit(s)…", nullptr, chosen) : tr("&Replace…"));
+    m_replace->setEnabled(chosen > 0 && !isSearching && query() == m_searched);
+    m_all->setChecked(chosen == m_hits->count(&SearchHit::isReplaceable));
+    m_all->setVisible(isAny);
+    m_secrets->setVisible(isAny);
+    m_resume->setVisible(isStopped);
 
+    QStringList state;
     const QString position = QString::fromLatin1(m_job->position());
-    QString state = isAny ? tr("Found in %Ln resource(s).", nullptr, count) : QString();
+    if (isAny)
+        //: %1: such as "3 hits". %2: such as "2 resources".
+        state << tr("%1 in %2.")
+                     .arg(tr("%Ln hit(s)", nullptr, m_hits->count()),
+                          tr("%Ln resource(s)", nullptr, static_cast<int>(m_hits->matches().size())));
     if (isSearching && !position.isEmpty())
         //: Progress of a search. %1: path of a resource.
-        state += u' ' + tr("Searching after %1…").arg(position);
-    else if (isAny && !m_failure.isEmpty())
-        state += u' ' + m_failure;
-    else if (isAny && !position.isEmpty())
-        state += u' ' + tr("There may be more: the search has ended at %1.").arg(position);
-    m_state->setText(state);
+        state << tr("Searching after %1…").arg(position);
+    if (isStopped && isAny)
+        state << tr("There may be more: the search has ended at %1.").arg(position) << m_job->failure();
+    m_state->setText(state.join(u' '));
+    showNothing();
+}
 
-    if (isSearching)
-        m_nothing->setTexts(tr("Searching…"), {});
-    else if (!m_failure.isEmpty())
-        m_nothing->setTexts(tr("The search has failed"), m_failure);
-    else if (m_searched.text.isEmpty())
+void SearchPage::showNothing()
+{
+    if (m_searched.text.isEmpty())
         m_nothing->setTexts(tr("Which resources contain a text?"),
                             tr("Such as a host name. You can replace it everywhere, and undo that."));
+    else if (m_job->isActive())
+        m_nothing->setTexts(tr("Searching…"), {});
+    else if (!m_job->failure().isEmpty())
+        m_nothing->setTexts(tr("The search has failed"), m_job->failure());
+    else if (!m_job->isComplete())
+        m_nothing->setTexts(tr("The search was stopped"), {});
+    else if (!m_rights->isHidden())
+        m_nothing->setTexts(tr("Nothing that you may read contains “%1”").arg(m_searched.text), {});
     else
-        m_nothing->setTexts(tr("No resource contains “%1”").arg(m_searched.text), {});
+        m_nothing->setTexts(tr("No resource contains “%1”").arg(m_searched.text),
+                            tr("Schemas and the secrets of web-hooks and tokens are not searched."));
 }
 
 void SearchPage::retranslate()
@@ -252,6 +301,12 @@ void SearchPage::retranslate()
     for (int i = 0; i < m_scope->count(); ++i)
         m_scope->setItemText(i, scopes.at(i));
     m_matchCase->setText(tr("Match &case"));
+    m_wholeWord->setText(tr("&Whole word"));
+    //: Box above the hits of a search: all of them are to be replaced.
+    m_all->setText(tr("&All"));
+    //: Button: continues a search.
+    m_resume->setText(tr("Search &More"));
+    m_secrets->setText(tr("Show secrets"));
     m_replacement->setPlaceholderText(tr("Replace with"));
     m_replacement->setAccessibleName(m_replacement->placeholderText());
     m_replace->setToolTip(tr("Shows all differences before anything is sent"));
@@ -263,6 +318,17 @@ void SearchPage::focusInEvent(QFocusEvent *event)
 {
     QWidget *const target = std::exchange(m_hasOpenedMatch, false) ? static_cast<QWidget *>(m_list) : m_text;
     target->setFocus(event->reason());
+}
+
+/// Gets the keys that the text fields do not use.
+void SearchPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Down || m_list->hasFocus() || m_hits->rowCount() == 0) {
+        QWidget::keyPressEvent(event);
+        return;
+    }
+    m_list->setCurrentIndex(m_hits->index(0));
+    m_list->setFocus();
 }
 
 ConsolePage searchPage(const PageContext &context)

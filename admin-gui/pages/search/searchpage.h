@@ -3,27 +3,29 @@
 
 #pragma once
 
-#include "client/jobs/searchjob.h"
 #include "editing/consolepage.h"
 #include "editing/pagecontext.h"
+#include "pages/search/texthits.h"
 
 #include <QWidget>
 
 class QCheckBox;
 class QComboBox;
 class QLineEdit;
-class QListWidget;
+class QListView;
 class QPushButton;
 class QStackedWidget;
 
 namespace nesoi
 {
 
-class BulkOperations;
 class EmptyState;
+class HitModel;
 class Label;
+class RightsNotice;
+class SearchJob;
 
-/// Finds a text in the contents of all resources, and replaces it in those that the user selects.
+/// Finds a text in the contents of all resources, and replaces the hits that the user chooses.
 class SearchPage : public QWidget
 {
     Q_OBJECT
@@ -37,38 +39,41 @@ public:
 
 protected:
     void focusInEvent(QFocusEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     void createLayout();
     void connectSignals();
     void retranslate();
     void search();
-    void add(const QList<TextMatch> &matches);
-    void openMatch(int row);
+    void openHit(const QModelIndex &index);
     void replace();
-    void clear();
     void showState();
+    void showNothing();
     [[nodiscard]] TextQuery query() const;
 
     PageContext m_context;
     SearchJob *m_job;
-    BulkOperations *m_bulk;
+    HitModel *m_hits;
     QAction *m_open;
-    TextQuery m_searched{}; ///< What m_matches belong to. Its text is empty before the first search.
-    QList<TextMatch> m_matches{}; ///< In the order of the rows.
+    TextQuery m_searched{}; ///< What m_hits belong to. Its text is empty before the first search.
     bool m_hasOpenedMatch = false; ///< And has not returned yet.
-    QString m_failure{}; ///< Why the search has failed.
 
     Label *m_title;
     QLineEdit *m_text;
     QComboBox *m_scope;
     QCheckBox *m_matchCase;
+    QCheckBox *m_wholeWord;
     QPushButton *m_search;
     QLineEdit *m_replacement;
     QPushButton *m_replace;
+    RightsNotice *m_rights;
+    QCheckBox *m_all;
     Label *m_state;
+    QPushButton *m_resume;
+    QCheckBox *m_secrets;
     QStackedWidget *m_stack;
-    QListWidget *m_list;
+    QListView *m_list;
     EmptyState *m_nothing;
 };
 

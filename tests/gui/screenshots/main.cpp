@@ -8,7 +8,7 @@
 
 #include "democluster.h"
 #include "editing/places.h"
-#include "editing/plan/bulkdialog.h"
+#include "editing/plan/plandialog.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/mergedialog.h"
 #include "editing/resource/resourcebrowser.h"
@@ -165,7 +165,7 @@ bool Photographer::takeReplacing()
     auto *replacement = m_fixture.console().window().findChild<QLineEdit *>(u"replacement"_s);
     replacement->setText(u"CHF"_s);
     QTest::keyClick(replacement, Qt::Key_Return);
-    auto *review = openDialog<BulkDialog>();
+    auto *review = openDialog<PlanDialog>();
     isGood = review && take(u"replace"_s) && isGood;
     if (review)
         review->reject();

@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "pages/search/texthits.h"
+
+#include "client/jobs/applicationfile.h"
+#include "editor/text/masking.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qsizetype maxCharacterSize = 4; ///< Bytes in UTF-8.
+
+/// Returns whether a character of a word is at one end of the text.
+bool hasWordAt(Qt::Edge edge, QByteArrayView text)
+{
+    const qsizetype size = std::min(text.size(), maxCharacterSize);
+    const QString end = QString::fromUtf8(edge == Qt::LeftEdge ? text.first(size) : text.last(size));
+    if (end.isEmpty())
+        return false;
+    const QChar character = edge == Qt::LeftEdge ? end.front() : end.back();
+    return character.isLetterOrNumber() || character == u'_' || character == u'-';
+}
+
+/// Walks through a text character by character. In JSON, an escape sequence is one character.
+struct TextCursor {
+    QByteArrayView text;
+    bool isJson;
+    qsizetype at = 0;
+    int line = 1;
+    bool isInString = false;
+    bool followsEscape = false;
+
+    void advance()
+    {
+        line += text[at] == '\n' ? 1 : 0;
+        isInString = isInString != (isJson && text[at] == '"');
+        followsEscape = isJson && text[at] == '\\';
+        at += !followsEscape ? 1 : text[at + 1] == 'u' ? 6 : 2;
+    }
+
+    /// Moves behind the wanted text if it begins here, and does not end within an escape sequence.
+    bool skip(QByteArrayView wanted, bool wholeWord)
+    {
+        if (!text.sliced(at).startsWith(wanted))
+            return false;
+        const qsizetype end = at + wanted.size();
+        const bool joinsBefore = !followsEscape && hasWordAt(Qt::RightEdge, text.first(at));
+        if (wholeWord
+            && ((joinsBefore && hasWordAt(Qt::LeftEdge, wanted))
+                || (hasWordAt(Qt::RightEdge, wanted) && hasWordAt(Qt::LeftEdge, text.sliced(end)))))
+            return false;
+        TextCursor behind = *this;
+        while (behind.at < end)
+            behind.advance();
+        if (behind.at == end)
+            *this = behind;
+        return at == end;
+    }
+};
+
+QList<SearchHit> hitsIn(const QByteArray &content, const TextQuery &query, bool isFile)
+{
+    const QByteArray searched = query.matchCase ? content : content.toLower();
+    const QByteArray plain = query.matchCase ? query.text.toUtf8() : query.text.toUtf8().toLower();
+    const QByteArray escaped = escapedForJson(plain);
+    QList<SearchHit> hits;
+    for (TextCursor cursor{searched, !isFile}; cursor.at < searched.size();) {
+        const TextCursor begin = cursor;
+        const bool isEscaped = cursor.isInString && cursor.skip(escaped, query.wholeWord);
+        if (isEscaped || cursor.skip(plain, query.wholeWord))
+            hits.append({{begin.at, cursor.at - begin.at}, begin.line, isFile, isEscaped});
+        else
+            cursor.advance();
+    }
+    return hits;
+}
+
+QByteArray withHitsReplaced(const TextMatch &match, bool isFile, const QByteArray &replacement)
+{
+    const QByteArrayView content = isFile ? match.file : match.document;
+    QByteArray result;
+    qsizetype done = 0;
+    for (const SearchHit &hit : match.hits) {
+        if (!hit.isChosen || hit.isInFile != isFile)
+            continue;
+        result.append(content.sliced(done, hit.range.begin - done));
+        result.append(hit.isEscaped ? escapedForJson(replacement) : replacement);
+        done = hit.range.begin + hit.range.size;
+    }
+    return result.append(content.sliced(done));
+}
+
+} // namespace
+
+TextMatch findHits(const ResourcePath &path, const QByteArray &document, const TextQuery &query)
+{
+    TextMatch match{path, document};
+    const bool hasFile = hasConfigFile(path, document);
+    if (const auto file = hasFile ? ParsedVersion(path, document).file : std::nullopt) {
+        match.file = QByteArray::fromStdString(file->text);
+        match.hits = hitsIn(match.file, query, true);
+    }
+    const bool isInFile = !match.hits.isEmpty();
+    const QList<PlacedMember> members = findMembers(document).value_or(QList<PlacedMember>());
+    for (SearchHit hit : hitsIn(document, query, false)) {
+        const auto next = std::ranges::upper_bound(members, hit.range.begin, {}, &PlacedMember::begin);
+        const QByteArray member = next == members.begin() ? QByteArray() : std::prev(next)->name;
+        const bool isOfFile = hasFile && (member == "config" || member == "config_file");
+        hit.isReplaceable = hit.isChosen = path.traits().isBulkEditable && member != "name" && !isOfFile;
+        if (!isOfFile || (member == "config" && !isInFile))
+            match.hits << hit;
+    }
+    return match;
+}
+
+QByteArray replaceHits(const TextMatch &match, const QByteArray &replacement)
+{
+    QByteArray document = withHitsReplaced(match, false, replacement);
+    const QByteArray text = withHitsReplaced(match, true, replacement);
+    std::optional<ConfigFile> file = text == match.file ? std::nullopt : ParsedVersion(match.path, match.document).file;
+    if (!file || findJsonError(document))
+        return document;
+    file->text = text.toStdString();
+    return withFile(document, *file);
+}
+
+} // namespace nesoi
