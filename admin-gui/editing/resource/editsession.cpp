@@ -131,6 +131,7 @@ void EditSession::setPartner(const QByteArray &text)
     if (m_propose && m_state.isGone)
         resourceGone(); // The proposal follows the application.
     m_document.json().check();
+    Q_EMIT partnerChanged();
 }
 
 /// Shows a version in place of an unedited text.

@@ -65,6 +65,7 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     makeActions();
     createLayout();
     connect(m_session, &EditSession::changed, this, &ResourceEditor::showState);
+    connect(m_session, &EditSession::partnerChanged, this, &ResourceEditor::schemaChanged);
     connect(m_session, &EditSession::saved, this, &ResourceEditor::saved);
     connect(m_session, &EditSession::read, this, &ResourceEditor::read);
     connect(m_retry, &QPushButton::clicked, m_session, &EditSession::readAgain);

@@ -83,6 +83,7 @@ public:
 Q_SIGNALS:
     void pathChanged(); ///< Emitted when another resource is shown, or none.
     void editedChanged(bool isEdited);
+    void schemaChanged();
     void saved(const nesoi::ResourcePath &path);
     /// Emitted for each version that is read, even while the text is edited.
     void read(const nesoi::ResourceSnapshot &snapshot);
