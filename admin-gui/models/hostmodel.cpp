@@ -4,7 +4,6 @@
 #include "models/hostmodel.h"
 
 #include "config/secrets.h"
-#include "models/agetext.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -49,16 +48,48 @@ QString usedVersionsToolTip(const QList<ApplicationUse> &uses)
     return lines.join(u'\n');
 }
 
+HostModel::State livenessOf(const HostRow &row)
+{
+    if (!row.isRead)
+        return HostModel::State::Unknown;
+    return row.isAlive ? HostModel::State::Alive : HostModel::State::Expired;
+}
+
+QString livenessText(const HostRow &row)
+{
+    if (!row.isRead)
+        return {};
+    //: State of a host: its last heartbeat is within its lifetime (TTL), or it has no lifetime.
+    return row.isAlive ? HostModel::tr("alive")
+                       //: State of a host: its last heartbeat is longer ago than its lifetime (TTL).
+                       : HostModel::tr("expired");
+}
+
+QString masterClaimText(const HostRow &row)
+{
+    if (row.isTrustedMaster)
+        //: Of a host: it is the master of its service.
+        return HostModel::tr("master");
+    //: Of a host: it says that it is the master, but another host has said so more recently.
+    return row.isMaster ? HostModel::tr("outdated") : QString();
+}
+
+QString masterClaimToolTip(const HostRow &row)
+{
+    return row.isMaster && !row.isTrustedMaster
+        ? HostModel::tr("It says that it is the master, but another host said so later: clients trust that one.")
+        : masterClaimText(row);
+}
+
 } // namespace
 
 HostModel::HostModel(const SortedTable<HostRow> &table, const SortedTable<ApplicationRow> &applications,
                      QObject *parent)
-    : TableModel(parent)
-    , m_table(table)
+    : RowModel(parent)
+    , m_hosts(table)
     , m_applications(applications)
 {
-    follow(m_rows);
-    setAgeColumns({Configuration, Updated});
+    addColumns();
     connect(&table, &TableSignals::inserted, this, &HostModel::updateRows);
     connect(&table, &TableSignals::changed, this, &HostModel::updateRows);
     connect(&table, &TableSignals::aboutToRemove, this, &HostModel::removeHosts);
@@ -73,19 +104,49 @@ HostModel::HostModel(const SortedTable<HostRow> &table, const SortedTable<Applic
     });
 }
 
+void HostModel::addColumns()
+{
+    using Row = HostRow;
+    const auto state = [](const Row &row) { return static_cast<int>(livenessOf(row)); };
+    //: Title of a column: the name of a host of a service.
+    addColumn({QT_TR_NOOP("Host"), [](const Row &row) { return QString::fromLatin1(row.name); }});
+    //: Title of a column: whether a host is alive or expired.
+    addColumn({QT_TR_NOOP("State"), livenessText, state});
+    //: Title of a column: the URLs of a host.
+    addColumn({.title = QT_TR_NOOP("Endpoints"),
+               .text = [](const Row &row) { return endpointTexts(row.endpoints).join(u", "_s); },
+               .toolTip = [](const Row &row) { return endpointTexts(row.endpoints).join(u'\n'); }});
+    //: Title of a column: whether the host is the master.
+    addColumn({QT_TR_NOOP("Master"), masterClaimText,
+               [](const Row &row) { return row.isTrustedMaster ? 0 : (row.isMaster ? 1 : 2); }, masterClaimToolTip});
+    //: Title of a column: how long a host stays alive without a heartbeat (time to live).
+    addColumn({.title = QT_TR_NOOP("Lifetime"),
+               .text = [](const Row &row) { return row.ttl > 0 ? durationText(row.ttl) : QString(); },
+               .sortKey = &Row::ttl,
+               .isNumber = true});
+    //: Title of a column: which versions of which applications a host uses, such as "shop: current".
+    addColumn({.title = QT_TR_NOOP("Configuration"),
+               .text = [this](const Row &row) { return versionsText(row); },
+               .toolTip = [this](const Row &row) { return usedVersionsToolTip(shownUses(row)); },
+               .isAge = true});
+    //: Title of a column: when the host was last changed or sent its last heartbeat.
+    addAgeColumn(QT_TR_NOOP("Updated"), &Row::updatedAt);
+    //: Title of a column: the service to which a host belongs.
+    addColumn({QT_TR_NOOP("Service"), [](const Row &row) { return QString::fromLatin1(row.service); }});
+    //: Title of a column: the labels of a host, such as "canary".
+    addColumn({QT_TR_NOOP("Labels"), [](const Row &row) { return QString::fromUtf8(row.labels.join(", ")); }});
+    setRole(PathRole, [](const Row &row) { return row.path().text(); });
+    setRole(StateRole, state);
+}
+
 void HostModel::setScope(const Scope &scope)
 {
     if (scope == m_scope)
         return;
     m_rows.clear();
     m_scope = scope;
-    if (m_table.size() > 0)
-        updateRows(0, m_table.size() - 1);
-}
-
-int HostModel::rowOf(QByteArrayView service, QByteArrayView name) const
-{
-    return static_cast<int>(m_rows.find({service, name}));
+    if (m_hosts.size() > 0)
+        updateRows(0, m_hosts.size() - 1);
 }
 
 bool HostModel::isShown(const HostRow &row) const
@@ -98,50 +159,23 @@ bool HostModel::isShown(const HostRow &row) const
 void HostModel::updateRows(qsizetype first, qsizetype last)
 {
     QList<HostRow> shown;
-    std::copy_if(m_table.rows().begin() + first, m_table.rows().begin() + last + 1, std::back_inserter(shown),
+    std::copy_if(m_hosts.rows().begin() + first, m_hosts.rows().begin() + last + 1, std::back_inserter(shown),
                  [this](const HostRow &row) { return isShown(row); });
     // Both tables have the same order.
-    m_rows.replace(m_rows.lowerBound(m_table.at(first).key()), upperBound(m_rows, m_table.at(last).key()),
+    m_rows.replace(m_rows.lowerBound(m_hosts.at(first).key()), upperBound(m_rows, m_hosts.at(last).key()),
                    std::move(shown));
 }
 
 void HostModel::removeHosts(qsizetype first, qsizetype last)
 {
-    m_rows.remove(m_rows.lowerBound(m_table.at(first).key()), upperBound(m_rows, m_table.at(last).key()) - 1);
-}
-
-int HostModel::rowCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int HostModel::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : ColumnCount;
+    m_rows.remove(m_rows.lowerBound(m_hosts.at(first).key()), upperBound(m_rows, m_hosts.at(last).key()) - 1);
 }
 
 QVariant HostModel::data(const QModelIndex &index, int role) const
 {
-    if (!index.isValid())
-        return {};
-    const HostRow &row = m_rows.at(index.row());
-    const int column = index.column();
-    switch (role) {
-    case Qt::DisplayRole:
-        return textOf(row, column);
-    case Qt::ToolTipRole:
-        return toolTipOf(row, column);
-    case Qt::TextAlignmentRole:
-        return column == Ttl ? QVariant(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
-    case SortRole:
-        return sortKeyOf(row, column);
-    case PathRole:
-        return row.path().text();
-    case StateRole:
-        return static_cast<int>(stateOf(row, column));
-    default:
-        return {};
-    }
+    if (role == StateRole && index.column() == Configuration && livenessOf(at(index.row())) == State::Alive)
+        return static_cast<int>(versionStateOf(at(index.row())));
+    return RowModel::data(index, role);
 }
 
 QList<ApplicationUse> HostModel::shownUses(const HostRow &row) const
@@ -152,18 +186,14 @@ QList<ApplicationUse> HostModel::shownUses(const HostRow &row) const
 
 qint64 HostModel::currentVersion(const ApplicationUse &use) const
 {
-    const qsizetype at = m_applications.find(use.application);
-    return at < 0 ? 0 : m_applications.at(at).updatedAt;
+    const qsizetype row = m_applications.find(use.application);
+    return row < 0 ? 0 : m_applications.at(row).updatedAt;
 }
 
-HostModel::State HostModel::stateOf(const HostRow &row, int column) const
+HostModel::State HostModel::versionStateOf(const HostRow &row) const
 {
-    if (!row.isRead)
-        return State::Unknown;
-    if (!row.isAlive)
-        return State::Expired;
     State state = State::Alive;
-    for (const ApplicationUse &use : column == Configuration ? shownUses(row) : QList<ApplicationUse>()) {
+    for (const ApplicationUse &use : shownUses(row)) {
         const qint64 current = currentVersion(use);
         if (use.version < current)
             return State::Behind;
@@ -192,109 +222,14 @@ QString HostModel::versionText(const ApplicationUse &use) const
                                  : tr("trying");
 }
 
-QString HostModel::textOf(const HostRow &row, int column) const
+QString HostModel::versionsText(const HostRow &row) const
 {
-    switch (column) {
-    case Name:
-        return QString::fromLatin1(row.name);
-    case Status:
-        if (!row.isRead)
-            return {};
-        //: State of a host: its last heartbeat is within its lifetime (TTL), or it has no lifetime.
-        return row.isAlive ? tr("alive")
-                           //: State of a host: its last heartbeat is longer ago than its lifetime (TTL).
-                           : tr("expired");
-    case Endpoints:
-        return endpointTexts(row.endpoints).join(u", "_s);
-    case Master:
-        if (row.isTrustedMaster)
-            //: Of a host: it is the master of its service.
-            return tr("master");
-        //: Of a host: it says that it is the master, but another host has said so more recently.
-        return row.isMaster ? tr("outdated") : QString();
-    case Ttl:
-        return row.ttl > 0 ? durationText(row.ttl) : QString();
-    case Configuration: {
-        QStringList texts;
-        for (const ApplicationUse &use : shownUses(row)) {
-            const bool needsName = m_scope.application.isEmpty();
-            texts << (needsName ? QString::fromLatin1(use.application + ": ") : QString()) + versionText(use);
-        }
-        return texts.join(u"; "_s);
-    }
-    case Labels:
-        return QString::fromUtf8(row.labels.join(", "));
-    case Service:
-        return QString::fromLatin1(row.service);
-    default:
-        return ageText(row.updatedAt, nowMicroseconds());
-    }
-}
-
-QString HostModel::toolTipOf(const HostRow &row, int column) const
-{
-    if (column == Updated)
-        return timeText(row.updatedAt);
-    if (column == Endpoints)
-        return endpointTexts(row.endpoints).join(u'\n');
-    if (column == Configuration)
-        return usedVersionsToolTip(shownUses(row));
-    if (column == Master && row.isMaster && !row.isTrustedMaster)
-        return tr("It says that it is the master, but another host said so later: clients trust that one.");
-    return textOf(row, column);
-}
-
-QVariant HostModel::sortKeyOf(const HostRow &row, int column) const
-{
-    switch (column) {
-    case Status:
-        return static_cast<int>(stateOf(row, column));
-    case Master:
-        return row.isTrustedMaster ? 0 : (row.isMaster ? 1 : 2);
-    case Ttl:
-        return row.ttl;
-    case Updated:
-        return row.updatedAt;
-    default:
-        return textOf(row, column);
-    }
-}
-
-QVariant HostModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation == Qt::Horizontal && role == Qt::TextAlignmentRole && section == Ttl)
-        return QVariant(Qt::AlignRight | Qt::AlignVCenter); // Same alignment as the cells below.
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
-        return {};
-    switch (section) {
-    case Name:
-        //: Title of a column: the name of a host of a service.
-        return tr("Host");
-    case Status:
-        //: Title of a column: whether a host is alive or expired.
-        return tr("State");
-    case Endpoints:
-        //: Title of a column: the URLs of a host.
-        return tr("Endpoints");
-    case Master:
-        //: Title of a column: whether the host is the master.
-        return tr("Master");
-    case Ttl:
-        //: Title of a column: how long a host stays alive without a heartbeat (time to live).
-        return tr("Lifetime");
-    case Configuration:
-        //: Title of a column: which versions of which applications a host uses, such as "shop: current".
-        return tr("Configuration");
-    case Labels:
-        //: Title of a column: the labels of a host, such as "canary".
-        return tr("Labels");
-    case Service:
-        //: Title of a column: the service to which a host belongs.
-        return tr("Service");
-    default:
-        //: Title of a column: when the host was last changed or sent its last heartbeat.
-        return tr("Updated");
-    }
+    if (const ApplicationUse *use = row.useOf(m_scope.application))
+        return versionText(*use);
+    QStringList texts;
+    for (const ApplicationUse &use : row.uses)
+        texts << QString::fromLatin1(use.application) + u": "_s + versionText(use);
+    return texts.join(u"; "_s);
 }
 
 bool HostModel::matches(int row, QByteArrayView folded) const

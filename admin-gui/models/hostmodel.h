@@ -4,20 +4,20 @@
 #pragma once
 
 #include "client/catalog/servicecatalog.h"
-#include "models/tablemodel.h"
+#include "models/rowmodel.h"
 
 namespace nesoi
 {
 
 /// The hosts of one service, the expired hosts of all services, or the instances of an application. The model has its
 /// own copy of these rows and updates it when the table changes.
-class HostModel : public TableModel
+class HostModel : public RowModel<HostRow>
 {
     Q_OBJECT
 
 public:
     // Saved layouts have the numbers of the columns, so new ones come last.
-    enum Column : quint8 { Name, Status, Endpoints, Master, Ttl, Configuration, Updated, Service, Labels, ColumnCount };
+    enum Column : quint8 { Name, Status, Endpoints, Master, Ttl, Configuration, Updated, Service, Labels };
     /// Only the column Configuration has the last two. Behind: the host lacks the current version of an application.
     enum class State : quint8 { Unknown, Alive, Expired, Behind, Trying };
 
@@ -36,32 +36,24 @@ public:
 
     void setScope(const Scope &scope);
     [[nodiscard]] const Scope &scope() const { return m_scope; }
-    [[nodiscard]] const HostRow &host(int row) const { return m_rows.at(row); }
-    /// Returns −1 if there is none.
-    [[nodiscard]] int rowOf(QByteArrayView service, QByteArrayView name) const;
 
-    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
 
 private:
+    void addColumns();
     void updateRows(qsizetype first, qsizetype last); ///< Copies rows of the table that are new or have changed.
     void removeHosts(qsizetype first, qsizetype last);
     [[nodiscard]] bool isShown(const HostRow &row) const;
     [[nodiscard]] QList<ApplicationUse> shownUses(const HostRow &row) const;
     [[nodiscard]] qint64 currentVersion(const ApplicationUse &use) const; ///< 0: the application is not known.
-    [[nodiscard]] State stateOf(const HostRow &row, int column) const;
+    [[nodiscard]] State versionStateOf(const HostRow &row) const;
     [[nodiscard]] QString versionText(const ApplicationUse &use) const;
-    [[nodiscard]] QString textOf(const HostRow &row, int column) const;
-    [[nodiscard]] QVariant sortKeyOf(const HostRow &row, int column) const;
-    [[nodiscard]] QString toolTipOf(const HostRow &row, int column) const;
+    [[nodiscard]] QString versionsText(const HostRow &row) const;
 
-    const SortedTable<HostRow> &m_table;
+    const SortedTable<HostRow> &m_hosts;
     const SortedTable<ApplicationRow> &m_applications;
     Scope m_scope;
-    SortedTable<HostRow> m_rows;
 };
 
 /// Returns a sentence that says why an instance has failed with a version. cause, detail: as in docs/rollouts.md.

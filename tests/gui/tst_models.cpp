@@ -205,7 +205,7 @@ void ModelsTest::hostModelContainsOneService()
     QCOMPARE(changed.size(), 1);
     QCOMPARE(model.index(0, HostModel::Status).data(TableModel::StateRole).toInt(),
              static_cast<int>(HostModel::State::Expired));
-    QCOMPARE(model.rowOf("web", "b"), 1);
+    QCOMPARE(model.rowOf({"web", "b"}), 1);
     table.clear();
     QCOMPARE(model.rowCount(), 0);
     table.put({.service = "web2", .name = "c"});
@@ -305,7 +305,7 @@ void ModelsTest::hostModelFollowsALargeService()
     }
     QCOMPARE(model.rowCount(), hosts);
     QVERIFY(std::ranges::all_of(table.rows(), [](const HostRow &row) { return row.updatedAt == 2; }));
-    QCOMPARE(model.host(hosts - 1), table.at(hosts - 1));
+    QCOMPARE(model.at(hosts - 1), table.at(hosts - 1));
 }
 
 void ModelsTest::hookModelShowsStates()

@@ -17,14 +17,9 @@ namespace nesoi
 using namespace Qt::StringLiterals;
 
 ApplicationList::ApplicationList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent)
-    : ApplicationList(client, catalog, drafts, new ApplicationModel(catalog.applications()), parent)
-{
-}
-
-ApplicationList::ApplicationList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, ApplicationModel *model,
-                                 QWidget *parent)
-    : ResourceList(client, catalog, *model, symbol(u"applications"_s), u"application"_s, parent)
-    , m_model(*model)
+    : ResourceList(client, catalog, *new ApplicationModel(catalog.applications()), symbol(u"applications"_s),
+                   u"application"_s, parent)
+    , m_model(static_cast<ApplicationModel &>(model()))
 {
     view().setItemDelegate(new EditedDelegate(drafts, view()));
     setWidths(ApplicationModel::Name, {ApplicationModel::Updated});

@@ -25,9 +25,6 @@ protected:
     [[nodiscard]] int sourceRowOf(const ResourcePath &path) const override;
 
 private:
-    ApplicationList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, ApplicationModel *model,
-                    QWidget *parent);
-
     ApplicationModel &m_model;
 };
 

@@ -5,12 +5,12 @@
 
 #include "editing/form/membertable.h"
 #include "editing/form/wheelguard.h"
+#include "shell/look/boxes.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCompleter>
 #include <QDoubleSpinBox>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QLocale>
 
@@ -52,12 +52,7 @@ DurationField::DurationField(double seconds, QWidget *parent)
     new WheelGuard(*m_number);
     new WheelGuard(*m_unit);
     showSeconds(seconds);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(m_isSet);
-    row->addWidget(m_number);
-    row->addWidget(m_unit);
-    row->addStretch();
+    boxRow(6, {m_isSet, m_number, m_unit, freeSpace}, this);
     setFocusProxy(m_isSet);
     for (QWidget *input : std::initializer_list<QWidget *>{m_number, m_unit}) {
         input->setEnabled(false);

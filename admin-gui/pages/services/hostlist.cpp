@@ -90,7 +90,7 @@ void HostList::setScope(const HostModel::Scope &scope)
 void HostList::showUsedColumns(int first, int last)
 {
     for (int row = first; row <= last; ++row) {
-        const HostRow &host = m_model.host(row);
+        const HostRow &host = m_model.at(row);
         if (!host.labels.isEmpty())
             view().showColumn(HostModel::Labels);
         if (!host.uses.isEmpty())
@@ -107,7 +107,7 @@ bool HostList::has(const ResourcePath &path) const
 
 int HostList::sourceRowOf(const ResourcePath &path) const
 {
-    return path.kind() == ResourcePath::Kind::Host ? m_model.rowOf(path.collection().name(), path.name()) : -1;
+    return path.kind() == ResourcePath::Kind::Host ? m_model.rowOf({path.collection().name(), path.name()}) : -1;
 }
 
 ResourceList::Texts HostList::texts() const

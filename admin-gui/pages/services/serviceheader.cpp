@@ -5,8 +5,8 @@
 
 #include "charts/membertexts.h"
 #include "client/catalog/catalog.h"
+#include "shell/language/keeptranslated.h"
 
-#include <QEvent>
 #include <QLocale>
 
 namespace nesoi
@@ -44,31 +44,23 @@ ServiceHeader::ServiceHeader(const Catalog &catalog, QWidget *parent)
 {
     for (const auto signal : {&TableSignals::inserted, &TableSignals::removed, &TableSignals::changed})
         connect(&catalog.services(), signal, this, &ServiceHeader::showService);
+    keepTranslated(*this, [this] { showService(); });
 }
 
-void ServiceHeader::setService(const QByteArray &service)
+void ServiceHeader::setScope(const HostModel::Scope &scope)
 {
-    m_service = service;
-    m_showsExpired = false;
-    showService();
-}
-
-void ServiceHeader::showExpired()
-{
-    m_service.clear();
-    m_showsExpired = true;
+    m_scope = scope;
     showService();
 }
 
 void ServiceHeader::showService()
 {
-    const qsizetype at = m_service.isEmpty() ? -1 : m_catalog.services().find(m_service);
-    if (m_showsExpired)
+    const QString name = QString::fromLatin1(m_scope.service);
+    const qsizetype at = m_catalog.services().find(m_scope.service);
+    if (m_scope.isExpired)
         setName(tr("Expired hosts"), tr("They missed their heartbeats. Clients no longer find them."));
     else
-        setName(QString::fromLatin1(m_service),
-                m_service.isEmpty() ? QString()
-                                    : QString::fromLatin1(ResourcePath::services().member(m_service)->text()));
+        setName(name, name.isEmpty() ? name : QString(u"/srv/"_s + name));
     if (at < 0) {
         setFacts({});
         setRemark({});
@@ -80,13 +72,6 @@ void ServiceHeader::showService()
     //: Number of a service's hosts that were not refreshed within their lifetime (TTL).
     setRemark(row.expired == 0 ? QString() : tr("%Ln expired", nullptr, static_cast<int>(row.expired)));
     setState(row.updatedAt, {});
-}
-
-void ServiceHeader::changeEvent(QEvent *event)
-{
-    ResourceHeader::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showService();
 }
 
 } // namespace nesoi

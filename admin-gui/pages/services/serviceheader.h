@@ -4,6 +4,7 @@
 #pragma once
 
 #include "editing/resource/resourceheader.h"
+#include "models/hostmodel.h"
 
 namespace nesoi
 {
@@ -20,18 +21,13 @@ public:
     /// catalog: must outlive this object.
     explicit ServiceHeader(const Catalog &catalog, QWidget *parent = nullptr);
 
-    void setService(const QByteArray &service); ///< Shows this service; empty: none.
-    void showExpired(); ///< Shows the title of the expired hosts of all services.
-
-protected:
-    void changeEvent(QEvent *event) override;
+    void setScope(const HostModel::Scope &scope);
 
 private:
     void showService();
 
     const Catalog &m_catalog;
-    QByteArray m_service;
-    bool m_showsExpired = false;
+    HostModel::Scope m_scope;
 };
 
 } // namespace nesoi

@@ -38,14 +38,8 @@ StateDelegate::Look lookOfService(int state)
 } // namespace
 
 ServiceList::ServiceList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent)
-    : ServiceList(client, catalog, drafts, new ServiceModel(catalog.services()), parent)
-{
-}
-
-ServiceList::ServiceList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, ServiceModel *model,
-                         QWidget *parent)
-    : ResourceList(client, catalog, *model, symbol(u"services"_s), u"service"_s, parent)
-    , m_model(*model)
+    : ResourceList(client, catalog, *new ServiceModel(catalog.services()), symbol(u"services"_s), u"service"_s, parent)
+    , m_model(static_cast<ServiceModel &>(model()))
 {
     view().setItemDelegate(new StateDelegate(drafts, view(), lookOfService));
     setWidths(ServiceModel::Name, {ServiceModel::Hosts, ServiceModel::Alive});

@@ -25,8 +25,6 @@ protected:
     [[nodiscard]] int sourceRowOf(const ResourcePath &path) const override;
 
 private:
-    ServiceList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, ServiceModel *model, QWidget *parent);
-
     ServiceModel &m_model;
 };
 

@@ -159,7 +159,7 @@ void ServicesPage::connectSignals()
     for (const auto signal : {&TableSignals::inserted, &TableSignals::removed})
         connect(&m_context.catalog.services(), signal, this, &ServicesPage::showEditor);
     connect(&m_context.catalog.hosts(), &TableSignals::changed, this, &ServicesPage::hostsChanged);
-    connect(&m_context.client, &ClusterClient::clusterLeft, this, [this] { showService({}); });
+    connect(&m_context.client, &ClusterClient::clusterLeft, this, [this] { showHosts({}); });
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &ServicesPage::enableActions);
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &ServicesPage::updateExpired);
     connect(&m_context.catalog, &Catalog::countsChanged, this, &ServicesPage::updateExpired);
@@ -200,7 +200,7 @@ void ServicesPage::goTo(const ResourcePath &path)
     m_isNavigating = true;
     if (!m_services->select(service)) {
         m_services->view().clearSelection(); // The catalog has not read the service yet, or the service has no hosts.
-        showService(service.name().toByteArray());
+        showHosts({.service = service.name().toByteArray()});
     }
     m_isNavigating = false;
     if (isHost)
@@ -213,11 +213,11 @@ void ServicesPage::serviceSelected()
 {
     const QList<ResourcePath> selected = m_services->selected();
     if (selected.size() == 1) {
-        showService(selected.first().name().toByteArray());
+        showHosts({.service = selected.first().name().toByteArray()});
         if (!m_isNavigating)
             m_browser->visitSoon(selected.first());
     } else if (selected.size() > 1) {
-        showService({});
+        showHosts({});
     }
     // If the selected service was filtered out or has lost its last host, it is still shown.
     showHint();
@@ -227,46 +227,38 @@ void ServicesPage::serviceSelected()
 /// Selects the shown service again if it has lost all its hosts and now has a new one.
 void ServicesPage::servicesAdded()
 {
-    const bool isOrphaned = !m_service.isEmpty() && m_services->selected().isEmpty();
+    const bool isOrphaned = !m_scope.service.isEmpty() && m_services->selected().isEmpty();
     if (!isOrphaned || !m_services->rows().filter().isEmpty())
         return;
     m_isNavigating = true;
-    m_services->select(*ResourcePath::services().member(m_service));
+    m_services->select(*ResourcePath::services().member(m_scope.service));
     m_isNavigating = false;
 }
 
-void ServicesPage::showService(const QByteArray &service)
+void ServicesPage::showHosts(const HostModel::Scope &scope)
 {
-    if (service == m_service && !m_showsExpired)
+    if (std::exchange(m_scope, scope) == scope)
         return;
-    m_service = service;
-    m_showsExpired = false;
     m_browser->showNothing();
-    m_hosts->setScope({.service = service});
-    m_header->setService(service);
-    m_right->setCurrentIndex(service.isEmpty() ? 0 : 1);
+    m_hosts->setScope(scope);
+    m_header->setScope(scope);
+    m_right->setCurrentIndex(scope == HostModel::Scope() ? 0 : 1);
     showEditor();
     updateExpired();
     if (isVisible())
-        m_context.catalog.setFocus(service);
+        m_context.catalog.setFocus(scope.service);
 }
 
 void ServicesPage::showExpired()
 {
     m_services->view().clearSelection();
-    showService({});
-    m_showsExpired = true;
-    m_hosts->setScope({.isExpired = true});
-    m_header->showExpired();
-    m_right->setCurrentIndex(1);
-    showEditor();
-    updateExpired();
+    showHosts({.isExpired = true});
 }
 
 void ServicesPage::toggleExpired()
 {
-    if (m_showsExpired) {
-        showService({});
+    if (m_scope.isExpired) {
+        showHosts({});
     } else {
         showExpired();
         m_context.visit(placeOfExpiredHosts());
@@ -277,8 +269,8 @@ void ServicesPage::updateExpired()
 {
     const qsizetype count = m_context.catalog.counts().expiredHosts;
     QAction &show = *action(Action::ShowExpired);
-    show.setChecked(m_showsExpired);
-    const bool isUseful = count > 0 || m_showsExpired;
+    show.setChecked(m_scope.isExpired);
+    const bool isUseful = count > 0 || m_scope.isExpired;
     show.setEnabled(isUseful);
     //: Shows the expired hosts of all services. %1: their number.
     show.setText(tr("E&xpired Hosts (%1)").arg(QLocale().toString(count)));
@@ -286,13 +278,13 @@ void ServicesPage::updateExpired()
     action(Action::DeleteExpired)
         ->setEnabled(count > 0 && std::ranges::any_of(m_context.catalog.hosts().rows(), isDeletable));
     m_expired->setVisible(isUseful); // Not show.isEnabled(), which is false while the window shows another page.
-    m_deleteExpired->setVisible(m_showsExpired);
+    m_deleteExpired->setVisible(m_scope.isExpired);
 }
 
 /// Hides the editor if the service has no hosts and none is open.
 void ServicesPage::showEditor()
 {
-    const bool hasHosts = !m_service.isEmpty() && m_context.catalog.services().find(m_service) >= 0;
+    const bool hasHosts = !m_scope.service.isEmpty() && m_context.catalog.services().find(m_scope.service) >= 0;
     m_browser->splitter().widget(1)->setVisible(hasHosts || m_browser->editor().path());
 }
 
@@ -327,7 +319,7 @@ void ServicesPage::enableActions()
 void ServicesPage::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    m_context.catalog.setFocus(m_service);
+    m_context.catalog.setFocus(m_scope.service);
 }
 
 void ServicesPage::hideEvent(QHideEvent *event)
@@ -345,10 +337,10 @@ void ServicesPage::create()
 
 void ServicesPage::createHost()
 {
-    if (m_service.isEmpty())
+    if (m_scope.service.isEmpty())
         create();
     else
-        m_browser->operations().create(*ResourcePath::services().member(m_service), newHostText);
+        m_browser->operations().create(*ResourcePath::services().member(m_scope.service), newHostText);
 }
 
 QList<ResourcePath> ServicesPage::hostsOf(const QList<ResourcePath> &services) const

@@ -5,6 +5,7 @@
 
 #include "editing/consolepage.h"
 #include "editing/pagecontext.h"
+#include "models/hostmodel.h"
 #include "resource/resourcepath.h"
 
 #include <QWidget>
@@ -24,7 +25,6 @@ class HostList;
 class ResourceBrowser;
 class ServiceHeader;
 class ServiceList;
-struct HostRow;
 
 /// Lists all services, the hosts of the selected service, and the JSON of the selected host. Instead of the hosts of
 /// one service, it can show the expired hosts of all services.
@@ -67,7 +67,7 @@ private:
     void goTo(const ResourcePath &path);
     void serviceSelected();
     void servicesAdded();
-    void showService(const QByteArray &service);
+    void showHosts(const HostModel::Scope &scope);
     void showExpired();
     void toggleExpired();
     void updateExpired();
@@ -86,8 +86,7 @@ private:
     [[nodiscard]] QString webAddress() const; ///< Returns an HTTP endpoint of the selected host; empty: it has none.
 
     PageContext m_context;
-    QByteArray m_service; ///< Name of the shown service; empty: none.
-    bool m_showsExpired = false; ///< Shows the expired hosts of all services.
+    HostModel::Scope m_scope; ///< The hosts that are shown.
     bool m_isNavigating = false; ///< The page is changing the selection itself, so the history must not change.
     QList<ResourcePath> m_hostsToDelete; ///< Hosts of the services that the user wants to delete.
     std::optional<ResourcePath> m_next; ///< The service to show after they have been deleted.
