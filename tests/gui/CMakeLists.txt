@@ -6,11 +6,14 @@ add_library(nesoi-console-test-support STATIC
     manyresources.cpp
     pagewindow.cpp
     rejectingproxy.cpp
+    runninginstance.cpp
 )
 nesoi_target(nesoi-console-test-support)
 target_include_directories(nesoi-console-test-support PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-console-test-support PUBLIC
     nesoi-console-app nesoi-test-support nesoi-translations Qt6::Test)
+target_compile_definitions(nesoi-console-test-support PRIVATE NESOI_CLIENT="$<TARGET_FILE:nesoi>")
+add_dependencies(nesoi-console-test-support nesoi)
 
 nesoi_tests(console-tests nesoi-console-test-support nesoi-translations)
 target_compile_definitions(console-tests PRIVATE NESOI_ADMIN="$<TARGET_FILE:nesoi-admin>")

@@ -4,18 +4,23 @@
 #include "pages/applications/applicationspage.h"
 
 #include "client/transport/clusterclient.h"
+#include "config/format.h"
 #include "editing/places.h"
+#include "editing/plan/plan.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
 #include "pages/applications/applicationlist.h"
+#include "pages/applications/rolloutview.h"
+#include "resource/canonicaljson.h"
+#include "schema/proposal.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
 #include <QAction>
 #include <QTreeView>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -37,6 +42,12 @@ ResourceBrowser::Texts texts(int selected)
     };
 }
 
+QByteArray proposedSchemaText(const QByteArray &application)
+{
+    const auto document = parseStrictJson(asStd(application));
+    return toByteArray(printIndented(proposeSchema(document ? *document : ConfigValue())));
+}
+
 } // namespace
 
 ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
@@ -46,19 +57,32 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
                                     new ApplicationList(m_context.client, m_context.catalog, m_context.drafts), texts,
                                     u"applications"_s, this))
     , m_newToken(new QAction(symbol(pageId::tokens), {}, this))
+    , m_deleteSchema(new QAction(symbol(u"remove"_s), {}, this))
 {
+    ResourceEditor &editor = m_browser->editor();
+    QWidget *schemaTab = editor.addSchemaTab(proposedSchemaText);
+    m_rollout = new RolloutView(m_context, editor);
+    connect(&m_rollout->watch(), &RolloutWatch::changed, this, [this, &editor, schemaTab] {
+        // Schemas came with the same release as rollouts.
+        if (const auto status = m_rollout->watch().reading().status; status != RolloutWatch::Status::Unread)
+            editor.setTabVisible(schemaTab, status != RolloutWatch::Status::Unsupported);
+    });
+    m_deleteSchema->setObjectName(u"applications.deleteSchema"_s);
+    connect(m_deleteSchema, &QAction::triggered, this, [this, &editor] {
+        const ResourcePath schema = editor.path()->part(ResourceKind::Schema);
+        review(PlanTarget::of(m_context), deletePlan({schema}, m_context.catalog), *this);
+    });
     m_newToken->setObjectName(u"applications.newToken"_s);
     m_browser->list().view().addAction(m_newToken);
-    m_browser->editor().addMoreActions({m_newToken});
+    editor.addMoreActions({m_newToken, m_deleteSchema});
     connect(m_newToken, &QAction::triggered, this, [this] {
         const QString application = QString::fromLatin1(m_browser->editor().path()->text());
         m_context.create({pageId::tokens, application});
     });
-    connect(&m_browser->editor(), &ResourceEditor::pathChanged, this, &ApplicationsPage::enableActions);
+    connect(&editor, &ResourceEditor::schemaChanged, this, &ApplicationsPage::enableActions);
+    connect(&editor, &ResourceEditor::pathChanged, this, &ApplicationsPage::enableActions);
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &ApplicationsPage::enableActions);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 14, 16, 12);
-    column->addWidget(m_browser);
+    boxColumn(0, {m_browser}, this)->setContentsMargins(16, 14, 16, 12);
     new FocusForwarder(*this, *m_browser);
     connect(m_browser, &ResourceBrowser::createRequested, this, &ApplicationsPage::create);
     keepTranslated(*this, [this] { retranslate(); });
@@ -83,23 +107,28 @@ void ApplicationsPage::create()
     m_browser->operations().create(ResourcePath::applications(), "{\"config\": {}}");
 }
 
-/// Only clusters with a key have tokens.
 void ApplicationsPage::enableActions()
 {
     const ClusterClient &client = m_context.client;
-    m_newToken->setEnabled(m_browser->editor().path() && client.ownToken() && client.mayWrite(ResourcePath::tokens()));
+    const std::optional<ResourcePath> &path = m_browser->editor().path();
+    // Only clusters with a key have tokens.
+    m_newToken->setEnabled(path && client.ownToken() && client.mayWrite(ResourcePath::tokens()));
+    m_deleteSchema->setEnabled(path && !m_browser->editor().schema().isNull()
+                               && client.mayWrite(path->part(ResourceKind::Schema)));
 }
 
 QList<ConsolePage::Entry> ApplicationsPage::entries() const
 {
     QList<ConsolePage::Entry> entries = m_browser->entries();
-    entries << ConsolePage::Entry{WindowMenus::Menu::File, m_newToken};
+    using Menu = WindowMenus::Menu;
+    entries += {{Menu::File, m_rollout->startAction()}, {Menu::File, m_newToken}, {Menu::Edit, m_deleteSchema}};
     return entries;
 }
 
 void ApplicationsPage::retranslate()
 {
     m_newToken->setText(tr("New &Token for This Application…"));
+    m_deleteSchema->setText(tr("Delete Schema…"));
 }
 
 ConsolePage applicationsPage(const PageContext &context)

@@ -12,8 +12,9 @@ namespace nesoi
 {
 
 class ResourceBrowser;
+class RolloutView;
 
-/// Lists all applications and shows the configuration of the selected one.
+/// Lists all applications and shows the configuration, the schema and the rollout of the selected one.
 class ApplicationsPage : public QWidget
 {
     Q_OBJECT
@@ -37,6 +38,8 @@ private:
     PageContext m_context;
     ResourceBrowser *m_browser;
     QAction *m_newToken; ///< Creates a token for the shown application.
+    QAction *m_deleteSchema;
+    RolloutView *m_rollout = nullptr;
 };
 
 [[nodiscard]] ConsolePage applicationsPage(const PageContext &context);

@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "editing/resource/snapshot.h"
+#include "pages/applications/rolloutwatch.h"
+
+#include <QByteArrayList>
+#include <QWidget>
+
+class QPushButton;
+
+namespace nesoi
+{
+
+class DiffView;
+class HostList;
+class Label;
+class ResourceEditor;
+struct PageContext;
+
+/// The tab "Rollout" of the application in an editor: its instances, and the state and the change of its last rollout.
+/// The user can start, promote, abort and undo a rollout. The view adds itself and a button to the editor.
+class RolloutView : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// context: must outlive this object. editor: becomes its owner.
+    RolloutView(PageContext &context, ResourceEditor &editor);
+
+    [[nodiscard]] QAction *startAction() const { return m_start; } ///< Rolls out the edited configuration.
+    [[nodiscard]] const RolloutWatch &watch() const { return m_watch; }
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    void createLayout();
+    void connectSignals();
+    [[nodiscard]] QPushButton *addButton(const QString &name, void (RolloutView::*does)());
+    void retranslate();
+    void showApplication();
+    void showState();
+    void showChange();
+    void showHint(const QString &state);
+    void enableActions();
+
+    void start();
+    void promote();
+    void abort();
+    void undo();
+    void editCandidate();
+
+    PageContext &m_context;
+    ResourceEditor &m_editor;
+    RolloutWatch m_watch;
+    ResourceSnapshot m_now; ///< The newest version of the application. The editor may have an older one.
+    QByteArrayList m_shownChange; ///< The texts in m_change. Setting them again would lose the user's place.
+    QString m_hintedState; ///< What the banner above the other tabs says. Empty: there is none.
+    QAction *m_start;
+    Label *m_state;
+    // In tab order
+    QPushButton *m_promote;
+    QPushButton *m_abort;
+    QPushButton *m_undo;
+    QPushButton *m_edit;
+    Label *m_failure;
+    Label *m_details;
+    HostList *m_instances;
+    DiffView *m_change;
+};
+
+} // namespace nesoi

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <QProcess>
+#include <QTemporaryDir>
+
+namespace nesoi
+{
+
+/// A real `nesoi run`: an instance of the application "shop" in the service "shop". Its program ends with the exit
+/// code 3 if its configuration contains "2000".
+class RunningInstance
+{
+public:
+    /// port: of a node on 127.0.0.1.
+    RunningInstance(quint16 port, const QString &host, const QStringList &options = {});
+    ~RunningInstance();
+    Q_DISABLE_COPY_MOVE(RunningInstance)
+
+    [[nodiscard]] QByteArray file() const; ///< Returns the configuration file that the program has.
+
+private:
+    QTemporaryDir m_folder;
+    QProcess m_process;
+};
+
+} // namespace nesoi

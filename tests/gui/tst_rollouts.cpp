@@ -1,0 +1,266 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "applicationfiles.h"
+#include "editing/form/documenteditor.h"
+#include "editing/resource/resourcebrowser.h"
+#include "editing/resource/resourceeditor.h"
+#include "editor/diffview.h"
+#include "editor/jsoneditor.h"
+#include "keyfile.h"
+#include "models/hostmodel.h"
+#include "pages/applications/applicationspage.h"
+#include "pages/applications/rolloutview.h"
+#include "pagewindow.h"
+#include "planreview.h"
+#include "runninginstance.h"
+#include "signin.h"
+
+#include <QComboBox>
+#include <QJsonObject>
+#include <QSpinBox>
+#include <QTreeView>
+
+namespace tst_rollouts
+{
+
+using namespace nesoi;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+/// The page of applications, which shows "shop".
+struct Fixture : PageWindow {
+    ApplicationsPage *page = nullptr;
+
+    [[nodiscard]] bool begin(const QByteArray &file, const QByteArray &format = "yaml")
+    {
+        return start() && rest().put("/app/shop/config?format=" + format, file).status == 201 && open();
+    }
+    [[nodiscard]] bool open()
+    {
+        page = new ApplicationsPage(context);
+        show(page);
+        page->select(u"/app/shop"_s);
+        return waitFor([this] { return editor().base().has_value(); });
+    }
+    [[nodiscard]] ResourceEditor &editor() const { return page->browser().editor(); }
+    void showRollout() const { editor().showTab(page->findChild<RolloutView *>()); }
+    void edit(const QByteArray &what, const QByteArray &by) const
+    {
+        editor().edit(editor().document().replace(what, by));
+    }
+    [[nodiscard]] bool waitForText(const QString &part) const
+    {
+        return waitFor([&] { return showsText(*page, part); });
+    }
+    /// Waits for this column of the list of instances.
+    [[nodiscard]] bool waitForInstances(int column, const QStringList &expected) const
+    {
+        return waitFor([&] {
+            const QAbstractItemModel &model = *page->findChild<QTreeView *>(u"instanceList"_s)->model();
+            QStringList texts;
+            for (int row = 0; row < model.rowCount(); ++row)
+                texts << model.index(row, column).data().toString();
+            return texts == expected;
+        });
+    }
+    [[nodiscard]] bool clickSoon(const QString &name) const
+    {
+        return waitFor([&] { return click(*page, name); });
+    }
+    /// Registers a host that says that it uses the application. It never gets a change.
+    void putInstance(const QByteArray &name, int support = 1)
+    {
+        const QByteArray version = jsonOf(rest().get("/app/shop")).value("updated_at"_L1).toString().toUtf8();
+        rest().put("/srv/shop/" + name,
+                   R"({"endpoints": {}, "name": ")" + name + R"(", "nesoi_rollout": )" + QByteArray::number(support)
+                       + R"(, "using": {"/app/shop": ")" + version + "\"}}");
+    }
+};
+
+} // namespace
+
+class RolloutsTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void startsWithALabelPromotesAndUndoes();
+    void abortsAndEditsTheChangeAgain();
+    void doesNotEndALaterRollout();
+    void refusesWhatARolloutCannotDo();
+    void saysWhatTheTokenMayNotRead();
+    void proposesSavesAndDeletesASchema();
+};
+
+void RolloutsTest::startsWithALabelPromotesAndUndoes()
+{
+    Fixture f;
+    QVERIFY(f.begin(yamlFile()));
+    const RunningInstance one(f.node.port(), u"web1"_s);
+    const RunningInstance canary(f.node.port(), u"web2"_s, {u"--label"_s, u"canary"_s});
+    f.putInstance("web3", 0);
+    QVERIFY(f.waitForInstances(HostModel::Labels, {{}, u"canary"_s, {}}));
+    const QByteArray changed = yamlFile().replace("Old.", "New.");
+
+    f.edit("Old.", "New.");
+    QVERIFY(f.clickSoon(u"rollOut"_s));
+    const PlanReview start(f.window);
+    start.child<QComboBox>("label").setCurrentText(u"canary"_s);
+    start.child<QSpinBox>("bake").setValue(3600);
+    start.child<QSpinBox>("timeout").setValue(3600);
+    start.setReason(u"new zone"_s);
+    takePicture(start.dialog(), u"rollout-start"_s);
+    QVERIFY(start.send());
+    QVERIFY(f.waitForText(u"step 1 of 2"_s));
+    QVERIFY(f.waitForText(u"Reason: new zone"_s));
+    QVERIFY(f.waitForText(u"does not reload: shop/web3"_s));
+    QVERIFY(f.waitForInstances(HostModel::Configuration, {u"current"_s, u"trying"_s, u"current"_s}));
+    QCOMPARE(canary.file(), changed);
+    QCOMPARE(one.file(), yamlFile());
+    QVERIFY(!f.editor().isEdited());
+    QVERIFY(waitFor([&] { return f.page->findChild<DiffView *>()->changeCount() == 1; }));
+    takePicture(f.window, u"rollout-running"_s);
+
+    f.editor().views().setCurrentIndex(0);
+    QVERIFY(f.waitForText(u"Saving a change ends the rollout."_s));
+    takePicture(f.window, u"rollout-hint"_s);
+    QVERIFY(f.clickSoon(u"Show"_s));
+    QVERIFY(f.clickSoon(u"promote"_s));
+    QVERIFY(PlanReview(f.window).send());
+    QVERIFY(f.waitForText(u"Promoted"_s));
+    QVERIFY(f.waitForInstances(HostModel::Configuration, {u"current"_s, u"current"_s, u"old"_s}));
+    QCOMPARE(f.rest().get("/app/shop/config").body, changed);
+    takePicture(f.window, u"rollout-promoted"_s);
+
+    QVERIFY(f.clickSoon(u"undoRollout"_s));
+    QVERIFY(PlanReview(f.window).send());
+    QCOMPARE(f.rest().get("/app/shop/config").body, yamlFile());
+}
+
+void RolloutsTest::abortsAndEditsTheChangeAgain()
+{
+    Fixture f;
+    QVERIFY(f.begin("max: 20\n"));
+    f.putInstance("web1");
+    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 30 # more\n").status, 201);
+    f.showRollout();
+    QVERIFY(f.clickSoon(u"abort"_s));
+    const PlanReview abort(f.window);
+    abort.setReason(u"too early"_s);
+    takePicture(abort.dialog(), u"rollout-abort"_s);
+    QVERIFY(abort.send());
+    QVERIFY(f.waitForText(u"Aborted in step 1 of 1"_s));
+    QVERIFY(waitFor([&] { return f.rest().get("/app/shop/rollout/history").body.contains("too early"); }));
+    QCOMPARE(f.rest().get("/app/shop/config").body, "max: 20\n");
+
+    QVERIFY(f.clickSoon(u"editCandidate"_s));
+    QVERIFY(f.editor().isEdited());
+    QVERIFY(f.editor().document().contains("max: 30 # more"));
+}
+
+void RolloutsTest::doesNotEndALaterRollout()
+{
+    Fixture f;
+    QVERIFY(f.begin("max: 20\n"));
+    f.putInstance("web1");
+    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 30\n").status, 201);
+    f.showRollout();
+    QVERIFY(f.clickSoon(u"promote"_s));
+    const PlanReview promotion(f.window);
+    QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
+    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 40\n").status, 201);
+    QVERIFY(promotion.sendAndFail());
+    QVERIFY2(promotion.text().contains(u"too late"_s), qPrintable(promotion.text()));
+    QCOMPARE(jsonOf(f.rest().get("/app/shop/rollout")).value("state"_L1).toString(), u"running"_s);
+}
+
+void RolloutsTest::refusesWhatARolloutCannotDo()
+{
+    Fixture f;
+    QVERIFY(f.start());
+    f.rest().put("/app/shop", R"({"name": "shop", "config": {"z": 1.10, "a": 1}, "owner": "ann"})");
+    QVERIFY(f.open() && f.waitUntilRead());
+    f.showRollout();
+    QVERIFY(f.waitForText(u"No rollout yet"_s));
+    QVERIFY(f.waitForText(u"No instance is registered"_s));
+    takePicture(f.window, u"rollout-none"_s);
+    const auto refusal = [&f] {
+        if (!f.clickSoon(u"rollOut"_s))
+            return QString();
+        const PlanReview review(f.window);
+        const QString text = review.canSend() ? QString() : review.text();
+        review.cancel();
+        return text;
+    };
+    f.edit("1.10", "2.50");
+    QVERIFY(refusal().contains(u"No running instance"_s));
+    f.putInstance("web1");
+    QVERIFY(f.waitForInstances(HostModel::Name, {u"web1"_s}));
+    f.edit("ann", "bob");
+    QVERIFY(refusal().contains(u"changes of owner"_s));
+
+    f.edit("bob", "ann");
+    QVERIFY(f.clickSoon(u"rollOut"_s));
+    const PlanReview review(f.window);
+    QVERIFY(review.text().contains(u"JSON file"_s));
+    review.child<QLineEdit>("steps").setText(u"5, 2"_s);
+    QVERIFY(review.sendAndFail());
+    QVERIFY2(review.text().contains(u"growing"_s), qPrintable(review.text()));
+    QVERIFY(review.reviewAgain());
+    review.child<QLineEdit>("steps").setText(u"1, 50%"_s);
+    QVERIFY(review.send());
+    QVERIFY(f.rest().get("/app/shop/rollout").body.simplified().contains(R"("config": { "z": 2.50, "a": 1 })"));
+}
+
+void RolloutsTest::saysWhatTheTokenMayNotRead()
+{
+    KeyFile key;
+    Fixture f;
+    QVERIFY(key.create() && f.node.start(key.options()));
+    QCOMPARE(RestClient(f.node.port()).put("/app/shop", applicationBody("shop"), adminField(key)).status, 201);
+    f.client.connectTo({f.address()}, {.token = createToken(f.node.port(), key, "ann", R"({"/app/shop": "read"})")});
+    QVERIFY(f.open());
+    f.showRollout();
+    QVERIFY(f.waitForText(u"No rollout yet"_s));
+    QVERIFY(f.waitForText(u"may not read services"_s));
+    takePicture(f.window, u"rollout-no-right"_s);
+}
+
+void RolloutsTest::proposesSavesAndDeletesASchema()
+{
+    Fixture f;
+    QVERIFY(f.begin("pool:\n  max: 20\npassword: hunter2\n"));
+    auto &schema = *f.page->findChild<DocumentEditor *>(u"schema"_s);
+    auto &remove = *f.page->findChild<QAction *>(u"applications.deleteSchema"_s);
+    f.editor().showTab(schema.parentWidget());
+    QVERIFY(waitFor([&] { return schema.text().contains("writeOnly"); }));
+    const QByteArray proposal = schema.text();
+    QVERIFY(!proposal.contains("hunter2") && !remove.isEnabled());
+    takePicture(f.window, u"schema-proposal"_s);
+
+    for (const QByteArray type : {"int", "string"}) { // No type of JSON Schema; not that of the configuration.
+        schema.replaceText(QByteArray(proposal).replace("integer", type));
+        QVERIFY(waitFor([&] { return !schema.isValid(); }));
+        takePicture(f.window, u"schema-"_s + QString::fromLatin1(type));
+        schema.replaceText(proposal);
+        QVERIFY(waitFor([&] { return schema.isValid(); }));
+    }
+    QVERIFY(f.clickSoon(u"save"_s));
+    QVERIFY(PlanReview(f.window).send());
+    QCOMPARE(f.rest().put("/app/shop/config", "pool: {max: many}").status, 422);
+
+    QVERIFY(waitFor([&] { return remove.isEnabled(); }));
+    remove.trigger();
+    QVERIFY(PlanReview(f.window).send());
+    QCOMPARE(f.rest().get("/app/shop/schema").status, 404);
+    QCOMPARE(f.rest().get("/app/shop").status, 200);
+}
+
+QTEST_MAIN(RolloutsTest)
+
+} // namespace tst_rollouts
+
+#include "tst_rollouts.moc"
