@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "shell/look/controls.h"
+
+#include <QLineEdit>
+#include <QStyle>
+
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+class FunctionFilter : public QObject
+{
+public:
+    using QObject::QObject;
+
+    QList<QEvent::Type> types;
+    std::function<bool(QEvent &)> filter;
+
+    bool eventFilter(QObject * /*watched*/, QEvent *event) override
+    {
+        return types.contains(event->type()) && filter(*event);
+    }
+};
+
+} // namespace
+
+void filterEvents(QWidget &widget, QList<QEvent::Type> types, std::function<bool(QEvent &)> filter)
+{
+    auto *installed = new FunctionFilter(&widget);
+    installed->types = std::move(types);
+    installed->filter = std::move(filter);
+    widget.installEventFilter(installed);
+}
+
+void onEvents(QWidget &widget, QList<QEvent::Type> types, std::function<void()> react)
+{
+    filterEvents(widget, std::move(types), [react = std::move(react)](QEvent &) {
+        react();
+        return false;
+    });
+}
+
+void markInvalid(QLineEdit &field, const QString &problem)
+{
+    field.setAccessibleDescription(problem);
+    field.setProperty("invalid", !problem.isEmpty());
+    field.style()->unpolish(&field);
+    field.style()->polish(&field);
+}
+
+} // namespace nesoi

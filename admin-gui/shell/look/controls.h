@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <QEvent>
+#include <QList>
+#include <QString>
+
+#include <functional>
+
+class QLineEdit;
+class QWidget;
+
+namespace nesoi
+{
+
+/// Gives an object the name by which style sheets, saved layouts and tests find it. Returns the object.
+template <typename Object>
+Object *named(const char *name, Object *object)
+{
+    object->setObjectName(QString::fromLatin1(name));
+    return object;
+}
+
+/// Calls a function before the widget handles an event of these types. If it returns true, the widget does not get it.
+/// A widget still gets FocusOut, Leave and Hide while it is deleted, when the members of its owner are gone.
+void filterEvents(QWidget &widget, QList<QEvent::Type> types, std::function<bool(QEvent &)> filter);
+/// Calls a function for each event of these types, such as QEvent::PaletteChange.
+void onEvents(QWidget &widget, QList<QEvent::Type> types, std::function<void()> react);
+
+/// Gives a field a red frame, and tells screen readers what is wrong. problem: empty if the text is valid.
+void markInvalid(QLineEdit &field, const QString &problem);
+
+} // namespace nesoi
