@@ -9,6 +9,7 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/focusforwarder.h"
+#include "shell/look/symbol.h"
 
 #include <QAction>
 #include <QCheckBox>
@@ -112,9 +113,9 @@ void DiffView::addActions()
     m_next->setShortcuts({Qt::Key_F7, Qt::ALT | Qt::Key_Down});
     m_previous->setShortcuts({Qt::SHIFT | Qt::Key_F7, Qt::ALT | Qt::Key_Up});
     m_toggle->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_D);
-    m_next->setIcon(strokeIcon(Stroke::Down));
-    m_previous->setIcon(strokeIcon(Stroke::Up));
-    m_toggle->setIcon(strokeIcon(Stroke::SideBySide));
+    m_next->setIcon(symbol(QStringLiteral("down")));
+    m_previous->setIcon(symbol(QStringLiteral("up")));
+    m_toggle->setIcon(symbol(QStringLiteral("sidebyside")));
     m_toggle->setCheckable(true);
     m_toggle->setChecked(true);
     for (QAction *action : {m_next, m_previous, m_toggle}) {

@@ -3,18 +3,21 @@
 
 #include "editor/findbar.h"
 
-#include "editor/pane/actionbutton.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
+#include "shell/look/symbol.h"
 
 #include <QCheckBox>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
+#include <QPushButton>
 #include <QToolButton>
 
 #include <algorithm>
+#include <limits>
 
 namespace nesoi
 {
@@ -25,11 +28,11 @@ namespace
 constexpr size_t maxMatches = 10000;
 constexpr size_t maxMarkedMatches = 2000;
 
-QToolButton *makeButton(QWidget *parent, Stroke stroke)
+QToolButton *makeButton(QWidget *parent, const char *icon)
 {
     auto *button = new QToolButton(parent);
     button->setAutoRaise(true);
-    button->setIcon(strokeIcon(stroke));
+    button->setIcon(symbol(QString::fromLatin1(icon)));
     return button;
 }
 
@@ -41,9 +44,13 @@ FindBar::FindBar(CodePane &pane, QWidget *parent)
     , m_query(new QLineEdit(this))
     , m_matchCase(new QCheckBox(this))
     , m_count(new QLabel(this))
-    , m_previous(makeButton(this, Stroke::Up))
-    , m_next(makeButton(this, Stroke::Down))
-    , m_close(makeButton(this, Stroke::Close))
+    , m_previous(makeButton(this, "up"))
+    , m_next(makeButton(this, "down"))
+    , m_close(makeButton(this, "close"))
+    , m_replaceRow(new QWidget(this))
+    , m_replacement(named("replacement", new QLineEdit))
+    , m_replace(named("replace", new QPushButton))
+    , m_replaceAll(named("replaceAll", new QPushButton))
 {
     constexpr int delayMs = 150; // ms
     m_searchTimer.setSingleShot(true);
@@ -52,14 +59,11 @@ FindBar::FindBar(CodePane &pane, QWidget *parent)
     m_query->setMinimumWidth(m_query->fontMetrics().averageCharWidth() * 16);
     m_count->setMinimumWidth(m_count->fontMetrics().averageCharWidth() * 10);
 
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(8, 6, 8, 6);
-    row->addWidget(m_query, 1);
-    row->addWidget(m_previous);
-    row->addWidget(m_next);
-    row->addWidget(m_count);
-    row->addWidget(m_matchCase);
-    row->addWidget(m_close);
+    m_replace->setAutoDefault(false);
+    m_replaceAll->setAutoDefault(false);
+    boxRow(6, {{m_replacement, 1}, m_replace, m_replaceAll}, m_replaceRow);
+    boxColumn(6, {boxRow(6, {{m_query, 1}, m_previous, m_next, m_count, m_matchCase, m_close}), m_replaceRow}, this)
+        ->setContentsMargins(8, 6, 8, 6);
     setFocusProxy(m_query);
 
     const auto searchAndSelect = [this] {
@@ -72,6 +76,8 @@ FindBar::FindBar(CodePane &pane, QWidget *parent)
     connect(m_next, &QToolButton::clicked, this, &FindBar::next);
     connect(m_previous, &QToolButton::clicked, this, &FindBar::previous);
     connect(m_close, &QToolButton::clicked, this, &FindBar::close);
+    connect(m_replace, &QPushButton::clicked, this, &FindBar::replace);
+    connect(m_replaceAll, &QPushButton::clicked, this, &FindBar::replaceAll);
     connect(&m_searchTimer, &QTimer::timeout, this, &FindBar::search);
     connect(&m_pane, &QsciScintilla::textChanged, this, [this] {
         if (isVisibleTo(parentWidget()))
@@ -94,18 +100,66 @@ void FindBar::retranslate()
     m_next->setAccessibleName(tr("Next place"));
     m_close->setToolTip(tr("Close (Esc)"));
     m_close->setAccessibleName(tr("Close the search"));
+    m_replacement->setPlaceholderText(tr("Replace with"));
+    m_replacement->setAccessibleName(tr("Replace with"));
+    //: Button: replaces the selected match of a search.
+    m_replace->setText(tr("Replace"));
+    m_replaceAll->setText(tr("Replace All"));
     showCount(m_current);
 }
 
 void FindBar::open()
 {
     const QString selected = m_pane.selectedText();
+    m_replaceRow->hide();
     show();
     if (!selected.isEmpty() && !selected.contains(u'\n'))
         m_query->setText(selected);
     search();
     m_query->setFocus();
     m_query->selectAll();
+}
+
+void FindBar::openReplace()
+{
+    open();
+    m_replaceRow->setHidden(m_pane.isReadOnly());
+}
+
+void FindBar::replace()
+{
+    search();
+    if (std::ranges::find(m_matches, m_pane.selection()) != m_matches.end()) {
+        const TextRange match = m_pane.selection();
+        const QByteArray replacement = m_replacement->text().toUtf8();
+        m_pane.replaceRange(match, replacement);
+        m_pane.goTo(match.begin + replacement.size());
+    }
+    next();
+}
+
+void FindBar::replaceAll()
+{
+    const std::vector<TextRange> matches
+        = m_pane.findAll(m_query->text(), m_matchCase->isChecked(), std::numeric_limits<size_t>::max());
+    if (matches.empty() || m_pane.isReadOnly())
+        return;
+    // A single edit from the first match to the last is one undo step, and is fast.
+    const QByteArray text = m_pane.bytes();
+    const QByteArray replacement = m_replacement->text().toUtf8();
+    const qsizetype begin = matches.front().begin;
+    qsizetype end = begin;
+    QByteArray replaced;
+    for (const TextRange &match : matches) {
+        replaced += text.sliced(end, match.begin - end) + replacement;
+        end = match.begin + match.size;
+    }
+    m_pane.replaceRange({begin, end - begin}, replaced);
+    m_pane.goTo(begin);
+    m_replacement->setFocus(); // The button may be disabled now.
+    search();
+    //: How many matches of a search were replaced.
+    m_count->setText(tr("%Ln replaced", nullptr, static_cast<int>(matches.size())));
 }
 
 void FindBar::close()
@@ -119,6 +173,7 @@ void FindBar::close()
 
 void FindBar::search()
 {
+    m_searchTimer.stop();
     m_matches = m_pane.findAll(m_query->text(), m_matchCase->isChecked(), maxMatches);
     m_pane.clearMarks(CodePane::MatchMark);
     for (size_t i = 0; i < std::min(m_matches.size(), maxMarkedMatches); ++i)
@@ -162,6 +217,8 @@ void FindBar::showCount(qsizetype current)
     const bool isAny = count > 0;
     m_previous->setEnabled(isAny);
     m_next->setEnabled(isAny);
+    m_replace->setEnabled(isAny);
+    m_replaceAll->setEnabled(isAny);
     if (m_query->text().isEmpty())
         m_count->clear();
     else if (!isAny)
@@ -176,9 +233,14 @@ void FindBar::showCount(qsizetype current)
 
 void FindBar::keyPressEvent(QKeyEvent *event)
 {
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (event->key() == Qt::Key_Escape)
         close();
-    else if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+    else if (isEnter && m_replaceAll->hasFocus())
+        replaceAll();
+    else if (isEnter && m_replaceRow->isAncestorOf(focusWidget()))
+        replace();
+    else if (isEnter)
         step(!event->modifiers().testFlag(Qt::ShiftModifier));
     else
         QWidget::keyPressEvent(event);

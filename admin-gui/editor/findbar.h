@@ -13,6 +13,7 @@
 class QCheckBox;
 class QLabel;
 class QLineEdit;
+class QPushButton;
 class QToolButton;
 
 namespace nesoi
@@ -31,6 +32,7 @@ public:
 
     /// Shows the bar and searches for the selected text of the pane.
     void open();
+    void openReplace(); ///< Like open(), but also shows a field for a replacement if the text can be edited.
     void close();
     void next() { step(true); }
     void previous() { step(false); }
@@ -41,6 +43,8 @@ protected:
 private:
     void retranslate();
     void search();
+    void replace(); ///< Replaces the selected match, if there is one, and selects the next.
+    void replaceAll();
     void step(bool forwards);
     void select(size_t index);
     void showCount(qsizetype current);
@@ -52,6 +56,10 @@ private:
     QToolButton *m_previous;
     QToolButton *m_next;
     QToolButton *m_close;
+    QWidget *m_replaceRow;
+    QLineEdit *m_replacement;
+    QPushButton *m_replace;
+    QPushButton *m_replaceAll;
     QTimer m_searchTimer; ///< Delays the search until the user stops typing.
     std::vector<TextRange> m_matches;
     qsizetype m_current = -1; ///< Index in m_matches.

@@ -8,6 +8,7 @@
 #include "editor/pane/panecolumn.h"
 #include "editor/text/jsontext.h"
 #include "shell/look/focusforwarder.h"
+#include "shell/look/symbol.h"
 
 #include <QAction>
 #include <QEvent>
@@ -122,8 +123,8 @@ void MergeView::addActions()
     m_next = addAction(Qt::Key_F7, &MergeView::goToNext);
     m_previous = addAction(Qt::SHIFT | Qt::Key_F7, &MergeView::goToPrevious);
     m_saveAction = addAction(Qt::CTRL | Qt::Key_Return, &MergeView::save);
-    m_next->setIcon(strokeIcon(Stroke::Down));
-    m_previous->setIcon(strokeIcon(Stroke::Up));
+    m_next->setIcon(symbol(QStringLiteral("down")));
+    m_previous->setIcon(symbol(QStringLiteral("up")));
 }
 
 QAction *MergeView::addAction(const QKeySequence &key, void (MergeView::*slot)())

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include <QIcon>
+#include <QString>
 
 class QAction;
 class QToolButton;
@@ -11,11 +11,6 @@ class QWidget;
 
 namespace nesoi
 {
-
-enum class Stroke : quint8 { Up, Down, Close, SideBySide };
-
-/// Returns a line icon. It is drawn in the current text colour of the application and can have any size.
-[[nodiscard]] QIcon strokeIcon(Stroke stroke);
 
 /// Creates a flat button for an action. It accepts the keyboard focus.
 [[nodiscard]] QToolButton *makeActionButton(QWidget *parent, QAction *action);
