@@ -1,10 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "editor/findbar.h"
 #include "editor/pane/codepane.h"
+#include "shell/banner/fadedeffect.h"
+#include "shell/look/boxes.h"
 
 #include <QApplication>
 #include <QClipboard>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScreen>
 #include <QtTest>
 
 namespace tst_codepane
@@ -27,6 +33,9 @@ private Q_SLOTS:
     void indentsWithTabsIfTheTextDoes();
     void findsBehindAByteOrderMark();
     void wrapsLongLines();
+    void replacesOneMatchAfterTheOther();
+    void replacesAllInOneStep();
+    void fadedPaneShowsOnlyItsPresentText();
 };
 
 namespace
@@ -145,6 +154,67 @@ void CodePaneTest::wrapsLongLines()
     QVERIFY(pane.isWrapping());
     QTRY_VERIFY(pane.SendScintilla(QsciScintilla::SCI_WRAPCOUNT, 0) > 1);
     QCOMPARE(pane.lines(), 1);
+}
+
+void CodePaneTest::replacesOneMatchAfterTheOther()
+{
+    QWidget window;
+    auto *pane = new CodePane(&window);
+    auto *bar = new FindBar(*pane, &window);
+    pane->setBytes("db db\r\nDB");
+    bar->openReplace();
+    bar->findChild<QLineEdit *>()->setText(u"db"_s);
+    auto *replacement = bar->findChild<QLineEdit *>(u"replacement"_s);
+    replacement->setText(u"dbé"_s); // It contains what is searched for.
+    replacement->setFocus();
+    QTest::keyClick(replacement, Qt::Key_Return);
+    QCOMPARE(pane->bytes(), QByteArray("dbé db\r\nDB"));
+    bar->next();
+    bar->findChild<QPushButton *>(u"replace"_s)->click();
+    QCOMPARE(pane->bytes(), QByteArray("dbé db\r\ndbé"));
+
+    pane->setReadOnly(true);
+    bar->openReplace();
+    QVERIFY(!replacement->isVisibleTo(bar));
+}
+
+void CodePaneTest::replacesAllInOneStep()
+{
+    QWidget window;
+    auto *pane = new CodePane(&window);
+    auto *bar = new FindBar(*pane, &window);
+    constexpr int lines = 12'000; // More than the bar counts.
+    const QByteArray text = QByteArray("é\t= old\r\n").repeated(lines);
+    pane->setBytes(text);
+    bar->openReplace();
+    bar->findChild<QLineEdit *>()->setText(u"old"_s);
+    bar->findChild<QLineEdit *>(u"replacement"_s)->setText(u"newer"_s);
+    bar->findChild<QPushButton *>(u"replaceAll"_s)->click();
+    QVERIFY(pane->bytes() == QByteArray("é\t= newer\r\n").repeated(lines));
+    pane->undo();
+    QVERIFY(pane->bytes() == text);
+}
+
+void CodePaneTest::fadedPaneShowsOnlyItsPresentText()
+{
+    QWidget window;
+    auto *page = new QWidget;
+    auto *pane = new CodePane;
+    boxColumn(0, {pane}, page);
+    boxColumn(0, {page}, &window);
+    window.resize(300, 200);
+    pane->setBytes(QByteArray("\"first lines\"\n").repeated(50) + QByteArray("2\n").repeated(100));
+    page->setGraphicsEffect(new FadedEffect(page));
+    window.show();
+    QVERIFY(QTest::qWaitForWindowExposed(&window, testPatienceMs));
+    window.repaint();
+    pane->setFirstVisibleLine(60);
+    pane->viewport()->repaint();
+    // grab() would paint everything again, on a clean background.
+    const QRect text(60, 0, 150, 150);
+    const QImage shown = window.screen()->grabWindow(window.winId()).toImage().copy(text);
+    const QImage clean = window.grab(text).toImage();
+    QCOMPARE(shown.convertToFormat(QImage::Format_RGB32), clean.convertToFormat(QImage::Format_RGB32));
 }
 
 QTEST_MAIN(CodePaneTest)

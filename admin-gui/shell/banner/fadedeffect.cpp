@@ -3,8 +3,10 @@
 
 #include "shell/banner/fadedeffect.h"
 
+#include <QGuiApplication>
 #include <QImage>
 #include <QPainter>
+#include <QPalette>
 
 namespace nesoi
 {
@@ -21,6 +23,8 @@ void FadedEffect::draw(QPainter *painter)
             line[x] = qRgba(grey, grey, grey, qAlpha(line[x]));
         }
     }
+    // Qt does not clear what is below an opaque widget, such as an editor. Its last picture would shine through.
+    painter->fillRect(QRectF(offset, greys.deviceIndependentSize()), QGuiApplication::palette().window());
     painter->save();
     painter->setOpacity(0.75); // Black text on white still has a contrast of 9:1.
     painter->drawImage(offset, greys);
