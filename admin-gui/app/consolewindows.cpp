@@ -4,6 +4,7 @@
 #include "app/consolewindows.h"
 
 #include "app/console.h"
+#include "shell/look/windowrules.h"
 
 namespace nesoi
 {
@@ -13,6 +14,7 @@ ConsoleWindows::ConsoleWindows(QSettings &settings, Appearance &appearance, Lang
     , m_appearance(appearance)
     , m_languageSwitch(languageSwitch)
 {
+    new ScreenFit(this);
 }
 
 Console &ConsoleWindows::open(const Connection &connection)

@@ -17,9 +17,41 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
+namespace
+{
+
+/// Ends the program if a window opens that cannot shrink to a screen of 1366×768 with a panel and a title bar.
+class SmallScreenCheck : public QObject
+{
+public:
+    SmallScreenCheck(const Appearance &appearance, QObject *parent)
+        : QObject(parent)
+        , m_appearance(appearance)
+    {
+        qApp->installEventFilter(this);
+    }
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        const auto *window = event->type() == QEvent::Show ? qobject_cast<QWidget *>(watched) : nullptr;
+        if (!window || !window->isWindow() || m_appearance.zoom() != 100)
+            return false;
+        if (const QSize least = window->minimumSize(); least.width() > 1358 || least.height() > 680)
+            qFatal("%s needs %dx%d pixels.", window->metaObject()->className(), least.width(), least.height());
+        return false;
+    }
+
+private:
+    const Appearance &m_appearance;
+};
+
+} // namespace
+
 ConsoleFixture::ConsoleFixture()
     : m_console(std::make_unique<Console>(m_settings, m_appearance, m_language))
 {
+    new SmallScreenCheck(m_appearance, m_console.get());
     m_appearance.choose(Appearance::Choice::Light);
     m_language.choose(u"en"_s);
     m_console->window().resize(1180, 760);

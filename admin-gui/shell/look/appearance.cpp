@@ -4,6 +4,7 @@
 #include "shell/look/appearance.h"
 
 #include "shell/look/systemscheme.h"
+#include "shell/look/windowrules.h"
 
 #include <QApplication>
 #include <QSettings>
@@ -54,6 +55,7 @@ Appearance::Appearance(QSettings &settings, const SystemScheme &system, QObject 
 {
     const int zoom = settings.value(zoomKey, 100).toInt();
     QApplication::setStyle(QStyleFactory::create(u"Fusion"_s));
+    new PlainLabels(this);
     apply();
     setZoom(zoom);
     connect(&system, &SystemScheme::changed, this, &Appearance::apply);

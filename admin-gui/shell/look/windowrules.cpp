@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "shell/look/windowrules.h"
+
+#include <QCoreApplication>
+#include <QLabel>
+#include <QScreen>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+PlainLabels::PlainLabels(QObject *parent)
+    : QObject(parent)
+{
+    qApp->installEventFilter(this);
+}
+
+bool PlainLabels::eventFilter(QObject *watched, QEvent *event)
+{
+    auto *label = event->type() == QEvent::Polish ? qobject_cast<QLabel *>(watched) : nullptr;
+    if (label && label->textFormat() == Qt::AutoText)
+        label->setTextFormat(Qt::PlainText);
+    return false;
+}
+
+ScreenFit::ScreenFit(QObject *parent)
+    : QObject(parent)
+{
+    qApp->installEventFilter(this);
+}
+
+bool ScreenFit::eventFilter(QObject *watched, QEvent *event)
+{
+    auto *window = event->type() == QEvent::Show && !event->spontaneous() ? qobject_cast<QWidget *>(watched) : nullptr;
+    if (!window || (window->windowType() != Qt::Window && window->windowType() != Qt::Dialog) || window->isMaximized()
+        || window->isFullScreen())
+        return false;
+    constexpr QMargins frame(4, 40, 4, 4); // The window manager tells the real one only later.
+    const QRect room = window->screen()->availableGeometry().marginsRemoved(frame);
+    if (window->width() > room.width() || window->height() > room.height())
+        window->resize(window->size().boundedTo(room.size()));
+    if (window->testAttribute(Qt::WA_Moved)) { // Otherwise the window manager places it.
+        const QPoint last = room.bottomRight() - window->rect().bottomRight() - QPoint(frame.left(), frame.top());
+        window->move(std::min(window->x(), last.x()), std::min(window->y(), last.y()));
+    }
+    return false;
+}
+
+} // namespace nesoi
