@@ -594,7 +594,6 @@ nesoi_disk_free_bytes 5e8
     QCOMPARE(*meter.writesPerSecond(), load.perSecond->writes);
     QVERIFY(load.perSecond->requests >= load.perSecond->writes);
     QVERIFY(load.metrics->memoryBytes > 1e6 && load.metrics->fileBytes > 0 && load.metrics->diskFreeBytes > 0);
-    QVERIFY(meter.membersWithoutStorage().isEmpty());
     cluster.node.kill();
     QVERIFY(waitFor([&] { return !meter.writesPerSecond(); }));
 }

@@ -13,6 +13,7 @@
 #include "pages/overview/issuelist.h"
 #include "pages/overview/overviewpage.h"
 #include "shell/banner/bannerstack.h"
+#include "signin.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -97,6 +98,9 @@ private Q_SLOTS:
     void changesOpenTheirResources();
     void issuesOpenTheirPages();
     void issuesShowTheHostsThatTheyAreAbout();
+    void warnsOfFailingBackups();
+    void beginsWithTheHistory();
+    void saysWhatTheTokenMayNotRead();
     void fitsIntoTheWindow();
 };
 
@@ -242,6 +246,56 @@ void OverviewPageTest::issuesOpenTheirPages()
     const auto opened = shown.opened().size();
     QTest::keyClick(needs(HealthIssue::Page::Members), Qt::Key_Return);
     QCOMPARE(shown.opened().size(), opened + 1);
+}
+
+void OverviewPageTest::warnsOfFailingBackups()
+{
+    const QTemporaryDir folder;
+    const QString disk = folder.filePath(u"disk"_s);
+    const QString backups = disk + u"/backups"_s;
+    NodeProcess node;
+    QVERIFY(node.start({u"--backup-dir"_s, backups, u"--backup-every"_s, u"1s"_s}));
+    QTRY_VERIFY(!QDir(backups).entryList({u"nesoi-*.db"_s}).isEmpty());
+    // The node may create the folder again at any time, until a link to nowhere is in its place.
+    QVERIFY(
+        ConsoleFixture::waitUntil([&] { return QDir(disk).removeRecursively() && QFile::link(u"nowhere"_s, disk); }));
+
+    Shown shown(node.port());
+    QVERIFY(shown.isReady());
+    QTRY_VERIFY(shown.page().findChild<IssueButton *>());
+    const auto &warning = shown.part<IssueButton>();
+    QVERIFY2(warning.issue().text.contains(u"backup"_s), qPrintable(warning.issue().text));
+    QCOMPARE(shown.page().nextInFocusChain(), &warning);
+}
+
+void OverviewPageTest::beginsWithTheHistory()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1));
+    QVERIFY(fixture.put("/app/shop", applicationBody("shop")));
+    Shown shown(fixture.node(0).port());
+    QTRY_COMPARE(shown.table().model()->rowCount(), 1);
+    QTRY_VERIFY(shown.table().isVisible());
+}
+
+void OverviewPageTest::saysWhatTheTokenMayNotRead()
+{
+    KeyFile key;
+    QVERIFY(key.create());
+    NodeProcess node;
+    QVERIFY(node.start(key.options()));
+    const QByteArray token = createToken(node.port(), key, "shop", R"({"/app/shop": "read"})");
+    Shown shown(node.port());
+    shown.client().connectTo({{u"127.0.0.1"_s, node.port()}}, {token});
+    QVERIFY(shown.isReady());
+    QTRY_VERIFY(shown.tile(u"serviceCount"_s).contains(u"no right"_s));
+    QVERIFY(!shown.tile(u"serviceCount"_s).contains(u'0'));
+    QVERIFY(shown.tile(u"applicationCount"_s).contains(u"only a part"_s));
+    QVERIFY(!showsText(shown.page(), u"All is well"_s));
+    QVERIFY(!shown.part<FirstSteps>().isVisible());
+    QVERIFY(std::ranges::any_of(shown.page().findChildren<IssueButton *>(), [](const IssueButton *button) {
+        return button->issue().page == HealthIssue::Page::SignIn;
+    }));
 }
 
 void OverviewPageTest::fitsIntoTheWindow()

@@ -600,6 +600,19 @@ void PlotsTest::findsIssues_data()
     facts.cluster->members[1].comparedAgoS.reset();
     QTest::newRow("not compared") << facts << u"It is unknown whether"_s << Warning << Members << idOf(1);
     facts = wellFacts();
+    facts.metrics = {{idOf(1), {.isStorageReady = false}}};
+    QTest::newRow("disk") << facts << u"cannot write to its disk"_s << Critical << Members << idOf(1);
+    facts.metrics = {{idOf(2), {.isCutOff = true}}};
+    QTest::newRow("cut off") << facts << u"is cut off"_s << Critical << Members << idOf(2);
+    facts.metrics = {{idOf(0), {.backupAgeS = 7200, .backupIntervalS = 3600}},
+                     {idOf(1), {.backupAgeS = 3 * 3600, .backupIntervalS = 3600}}};
+    QTest::newRow("old backup") << facts << u"is old (3 h ago)"_s << Warning << Members << idOf(1);
+    facts = wellFacts();
+    facts.cluster->members[0].version = u"0.2.0"_s;
+    facts.cluster->members[1].version = u"0.1.0"_s;
+    facts.cluster->members[2].version = u"0.2.0"_s;
+    QTest::newRow("versions") << facts << u"versions: 0.1.0, 0.2.0."_s << Warning << Members << QByteArray();
+    facts = wellFacts();
     facts.failingHooks = 2;
     QTest::newRow("hooks") << facts << u"2 web-hook"_s << Warning << WebHooks << QByteArray();
     facts = wellFacts();

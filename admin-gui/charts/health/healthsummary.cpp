@@ -4,6 +4,7 @@
 #include "healthsummary.h"
 
 #include "charts/membertexts.h"
+#include "models/agetext.h"
 
 #include <QLocale>
 
@@ -57,6 +58,68 @@ QString HealthSummary::noIssuesText()
     return tr("All is well.");
 }
 
+void HealthSummary::addFromMetrics(QList<HealthIssue> &list, const HealthFacts &facts)
+{
+    const auto shown = [](const MemberStatus &member) { return MemberTexts::isolated(member.address); };
+    const auto liveWith = [&](bool (*condition)(const NodeMetrics &)) {
+        return membersThat(*facts.cluster, [&](const MemberStatus &member) {
+            return member.isLive() && condition(facts.metrics.value(member.id));
+        });
+    };
+    addMembers(
+        list, Severity::Critical, liveWith([](const NodeMetrics &node) { return !node.isStorageReady; }),
+        [&](const MemberStatus &member) {
+            return tr("%1 cannot write to its disk. See its log.", "a member").arg(shown(member));
+        },
+        [](int count, const QString &names) {
+            //: %1 is a list of the first members
+            return tr("%n member(s) cannot write to their disks: %1", nullptr, count).arg(names);
+        });
+    addMembers(
+        list, Severity::Critical, liveWith([](const NodeMetrics &node) { return node.isCutOff; }),
+        [&](const MemberStatus &member) {
+            return tr("%1 is cut off from the majority of the members. Its data may be out of date.", "a member")
+                .arg(shown(member));
+        },
+        [](int count, const QString &names) {
+            //: %1 is a list of the first members
+            return tr("%Ln member(s) are cut off from the majority: %1", nullptr, count).arg(names);
+        });
+    addMembers(
+        list, Severity::Warning,
+        liveWith([](const NodeMetrics &node) { return node.backupAgeS > 2 * node.backupIntervalS; }),
+        [&](const MemberStatus &member) {
+            const double age = facts.metrics.value(member.id).backupAgeS;
+            const qint64 now = nowMicroseconds();
+            return age * 1e6 > static_cast<double>(now)
+                ? tr("%1 has not finished any backup. See its log.", "a member").arg(shown(member))
+                //: %1 is a member, %2 a date or an age such as "14 h ago"
+                : tr("The last backup of %1 is old (%2). See its log.")
+                      .arg(shown(member), ageText(now - static_cast<qint64>(age * 1e6), now));
+        },
+        [](int count, const QString &names) {
+            //: %1 is a list of the first members
+            return tr("%Ln member(s) have no recent backup: %1", nullptr, count).arg(names);
+        });
+}
+
+void HealthSummary::addVersions(QList<HealthIssue> &list, const ClusterStatus &cluster)
+{
+    QStringList versions;
+    for (const MemberStatus &member : cluster.members) {
+        if (member.isLive() && !member.version.isEmpty() && !versions.contains(member.version))
+            versions << member.version;
+    }
+    versions.sort();
+    if (versions.size() > 1) {
+        //: %1 is a list of software versions
+        list << HealthIssue{
+            Severity::Warning,
+            tr("The members run different versions: %1. Finish the upgrade.").arg(versions.join(u", "_s)),
+            Page::Members};
+    }
+}
+
 QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
 {
     if (!facts.connected)
@@ -79,18 +142,8 @@ QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
             [](int count, const QString &names) {
                 return tr("%Ln member(s) are dead: %1", nullptr, count).arg(names);
             });
-        addMembers(
-            list, Severity::Critical,
-            membersThat(
-                cluster,
-                [&](const auto &member) { return member.isLive() && facts.membersWithoutStorage.contains(member.id); }),
-            [&](const MemberStatus &member) {
-                return tr("%1 cannot write to its disk. See its log.", "a member").arg(shown(member));
-            },
-            [](int count, const QString &names) {
-                //: %1 is a list of the first members
-                return tr("%n member(s) cannot write to their disks: %1", nullptr, count).arg(names);
-            });
+        addFromMetrics(list, facts);
+        addVersions(list, cluster);
         addMembers(
             list, Severity::Warning,
             membersThat(cluster, [](const auto &member) { return member.state == MemberStatus::State::Suspect; }),
@@ -150,6 +203,12 @@ QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
         list << HealthIssue{Severity::Warning,
                             tr("The cluster is open: everybody who reaches a node may read and change everything."),
                             Page::Tokens};
+    }
+    if (facts.isIncomplete) {
+        list << HealthIssue{
+            Severity::Warning,
+            tr("Your token may not read everything, so problems can be missing here. Use another token."),
+            Page::SignIn};
     }
     if (facts.failingHooks > 0) {
         list << HealthIssue{

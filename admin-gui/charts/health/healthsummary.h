@@ -4,8 +4,10 @@
 #pragma once
 
 #include "client/transport/clusterstatus.h"
+#include "client/transport/nodemetrics.h"
 
 #include <QCoreApplication>
+#include <QHash>
 
 #include <optional>
 
@@ -16,7 +18,7 @@ namespace nesoi
 struct HealthIssue {
     enum class Severity : quint8 { Warning, Critical };
     /// The page on which the user finds details and can solve the problem.
-    enum class Page : quint8 { Connection, Members, WebHooks, Services, Tokens };
+    enum class Page : quint8 { Connection, Members, WebHooks, Services, Tokens, SignIn };
 
     Severity severity = Severity::Warning;
     QString text;
@@ -30,10 +32,11 @@ struct HealthIssue {
 struct HealthFacts {
     bool connected = false;
     std::optional<ClusterStatus> cluster{}; ///< The last known status.
-    QList<QByteArray> membersWithoutStorage{}; ///< Ids of members whose disk does not accept writes.
+    QHash<QByteArray, NodeMetrics> metrics{}; ///< Of the members that were measured, by id.
     int failingHooks = 0; ///< Number of failing web-hooks.
     int expiredHosts = 0; ///< Number of expired hosts.
     bool isOpenToOthers = false; ///< Other machines can reach the nodes and need no token.
+    bool isIncomplete = false; ///< The token may not read all resources and the metrics.
 };
 
 /// Lists the problems of the cluster in the user's language.
@@ -51,6 +54,10 @@ public:
     [[nodiscard]] static QList<HealthIssue> of(const HealthFacts &facts);
 
     [[nodiscard]] static QString noIssuesText(); ///< Returns the text for an empty list.
+
+private:
+    static void addFromMetrics(QList<HealthIssue> &list, const HealthFacts &facts);
+    static void addVersions(QList<HealthIssue> &list, const ClusterStatus &cluster);
 };
 
 } // namespace nesoi

@@ -67,17 +67,6 @@ NodeLoad MetricsReader::loadOf(const QByteArray &memberId) const
     return member == m_members.end() ? NodeLoad() : member->second.load;
 }
 
-QList<QByteArray> MetricsReader::membersWithoutStorage() const
-{
-    QList<QByteArray> ids;
-    for (const auto &[id, member] : m_members) {
-        if (member.load.metrics && !member.load.metrics->isStorageReady)
-            ids.append(id);
-    }
-    std::ranges::sort(ids);
-    return ids;
-}
-
 void MetricsReader::requestMetrics()
 {
     if (!m_client.isOnline() || m_inFlight > 0)

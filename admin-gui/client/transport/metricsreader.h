@@ -39,8 +39,6 @@ public:
     [[nodiscard]] std::optional<double> writesPerSecond() const;
     /// Returns the load of one member. It is empty if the member was not measured.
     [[nodiscard]] NodeLoad loadOf(const QByteArray &memberId) const;
-    /// Returns the ids of the members whose disk does not accept writes.
-    [[nodiscard]] QList<QByteArray> membersWithoutStorage() const;
 
 Q_SIGNALS:
     void measured(); ///< Emitted about every two seconds, when all responses have arrived or timed out.

@@ -25,8 +25,6 @@ public:
     explicit ClusterRecorder(ClusterClient &client, QObject *parent = nullptr); ///< client: must outlive this object.
 
     [[nodiscard]] const ClusterHistory &history() const { return m_history; }
-    /// Ids of the members that cannot write to their disk.
-    [[nodiscard]] QList<QByteArray> membersWithoutStorage() const { return m_metrics.membersWithoutStorage(); }
     /// Returns the present load of a member (MetricsReader::loadOf()).
     [[nodiscard]] NodeLoad loadOf(const QByteArray &member) const { return m_metrics.loadOf(member); }
     /// Records the load of this member even in a very large cluster.

@@ -18,8 +18,9 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-IssueList::IssueList(QWidget *parent)
-    : QWidget(parent)
+IssueList::IssueList(QWidget &page)
+    : QWidget(&page)
+    , m_page(page)
     , m_column(new QVBoxLayout(this))
     , m_noIssues(new QWidget(this))
     , m_icon(new QLabel(this))
@@ -49,8 +50,7 @@ void IssueList::setEntries(const QList<HealthIssue> &entries)
         auto *button = new IssueButton(this);
         connect(button, &QAbstractButton::clicked, this, [this, button] { Q_EMIT chosen(button->issue()); });
         m_column->addWidget(button);
-        if (!m_buttons.isEmpty())
-            setTabOrder(m_buttons.last(), button);
+        setTabOrder(m_buttons.isEmpty() ? &m_page : m_buttons.last(), button);
         m_buttons << button;
     }
     for (qsizetype i = 0; i < entries.size(); ++i)

@@ -23,7 +23,7 @@ class IssueList : public QWidget
     Q_OBJECT
 
 public:
-    explicit IssueList(QWidget *parent = nullptr);
+    explicit IssueList(QWidget &page); ///< page: the parent. Its first Tab stops are the problems.
 
     /// Reuses the existing buttons, so that the focus does not move.
     void setEntries(const QList<HealthIssue> &entries);
@@ -38,6 +38,7 @@ private:
     void showIcon();
     void retranslate();
 
+    QWidget &m_page;
     QVBoxLayout *m_column;
     QWidget *m_noIssues;
     QLabel *m_icon;

@@ -15,11 +15,11 @@
 #include "pages/overview/issuelist.h"
 #include "pages/overview/overviewtiles.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/look/boxes.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QHostAddress>
 #include <QLocale>
@@ -27,7 +27,6 @@
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QTableView>
-#include <QVBoxLayout>
 
 #include <chrono>
 #include <utility>
@@ -43,6 +42,11 @@ namespace
 
 constexpr int widthForMap = 620; ///< The map is hidden on a narrower page. The page Members has a map, too.
 
+bool mayReadAll(const ClusterClient &client)
+{
+    return client.readable("/") == Readable::All && client.readable("/web-hooks") == Readable::All;
+}
+
 } // namespace
 
 OverviewPage::OverviewPage(PageContext context, const ClusterRecorder &recorder, QWidget *parent)
@@ -53,7 +57,7 @@ OverviewPage::OverviewPage(PageContext context, const ClusterRecorder &recorder,
     , m_hint(new Label(Label::Rank::Hint, this))
     , m_tiles(new OverviewTiles(this))
     , m_healthTitle(new Label(Label::Rank::Heading, this))
-    , m_health(new IssueList(this))
+    , m_health(new IssueList(*this))
     , m_below(new QStackedWidget(this))
     , m_firstSteps(new FirstSteps(this))
     , m_firstStepsArea(new QScrollArea(this))
@@ -91,21 +95,10 @@ void OverviewPage::createLayout()
     m_table->horizontalHeader()->setResizeContentsPrecision(50);
     m_table->horizontalHeader()->setStretchLastSection(true);
 
-    auto *changes = new QVBoxLayout(m_changesPanel);
-    changes->setContentsMargins(0, 0, 0, 0);
-    changes->setSpacing(8);
-    auto *heading = new QHBoxLayout;
-    heading->setSpacing(10);
-    heading->addWidget(m_changesTitle);
-    heading->addStretch();
-    heading->addWidget(m_rateLine, 0, Qt::AlignVCenter);
-    heading->addWidget(m_rate);
     m_rate->setWordWrap(false);
     m_rateLine->setFixedSize(90, 18);
-    changes->addLayout(heading);
-    changes->addWidget(m_noChanges);
-    changes->addWidget(m_table, 1);
-    changes->addStretch();
+    QLayout *heading = boxRow(10, {m_changesTitle, freeSpace, m_rateLine, m_rate});
+    boxColumn(8, {heading, m_noChanges, {m_table, 1}, freeSpace}, m_changesPanel);
 
     m_below->addWidget(m_changesPanel);
     m_firstStepsArea->setWidget(m_firstSteps);
@@ -116,19 +109,8 @@ void OverviewPage::createLayout()
     m_below->addWidget(m_firstStepsArea);
 
     auto *textPanel = new QWidget(this);
-    auto *left = new QVBoxLayout(textPanel);
-    left->setContentsMargins(0, 0, 0, 0);
-    left->setSpacing(8);
-    left->addWidget(m_healthTitle);
-    left->addWidget(m_health);
-    left->addSpacing(16);
-    left->addWidget(m_below, 1);
-
-    auto *right = new QVBoxLayout(m_mapPanel);
-    right->setContentsMargins(0, 0, 0, 0);
-    right->setSpacing(8);
-    right->addWidget(m_mapTitle);
-    right->addWidget(m_map, 1);
+    boxColumn(24, {boxColumn(8, {m_healthTitle, m_health}), {m_below, 1}}, textPanel);
+    boxColumn(8, {m_mapTitle, {m_map, 1}}, m_mapPanel);
 
     auto *beside = new QSplitter(Qt::Horizontal, this);
     beside->setObjectName(u"beside"_s);
@@ -140,16 +122,8 @@ void OverviewPage::createLayout()
     beside->setCollapsible(0, false);
     beside->setSizes({560, 380});
 
-    auto *page = new QVBoxLayout(this);
-    page->setContentsMargins(20, 16, 20, 16);
-    page->setSpacing(4);
-    page->addWidget(m_title);
-    page->addWidget(m_hint);
-    page->addSpacing(10);
-    page->addWidget(m_tiles);
-    page->addSpacing(16);
-    page->addWidget(beside, 1);
-    setFocusPolicy(Qt::ClickFocus); // After a click on the page, Tab leads to the first tile.
+    boxColumn(16, {boxColumn(4, {m_title, m_hint}), m_tiles, {beside, 1}}, this)->setContentsMargins(20, 16, 20, 16);
+    setFocusPolicy(Qt::ClickFocus); // After a click on the page, Tab leads to the first problem or tile.
 }
 
 void OverviewPage::connectSignals()
@@ -160,7 +134,13 @@ void OverviewPage::connectSignals()
     connect(&m_recorder, &ClusterRecorder::updated, this, &OverviewPage::refresh);
     connect(&catalog, &Catalog::countsChanged, this, &OverviewPage::refresh);
     connect(&catalog, &Catalog::progressChanged, this, &OverviewPage::refresh);
-    connect(&catalog, &Catalog::changed, this, &OverviewPage::addChange);
+    connect(&client, &ClusterClient::rightsChanged, this, &OverviewPage::refresh);
+    connect(&catalog, &Catalog::changed, m_changes, &ChangeModel::add);
+    connect(m_changes, &ChangeModel::rowsInserted, this, [this] {
+        if (m_table->isHidden())
+            showChanges();
+    });
+    m_changes->followHistory(m_context.client);
 
     connect(m_tiles, &OverviewTiles::chosen, this, [this](const QString &page) { m_context.open({page}); });
     connect(m_health, &IssueList::chosen, this, &OverviewPage::openIssue);
@@ -176,7 +156,7 @@ void OverviewPage::connectSignals()
 bool OverviewPage::isEmpty() const
 {
     const CatalogProgress &progress = m_context.catalog.progress();
-    return progress.isComplete && progress.resources == 0;
+    return progress.isComplete && progress.resources == 0 && mayReadAll(m_context.client);
 }
 
 HealthFacts OverviewPage::facts() const
@@ -188,7 +168,10 @@ HealthFacts OverviewPage::facts() const
     facts.connected = client.state().phase != ConnectionState::Phase::Offline;
     if (!client.status().members.isEmpty())
         facts.cluster = client.status();
-    facts.membersWithoutStorage = m_recorder.membersWithoutStorage();
+    for (const MemberStatus &member : client.status().members)
+        facts.metrics.insert(member.id, m_recorder.loadOf(member.id).metrics.value_or(NodeMetrics()));
+    facts.metrics[client.status().self].isCutOff = client.status().isCutOff; // Known without the right to read metrics.
+    facts.isIncomplete = !mayReadAll(client) || client.readable("/metrics") != Readable::All;
     facts.failingHooks = static_cast<int>(counts.failingHooks);
     facts.expiredHosts = static_cast<int>(counts.expiredHosts);
     facts.isOpenToOthers
@@ -206,15 +189,15 @@ void OverviewPage::refresh()
     m_tiles->setContent({.cluster = client.status(),
                          .counts = m_context.catalog.counts(),
                          .isComplete = m_context.catalog.progress().isComplete,
-                         .isStale = isOffline});
+                         .isStale = isOffline,
+                         .applications = client.readable("/app"),
+                         .services = client.readable("/srv"),
+                         .hooks = client.readable("/web-hooks")});
     m_health->setEntries(HealthSummary::of(facts()));
-    if (client.status().members.isEmpty()) {
+    if (client.status().members.isEmpty())
         m_map->clear();
-        if (m_changes->rowCount() > 0)
-            m_changes->clear(); // The client has left the cluster.
-    } else {
+    else
         m_map->setCluster(client.status());
-    }
     m_firstSteps->setNode(client.state().node);
     m_firstSteps->setEnabled(!client.isReadOnly());
     m_below->setCurrentWidget(isEmpty() ? static_cast<QWidget *>(m_firstStepsArea) : m_changesPanel);
@@ -236,13 +219,6 @@ void OverviewPage::showChanges()
     if (isKnown)
         //: Rate of changes in the whole cluster. %1 is a number.
         m_rate->setText(tr("%1 per second").arg(QLocale().toString(rates.last().value, 'f', 0)));
-}
-
-void OverviewPage::addChange(const ChangeEvent &event)
-{
-    m_changes->add(event);
-    if (m_changes->rowCount() == 1)
-        showChanges();
 }
 
 void OverviewPage::openChange(const QModelIndex &index)
@@ -275,6 +251,9 @@ void OverviewPage::openIssue(const HealthIssue &issue)
         break;
     case HealthIssue::Page::Services:
         m_context.open(placeOfExpiredHosts());
+        break;
+    case HealthIssue::Page::SignIn:
+        m_context.client.requestSignIn();
         break;
     case HealthIssue::Page::Tokens:
         m_context.open({pageId::tokens});

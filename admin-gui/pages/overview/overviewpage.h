@@ -45,7 +45,6 @@ private:
     void connectSignals();
     void refresh();
     void showChanges();
-    void addChange(const ChangeEvent &event);
     void openChange(const QModelIndex &index);
     void openIssue(const HealthIssue &issue);
     void showCopiedBanner();

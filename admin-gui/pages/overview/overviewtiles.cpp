@@ -55,9 +55,25 @@ void OverviewTiles::refresh()
     showMembers();
     showHosts();
     showHooks();
+    showRight(*m_applications, m_content.applications);
+    showRight(*m_services, m_content.services);
+    showRight(*m_hosts, m_content.services);
+    showRight(*m_hooks, m_content.hooks);
     for (StatTile *tile : {m_members, m_applications, m_services, m_hosts, m_hooks})
         tile->setStale(m_content.isStale);
     arrange();
+}
+
+void OverviewTiles::showRight(StatTile &tile, Readable readable)
+{
+    if (readable == Readable::Nothing) {
+        tile.setNumber(u"?"_s);
+        //: In place of a number that the user's token may not read.
+        tile.setStatus(Status::Neutral, tr("no right"));
+    } else if (readable == Readable::Some) {
+        //: Below a number that counts only what the user's token may read.
+        tile.setStatus(Status::Neutral, tr("only a part"));
+    }
 }
 
 void OverviewTiles::showMembers()

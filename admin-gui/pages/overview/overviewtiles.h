@@ -4,7 +4,7 @@
 #pragma once
 
 #include "client/catalog/catalog.h"
-#include "client/transport/clusterstatus.h"
+#include "client/transport/clusterclient.h"
 #include "pages/overview/tilerow.h"
 
 namespace nesoi
@@ -22,6 +22,9 @@ public:
         CatalogCounts counts{};
         bool isComplete = false; ///< All resources have been counted.
         bool isStale = false; ///< No node answers, so these values may be out of date.
+        Readable applications = Readable::All;
+        Readable services = Readable::All;
+        Readable hooks = Readable::All;
     };
 
     explicit OverviewTiles(QWidget *parent = nullptr);
@@ -37,6 +40,7 @@ private:
     void showMembers();
     void showHosts();
     void showHooks();
+    static void showRight(StatTile &tile, Readable readable);
 
     Content m_content{};
     StatTile *m_members;
