@@ -7,6 +7,7 @@ add_library(nesoi-config STATIC
     difference.cpp
     encoding.cpp
     format.cpp
+    guessformat.cpp
     jsonparser.cpp
     jsonscanner.cpp
     jsonsyntax.cpp

@@ -3,18 +3,28 @@
 
 #include "editing/resource/createdialog.h"
 
+#include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
+#include "config/guessformat.h"
+#include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
+#include "editing/resource/fileexchange.h"
+#include "editing/resource/fileintake.h"
 #include "editing/resource/secretdialog.h"
 #include "editor/errortext.h"
 #include "editor/jsoneditor.h"
+#include "resource/application.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
-#include <QHBoxLayout>
+#include <QApplication>
+#include <QClipboard>
+#include <QFileInfo>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QShortcut>
-#include <QVBoxLayout>
+
+#include <utility>
 
 namespace nesoi
 {
@@ -25,27 +35,23 @@ using Kind = WriteOutcome::Kind;
 
 CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection, const QByteArray &content,
                            Texts texts, NameField::Taken taken, QWidget *parent)
-    : QDialog(parent)
+    : Dialog(parent)
     , m_client(client)
     , m_collection(collection)
     , m_texts(std::move(texts))
     , m_above(new QVBoxLayout)
-    , m_title(new Label(Label::Rank::Title, this))
     , m_name(new NameField(collection, std::move(taken), this))
-    , m_contentLabel(new Label(Label::Rank::Body, this))
     , m_document(new DocumentEditor(this))
     , m_content(&m_document->json())
     , m_problem(new Label(Label::Rank::Problem, this))
-    , m_cancel(new QPushButton(this))
-    , m_create(new QPushButton(this))
+    , m_create(addButton(u"create"_s))
 {
     m_problem->setObjectName(u"writeProblem"_s);
-    m_cancel->setObjectName(u"cancel"_s);
-    m_create->setObjectName(u"create"_s);
     m_create->setDefault(true);
-    m_cancel->setAutoDefault(false);
-    createLayout();
-    m_content->setText(withoutName(content));
+    addContent({m_above, m_name, {m_document, 1}, m_problem});
+    resize(620, 520);
+    setSizeGripEnabled(true);
+    m_document->setText(withoutName(content));
     m_content->setCheck([this, original = ResourceSnapshot{content}](const QByteArray &json) {
         // If there is no name yet, any other name will do, because only the content is checked here.
         const ResourcePath path = m_name->path().value_or(*m_collection.member("name"));
@@ -53,9 +59,11 @@ CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection
         const bool isApplication = path.kind() == ResourcePath::Kind::Application;
         return findProblem(path, renamedText(path, json).value_or(json), isApplication ? &original : nullptr);
     });
+    if (collection == ResourcePath::applications())
+        addConfiguration();
+    m_untouched = m_document->text();
     connect(m_name, &NameField::edited, this, &CreateDialog::showState);
     connect(m_content, &JsonEditor::textChanged, this, [this] { showProblem({}); });
-    connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_create, &QPushButton::clicked, this, &CreateDialog::create);
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
         connect(new QShortcut(Qt::CTRL | key, this), &QShortcut::activated, this, &CreateDialog::create);
@@ -63,34 +71,78 @@ CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection
     keepTranslated(*this, [this] { retranslate(); });
 }
 
-void CreateDialog::createLayout()
+void CreateDialog::addConfiguration()
 {
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addStretch();
-    buttons->addWidget(m_cancel);
-    buttons->addWidget(m_create);
-    auto *content = new QVBoxLayout;
-    content->setSpacing(6);
-    content->addWidget(m_contentLabel);
-    content->addWidget(m_document, 1);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 18, 20, 18);
-    column->setSpacing(16);
-    column->addWidget(m_title);
-    column->addLayout(m_above);
-    column->addWidget(m_name);
-    column->addLayout(content, 1);
-    column->addWidget(m_problem);
-    column->addLayout(buttons);
-    resize(620, 520);
-    setSizeGripEnabled(true);
+    m_document->addConfiguration();
+    resize(760, 600);
+    if (m_document->configuration()->json().text().trimmed() != m_blank)
+        m_blank = {};
+    // Queued, because Scintilla allows no changes in its change notification.
+    connect(m_document, &DocumentEditor::typed, this, &CreateDialog::recognizePasted, Qt::QueuedConnection);
+    acceptDroppedFiles(*this, [this](const QString &file) {
+        if (const auto bytes = readFile(file))
+            setFile(QFileInfo(file).fileName(), *bytes);
+        else
+            showProblem(bytes.error());
+    });
+}
+
+/// A text that is pasted into the empty configuration replaces it, and becomes a file of the format that it has.
+void CreateDialog::recognizePasted()
+{
+    if (m_blank.isNull())
+        return;
+    JsonEditor &editor = m_document->configuration()->json();
+    QByteArray text = editor.text();
+    if (text.trimmed().isEmpty() || text.trimmed() == "{}") {
+        m_blank = text.trimmed().isEmpty() ? "" : "{}";
+        return;
+    }
+    const bool hadBraces = !std::exchange(m_blank, {}).isEmpty();
+    const QByteArray pasted = QApplication::clipboard()->text().toUtf8();
+    const QByteArray around = text.replace('\r', "").replace(QByteArray(pasted).replace('\r', ""), "").trimmed();
+    const bool isPasted = pasted.size() > 1 && (around.isEmpty() || (hadBraces && around == "{}"));
+    const bool isMember = !around.isEmpty() && pasted.trimmed().startsWith('"') && editor.isValid();
+    if (isPasted && !isMember && !editor.fileFormat())
+        setFile({}, pasted);
+}
+
+void CreateDialog::setFile(const QString &fileName, const QByteArray &bytes)
+{
+    DecodedText decoded = decodeText(asStd(bytes));
+    const ConfigFormat named = formatOfFileName(fileName.toStdString());
+    const ConfigFormat format = named == ConfigFormat::Text ? guessFormat(decoded.text) : named;
+    const QByteArray document = m_document->isValid() ? m_document->text() : m_untouched;
+    m_blank = {};
+    m_document->replaceText(withFile(document, {format, decoded.encoding, std::move(decoded.text)}));
+    if (m_name->text().isEmpty()) {
+        m_name->setText(QFileInfo(fileName).completeBaseName());
+        m_name->selectAll();
+    }
+    showState();
+}
+
+void CreateDialog::reject()
+{
+    if (m_document->text() == m_untouched) {
+        Dialog::reject();
+        return;
+    }
+    auto *question = new QMessageBox(QMessageBox::Warning, windowTitle(), tr("Discard what you have entered?"),
+                                     QMessageBox::NoButton, this);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    //: Button: closes this question, so that the user can save the changes.
+    question->setDefaultButton(question->addButton(tr("Keep &Editing"), QMessageBox::RejectRole));
+    //: Button: discards the unsaved changes.
+    QPushButton *discard = question->addButton(tr("&Discard Changes"), QMessageBox::DestructiveRole);
+    discard->setObjectName(u"discard"_s);
+    connect(discard, &QPushButton::clicked, this, [this] { Dialog::reject(); });
+    question->open();
 }
 
 void CreateDialog::setForm(const ResourceForm::Maker &makeForm)
 {
     m_document->setForm(makeForm);
-    m_contentLabel->hide();
     resize(620, 620); // The form needs more space than the text.
 }
 
@@ -110,7 +162,7 @@ void CreateDialog::setCollection(const std::optional<ResourcePath> &collection)
 
 QByteArray CreateDialog::document(const ResourcePath &path) const
 {
-    const QByteArray content = m_content->text();
+    const QByteArray content = m_document->text();
     return renamedText(path, content).value_or(content);
 }
 
@@ -119,7 +171,7 @@ void CreateDialog::create()
     const std::optional<ResourcePath> path = m_name->path();
     if (!path || m_writer)
         return;
-    if (!m_content->isValid()) {
+    if (!m_document->isValid()) {
         m_document->goToError();
         return;
     }
@@ -138,7 +190,7 @@ void CreateDialog::finished(const ResourcePath &path, const WriteOutcome &outcom
     showState();
     switch (outcome.kind) {
     case Kind::Written:
-        Q_EMIT created(path);
+        Q_EMIT created(path, outcome.now);
         accept();
         showSecret(path, outcome.secret, parentWidget());
         return;
@@ -176,12 +228,10 @@ void CreateDialog::showState()
 
 void CreateDialog::retranslate()
 {
-    setWindowTitle(m_texts.title());
-    m_title->setText(m_texts.title());
+    setHeading(m_texts.title());
     m_name->setLabel(m_texts.name());
-    m_contentLabel->setText(tr("Content"));
     m_content->setTextName(tr("Content"));
-    m_cancel->setText(tr("Cancel"));
+    cancelButton().setText(tr("Cancel"));
     //: Button: creates the resource on the node.
     m_create->setText(tr("C&reate"));
     m_create->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));

@@ -8,13 +8,10 @@
 #include "editing/resource/namefield.h"
 #include "editing/resource/resourcewriter.h"
 
+#include "shell/look/dialog.h"
 #include <QByteArray>
-#include <QDialog>
 
 #include <functional>
-
-class QPushButton;
-class QVBoxLayout;
 
 namespace nesoi
 {
@@ -25,7 +22,7 @@ class Label;
 
 /// Asks for the name and the content of a new resource and creates it. It never replaces an existing resource. The
 /// dialog stays open until a node has stored the resource, so the user's input is not lost.
-class CreateDialog : public QDialog
+class CreateDialog : public Dialog
 {
     Q_OBJECT
 
@@ -41,6 +38,8 @@ public:
                  NameField::Taken taken, QWidget *parent = nullptr);
 
     void setForm(const ResourceForm::Maker &makeForm); ///< See DocumentEditor::setForm().
+    /// Makes a file the configuration of a new application. fileName: suggests the format and the name; may be empty.
+    void setFile(const QString &fileName, const QByteArray &bytes);
     /// Adds another field above the name.
     void addAbove(QWidget *field);
     /// Changes the collection of the new resource, which must be of the same kind. Nothing: it is not known yet.
@@ -49,11 +48,14 @@ public:
     [[nodiscard]] NameField &name() const { return *m_name; }
     [[nodiscard]] JsonEditor &content() const { return *m_content; } ///< Returns the JSON text.
 
+    void reject() override; ///< Asks first if the user has changed the content.
+
 Q_SIGNALS:
-    void created(const nesoi::ResourcePath &path);
+    void created(const nesoi::ResourcePath &path, const nesoi::ResourceSnapshot &stored);
 
 private:
-    void createLayout();
+    void addConfiguration();
+    void recognizePasted();
     void retranslate();
     void create();
     void finished(const ResourcePath &path, const WriteOutcome &outcome);
@@ -66,14 +68,13 @@ private:
     ResourcePath m_collection;
     const Texts m_texts;
     ResourceWriter *m_writer = nullptr; ///< Not null while the resource is being created.
+    QByteArray m_untouched; ///< The content before the user changed it.
+    QByteArray m_blank = "{}"; ///< The configuration as long as it is empty; afterwards null.
     QVBoxLayout *m_above;
-    Label *m_title;
     NameField *m_name;
-    Label *m_contentLabel;
     DocumentEditor *m_document;
     JsonEditor *m_content; ///< The text in m_document.
     Label *m_problem;
-    QPushButton *m_cancel;
     QPushButton *m_create;
 };
 

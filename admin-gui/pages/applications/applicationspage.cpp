@@ -7,6 +7,7 @@
 #include "config/format.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
+#include "editing/resource/fileintake.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
@@ -83,6 +84,7 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     connect(&editor, &ResourceEditor::pathChanged, this, &ApplicationsPage::enableActions);
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &ApplicationsPage::enableActions);
     boxColumn(0, {m_browser}, this)->setContentsMargins(16, 14, 16, 12);
+    acceptConfigurations(*m_browser, m_context);
     new FocusForwarder(*this, *m_browser);
     connect(m_browser, &ResourceBrowser::createRequested, this, &ApplicationsPage::create);
     keepTranslated(*this, [this] { retranslate(); });
