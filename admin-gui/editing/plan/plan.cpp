@@ -68,7 +68,7 @@ void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &
     const auto count = [&items](auto matches) { return static_cast<int>(std::ranges::count_if(items, matches)); };
     const int done = count(&PlanItem::isDone);
     const int kept
-        = count([](const PlanItem &item) { return item.outcome && item.state == PlanItem::State::Unchanged; });
+        = count([](const PlanItem &item) { return item.keepsRevived && item.state == PlanItem::State::Unchanged; });
     const int missed = count([](const PlanItem &item) {
         return item.isChosen && !item.isDone() && item.state != PlanItem::State::Unchanged;
     });

@@ -9,6 +9,7 @@
 #include "editor/diffview.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/connection/connectionband.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "store/recordfields.h"
 
@@ -55,12 +56,12 @@ PlanDialog::PlanDialog(PlanTarget target, Plan plan, QWidget *parent)
     , m_target(std::move(target))
     , m_run(m_target.client, std::move(plan))
     , m_model(new PlanModel(m_run, m_effects, this))
-    , m_summary(new Label(Label::Rank::Body, this))
-    , m_list(new QTreeView(this))
+    , m_summary(named("summary", new Label(Label::Rank::Body, this)))
+    , m_list(named("items", new QTreeView(this)))
     , m_notices(new BannerStack(this))
     , m_changes(new ChangeView(this))
-    , m_notes(new Label(Label::Rank::Body, this))
-    , m_reason(new QLineEdit(this))
+    , m_notes(named("notes", new Label(Label::Rank::Body, this)))
+    , m_reason(named("reasonField", new QLineEdit(this)))
     , m_progress(new QProgressBar(this))
     , m_send(addButton(u"send"_s))
 {
@@ -75,9 +76,6 @@ void PlanDialog::createLayout()
     const Plan &plan = m_run.plan();
     setObjectName(u"plan"_s);
     setHeading(plan.title);
-    m_summary->setObjectName(u"summary"_s);
-    m_notes->setObjectName(u"notes"_s);
-    m_list->setObjectName(u"items"_s);
     m_list->setAccessibleName(tr("Resources"));
     m_list->setModel(m_model);
     m_list->setHeaderHidden(true);
@@ -91,7 +89,6 @@ void PlanDialog::createLayout()
     m_list->setVisible(plan.paths.size() > 1);
     //: Titles of two texts: the stored one, and the one after a change is sent.
     m_changes->diff().setTitles(tr("Now"), tr("After sending"));
-    m_reason->setObjectName(u"reasonField"_s);
     m_reason->setAccessibleName(tr("Reason"));
     m_reason->setPlaceholderText(tr("Reason, for the history (optional)"));
     m_reason->setMaxLength(maxReasonSize / 3); // One QChar takes up to three bytes.

@@ -220,11 +220,14 @@ QStringList PlanEffects::warningsOf(const PlanItem &item) const
     const QByteArray &before = item.before.text;
     if (item.path.kind() == ResourceKind::Hook && hasHiddenSecret(before) && !hasHiddenSecret(item.text))
         warnings << tr("The present secret of the web-hook is lost. Undo cannot bring it back.");
-    const auto has = [&before](QByteArrayView member) { return !topLevelMember(before, member).isNull(); };
-    if (item.path.kind() == ResourceKind::Host && !item.text.isNull() && (has("nesoi_files") || has("using")))
+    if (item.path.kind() != ResourceKind::Host || item.text.isNull())
+        return warnings;
+    if (!topLevelMember(before, "nesoi_files").isNull())
         //: Do not translate “nesoi run”.
-        warnings << tr(
-            "“nesoi run” writes this host, so its next heartbeat reverts the change. Change its options instead.");
+        warnings << tr("“nesoi run” writes this host, so its next heartbeat reverts the change.");
+    else if (!topLevelMember(before, "ttl").isNull())
+        //: Do not translate “nesoi run”.
+        warnings << tr("If “nesoi run” or another program writes this host, its next heartbeat reverts the change.");
     return warnings;
 }
 

@@ -28,6 +28,11 @@ std::optional<Problem> findSchemaViolation(const ResourcePath &path, const QByte
     return problem && problem->type == "schema-violation" ? problem : std::nullopt;
 }
 
+bool isAllLeftOut(const ChangeSet &set)
+{
+    return set.chosenCount() == 0 && !set.changes().isEmpty();
+}
+
 /// Keeps what the user has left out in an earlier review.
 void copyChoice(const ChangeSet &from, ChangeSet &to)
 {
@@ -199,7 +204,7 @@ std::shared_ptr<ChangeSet> PlanRun::changesOf(qsizetype index)
 void PlanRun::setChosen(qsizetype index, bool isChosen)
 {
     PlanItem &item = m_items[index];
-    if (isChosen && item.changes && item.changes->chosenCount() == 0) {
+    if (isChosen && item.changes && isAllLeftOut(*item.changes)) {
         item.changes->setAllChosen(true);
         return applyChoice(index);
     }
@@ -218,7 +223,7 @@ void PlanRun::applyChoice(qsizetype index)
     const Result<QByteArray, Problem> chosen = item.changes->result();
     item.text = chosen ? *chosen : item.changes->preview().text;
     item.problem = chosen ? problemOf(item) : problemText(chosen.error());
-    setChosen(index, item.changes->chosenCount() > 0);
+    setChosen(index, !isAllLeftOut(*item.changes));
 }
 
 // ---- Sending
