@@ -40,7 +40,13 @@ void RejectingProxy::pass(QTcpSocket *client, QTcpSocket *node)
 {
     const QByteArray bytes = client->readAll();
     m_requests.append(bytes);
-    if (std::ranges::any_of(m_rejected, [&](const QByteArray &request) { return bytes.startsWith(request); }))
+    const bool isRejected
+        = std::ranges::any_of(m_rejected, [&](const QByteArray &request) { return bytes.startsWith(request); });
+    if (isRejected && m_status.isEmpty()) {
+        disconnect(node, &QTcpSocket::readyRead, client, nullptr);
+        connect(node, &QTcpSocket::readyRead, client, &QTcpSocket::abort);
+    }
+    if (isRejected && !m_status.isEmpty())
         client->write("HTTP/1.1 " + m_status + "\r\nContent-Length: 0\r\n\r\n");
     else
         node->write(bytes); // QTcpSocket keeps the data until it is connected.

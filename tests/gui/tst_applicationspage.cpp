@@ -4,7 +4,6 @@
 #include "applicationfiles.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
-#include "editing/resource/deletedialog.h"
 #include "editing/resource/fileexchange.h"
 #include "editing/resource/importdialog.h"
 #include "editing/resource/renamedialog.h"
@@ -15,13 +14,13 @@
 #include "editor/pane/codepane.h"
 #include "pages/applications/applicationspage.h"
 #include "pagewindow.h"
+#include "planreview.h"
 #include "rejectingproxy.h"
 
 #include <QAccessible>
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
 #include <QMenuBar>
 #include <QScrollBar>
 #include <QTemporaryDir>
@@ -304,6 +303,7 @@ void ApplicationsPageTest::renames()
     QVERIFY(!button(*dialog, u"rename"_s)->isEnabled());
     QTest::keyClicks(dialog->findChild<QLineEdit *>(u"name"_s), u"s"_s);
     QTest::keyClick(dialog, Qt::Key_Return);
+    QVERIFY(PlanReview(f.window).send());
     QVERIFY(f.waitForShown("shops"));
     QVERIFY(waitFor([&] { return f.rows() == QStringList({u"shop"_s, u"shops"_s}); }));
     QCOMPARE(f.stored(), (QByteArrayList{"shop", "shops"}));
@@ -319,21 +319,20 @@ void ApplicationsPageTest::deletesAfterConfirmation()
     f.clickRow(1);
     QVERIFY(f.waitForShown("shop"));
     QTest::keyClick(&f.view(), Qt::Key_Delete);
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QVERIFY(dialog->findChild<QLabel *>(u"title"_s)->text().contains(u"shop"_s));
-    QVERIFY(dialog->findChild<QLabel *>(u"hint"_s)->text().contains(u"1 web-hook"_s));
-    takePicture(*dialog, u"delete"_s);
-    QTest::keyClick(dialog, Qt::Key_Return); // The default button is Cancel.
-    QVERIFY(waitFor([&] { return f.window.findChildren<DeleteDialog *>().isEmpty(); }));
+    PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QVERIFY(review.text().contains(u"shop"_s));
+    QVERIFY(review.text().contains(u"1 web-hook"_s));
+    takePicture(review.dialog(), u"delete"_s);
+    QTest::keyClick(&review.dialog(), Qt::Key_Return); // The default button is Cancel.
+    QVERIFY(waitFor([&] { return f.window.findChildren<PlanDialog *>().isEmpty(); }));
     QCOMPARE(f.stored().size(), 3);
 
     f.window.activateWindow(); // Like a window manager.
     QVERIFY(waitFor([&] { return f.window.isActiveWindow(); }));
     QTest::keyClick(&f.view(), Qt::Key_Delete);
-    dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QVERIFY(click(*dialog, u"delete"_s));
+    review = PlanReview(f.window);
+    QVERIFY(review.send());
     QVERIFY(waitFor([&] { return f.rows() == QStringList({u"dm"_s, u"till"_s}); }));
     QVERIFY(f.waitForBanner(u"shop was deleted"_s));
     QVERIFY(f.waitForShown("till")); // The next application is selected.
@@ -354,11 +353,11 @@ void ApplicationsPageTest::deletesMany()
     takePicture(f.window, u"applications-many-selected"_s);
     QVERIFY(!f.page->browser().action(Action::Rename)->isEnabled());
     f.page->browser().action(Action::Delete)->trigger();
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QCOMPARE(dialog->findChild<QListWidget *>(u"names"_s)->count(), 49);
-    takePicture(*dialog, u"delete-many"_s);
-    QVERIFY(click(*dialog, u"delete"_s));
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.rows().size(), 49);
+    takePicture(review.dialog(), u"delete-many"_s);
+    QVERIFY(review.send());
     QVERIFY(waitFor([&] { return f.rows() == QStringList{u"app-101"_s}; }));
     QCOMPARE(f.stored(), QByteArrayList{"app-101"});
     QVERIFY(f.waitForShown("app-101"));
@@ -368,7 +367,7 @@ void ApplicationsPageTest::partlyFailedDeletionReportsBothParts()
 {
     Fixture f;
     QVERIFY(f.start());
-    const RejectingProxy proxy(f.node.port(), {"DELETE /app/b"}, "500 Internal Server Error");
+    const RejectingProxy proxy(f.node.port(), {"POST /batch", "DELETE /app/b"}, "403 Forbidden");
     f.client.connectTo({{u"127.0.0.1"_s, proxy.port()}});
     for (const QByteArray name : {"a", "b", "c"})
         f.rest().put("/app/" + name, applicationBody(name, R"({"colour": "blue"})"));
@@ -379,10 +378,11 @@ void ApplicationsPageTest::partlyFailedDeletionReportsBothParts()
     f.page->browser().editor().json().replaceText("{}"); // An unsent change of a resource that is then deleted.
     QTest::keySequence(&f.view(), QKeySequence::SelectAll);
     f.page->browser().action(Action::Delete)->trigger();
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QVERIFY(click(*dialog, u"delete"_s));
-    QVERIFY(f.waitForBanner(u"1 could not be deleted"_s));
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QVERIFY(review.sendAndFail());
+    QCOMPARE(review.rows(), QStringList{u"/app/b: The node answered 403 (Forbidden)."_s});
+    review.cancel();
     QVERIFY(f.waitForBanner(u"2 resource(s) deleted"_s));
     QCOMPARE(f.stored(), QByteArrayList{"b"});
     QVERIFY(f.drafts.isEmpty());
@@ -399,7 +399,7 @@ void ApplicationsPageTest::deleteKeyInTheEditorDeletesCharacters()
     pane.goTo(f.page->browser().editor().json().text().indexOf("blue"));
     QTest::keyClick(&pane, Qt::Key_Delete);
     QVERIFY(f.page->browser().editor().json().text().contains("\"lue\""));
-    QVERIFY(f.window.findChildren<DeleteDialog *>().isEmpty());
+    QVERIFY(f.window.findChildren<PlanDialog *>().isEmpty());
 }
 
 void ApplicationsPageTest::doesNotDeleteAVersionThatWasNotShown()
@@ -409,11 +409,10 @@ void ApplicationsPageTest::doesNotDeleteAVersionThatWasNotShown()
     f.clickRow(0);
     QVERIFY(f.waitForShown("dm"));
     f.page->browser().action(Action::Delete)->trigger();
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
     f.rest().put("/app/dm", applicationBody("dm", "\"theirs\"")); // Another user changes it while the dialog is open.
-    QVERIFY(click(*dialog, u"delete"_s));
-    QVERIFY(f.waitForBanner(u"1 could not be deleted"_s));
+    QVERIFY(review.sendAndFail());
     QCOMPARE(f.stored(), QByteArrayList{"dm"});
 }
 
@@ -589,10 +588,10 @@ void ApplicationsPageTest::groupsManyNames()
     f.clickRow(0); // Closes the group "shop".
     QCOMPARE(f.rows().at(1), u"till (3)"_s);
     QTest::keyClick(&f.view(), Qt::Key_Delete);
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QCOMPARE(dialog->findChild<QListWidget *>(u"names"_s)->count(), 2);
-    QVERIFY(click(*dialog, u"delete"_s));
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.rows().size(), 2);
+    QVERIFY(review.send());
     QVERIFY(waitFor([&] { return f.rows().first() == u"till (3)"_s; }));
     QVERIFY(!f.stored().contains("shop.api"));
 }

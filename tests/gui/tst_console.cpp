@@ -6,7 +6,7 @@
 #include "charts/map/clustermap.h"
 #include "consolefixture.h"
 #include "editing/places.h"
-#include "editing/resource/deletedialog.h"
+#include "editing/plan/plandialog.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
@@ -304,7 +304,7 @@ void ConsoleTest::productionIsMarkedAndReadOnly()
     QCOMPARE(mayWrite(), QSet{true});
     QVERIFY(band->isVisible());
     browser.action(Action::Delete)->trigger();
-    auto *dialog = window.findChild<DeleteDialog *>();
+    auto *dialog = window.findChild<PlanDialog *>();
     QVERIFY(dialog && dialog->findChild<ConnectionBand *>());
     QVERIFY(dialog->findChild<ConnectionBand *>()->isVisible());
     QCOMPARE(dialog->findChild<ConnectionBand *>()->accessibleName(), u"Production"_s);

@@ -4,7 +4,6 @@
 #include "client/jobs/deliveries.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
-#include "editing/resource/deletedialog.h"
 #include "editing/resource/renamedialog.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
@@ -23,6 +22,7 @@
 #include "pages/hooks/hookspage.h"
 #include "pages/hooks/hooktexts.h"
 #include "pagewindow.h"
+#include "planreview.h"
 #include "shell/look/theme.h"
 
 #include <QAbstractItemView>
@@ -730,6 +730,7 @@ void HooksPageTest::renames()
     QVERIFY(dialog);
     QTest::keyClicks(dialog->findChild<QLineEdit *>(u"name"_s), u"yours"_s);
     QTest::keyClick(dialog, Qt::Key_Return);
+    QVERIFY(PlanReview(f.window).send());
     QVERIFY(f.waitForShown("/app/dm/web-hooks/yours"));
     QVERIFY(waitFor([&] { return f.names() == QStringList{u"yours"_s}; }));
     QCOMPARE(f.stored("/app/dm"), QByteArrayList{"yours"});
@@ -746,10 +747,10 @@ void HooksPageTest::deletesAfterAChangeOfTheDeliveryState()
     QVERIFY(f.waitForState(u"healthy"_s));
     QVERIFY(f.rest().get("/app/dm/web-hooks/mine").field("ETag") != seen);
     QTest::keyClick(&f.view(), Qt::Key_Delete);
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    takePicture(*dialog, u"hooks-delete"_s);
-    QVERIFY(click(*dialog, u"delete"_s));
+    PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    takePicture(review.dialog(), u"hooks-delete"_s);
+    QVERIFY(review.send());
     QVERIFY(f.waitForBanner(u"mine was deleted"_s));
     QVERIFY(f.waitForShown("/app/shop/web-hooks/other")); // The next web-hook is selected.
     QVERIFY(f.stored("/app/dm").isEmpty());
@@ -761,9 +762,8 @@ void HooksPageTest::deletesAfterAChangeOfTheDeliveryState()
     f.change("shop");
     QVERIFY(f.receiver.waitFor(3));
     f.page->browser().action(Action::Delete)->trigger();
-    dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QVERIFY(click(*dialog, u"delete"_s));
+    review = PlanReview(f.window);
+    QVERIFY(review.send());
     QVERIFY(waitFor([&] { return f.names().isEmpty(); }));
     QVERIFY(f.stored("/app/shop").isEmpty());
     QVERIFY(waitFor([&] { return !f.page->deliveries().isVisible(); }));
@@ -778,9 +778,9 @@ void HooksPageTest::deletesSeveral()
     QVERIFY(!f.page->deliveries().isVisible());
     takePicture(f.window, u"hooks-several"_s);
     f.page->browser().action(Action::Delete)->trigger();
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QVERIFY(click(*dialog, u"delete"_s));
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QVERIFY(review.send());
     QVERIFY(waitFor([&] { return f.names() == QStringList{u"b"_s}; }));
     QCOMPARE(f.stored("/app/dm"), QByteArrayList{"b"});
     QVERIFY(f.stored("/srv/db").isEmpty());

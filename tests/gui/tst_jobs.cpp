@@ -2,10 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
-#include "client/catalog/rowparser.h"
 #include "client/jobs/comparisonjob.h"
-#include "client/jobs/copyjob.h"
-#include "client/jobs/deletionjob.h"
 #include "client/jobs/deliveries.h"
 #include "client/jobs/exportjob.h"
 #include "client/jobs/exportparser.h"
@@ -54,13 +51,6 @@ struct Cluster {
     ClusterClient client;
 };
 
-bool finish(CopyJob &job)
-{
-    const QSignalSpy finished(&job, &CopyJob::finished);
-    job.start();
-    return waitFor([&] { return !finished.isEmpty(); });
-}
-
 bool plan(ImportJob &job)
 {
     const QSignalSpy planned(&job, &ImportJob::planned);
@@ -86,22 +76,13 @@ QByteArray exported(ClusterClient &client, const QList<ResourcePath> &selection)
 
 } // namespace
 
-/// Tests operations that need several requests: copies, deletions, exports and imports.
+/// Tests operations that need several requests: exports and imports.
 class JobsTest : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void restoresExactTexts();
-    void renamingKeepsTheContent();
-    void duplicatingKeepsTheOriginal();
-    void renamingDoesNotOverwrite();
-    void partlyFailedRenameReportsBothResources();
-    void doesNotCopyHooksWithSecrets();
-    void rejectsInvalidNames();
-    void deletesManyResources();
-    void deletionKeepsHostsThatHaveComeBack();
-    void deletionStopsIfTheClusterChanges();
     void testsAHookAndReadsItsDeliveries();
     void parsesItsOwnFiles();
     void rejectsInvalidFiles_data();
@@ -117,7 +98,7 @@ private Q_SLOTS:
     void findsDifferences();
     void measuresTheLoadOfNodes();
     void saysWhyANodeIsNotMeasured();
-    void exportImportAndRenameKeepFilesAndOrder();
+    void exportAndImportKeepFilesAndOrder();
     void comparesOrderOnlyInApplications();
     void parsesFilesFromWindows();
 };
@@ -136,161 +117,6 @@ void JobsTest::restoresExactTexts()
     QVERIFY(hasHiddenSecret(hook) && !hasHiddenSecret(shown));
     QVERIFY(!storedText(ResourcePath::Kind::Application, "[]"));
     QCOMPARE(withoutIndent("{\n    \"a\": [\n      1\n    ]\n  }"), QByteArray("{\n  \"a\": [\n    1\n  ]\n}\n"));
-}
-
-void JobsTest::renamingKeepsTheContent()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    cluster.rest().put("/app/old", "{\"name\": \"old\", \"config\": {\"pi\": 3.10}, \"note\": \"x\"}");
-    CopyJob job(cluster.client, CopyJob::Kind::Rename, pathOf("/app/old"), "new");
-    QVERIFY(finish(job));
-    QCOMPARE(job.outcome(), CopyJob::Outcome::Done);
-    QVERIFY(job.reason().isEmpty());
-    QCOMPARE(cluster.rest().get("/app/old").status, 404);
-    QCOMPARE(storedText(ResourcePath::Kind::Application, cluster.rest().get("/app/new").body),
-             QByteArray("{\n  \"config\": {\n    \"pi\": 3.10\n  },\n  \"name\": \"new\",\n  \"note\": \"x\"\n}\n"));
-}
-
-void JobsTest::duplicatingKeepsTheOriginal()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    cluster.rest().put("/srv/web/host1", hostBody("host1"));
-    CopyJob job(cluster.client, CopyJob::Kind::Duplicate, pathOf("/srv/web/host1"), "host2");
-    QVERIFY(finish(job));
-    QCOMPARE(job.outcome(), CopyJob::Outcome::Done);
-    QCOMPARE(namesIn(cluster.rest().get("/srv/web")), (QByteArrayList{"host1", "host2"}));
-}
-
-void JobsTest::renamingDoesNotOverwrite()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    cluster.rest().put("/app/a", applicationBody("a"));
-    const QByteArray current = cluster.rest().put("/app/b", applicationBody("b", "{\"mine\": 1}")).body;
-    CopyJob job(cluster.client, CopyJob::Kind::Rename, pathOf("/app/a"), "b");
-    QVERIFY(finish(job));
-    QCOMPARE(job.outcome(), CopyJob::Outcome::NothingChanged);
-    QVERIFY(job.reason().contains(u"/app/b"_s));
-    QCOMPARE(cluster.rest().get("/app/b").body, current);
-    QCOMPARE(cluster.rest().get("/app/a").status, 200);
-
-    CopyJob gone(cluster.client, CopyJob::Kind::Rename, pathOf("/app/gone"), "c");
-    QVERIFY(finish(gone));
-    QCOMPARE(gone.outcome(), CopyJob::Outcome::NothingChanged);
-    QVERIFY(!gone.reason().isEmpty());
-}
-
-void JobsTest::partlyFailedRenameReportsBothResources()
-{
-    NodeProcess node;
-    QVERIFY(node.start());
-    RestClient(node.port()).put("/app/old", applicationBody("old"));
-    for (const QByteArray status : {"503 Service Unavailable", "412 Precondition Failed"}) {
-        const RejectingProxy proxy(node.port(), {"DELETE /app/old"}, status);
-        ClusterClient client;
-        client.connectTo({{u"127.0.0.1"_s, proxy.port()}});
-        QVERIFY(waitFor([&] { return client.isOnline(); }));
-        const QByteArray name = "new" + status.first(3);
-        CopyJob job(client, CopyJob::Kind::Rename, pathOf("/app/old"), name);
-        QVERIFY(finish(job));
-        QCOMPARE(job.outcome(), CopyJob::Outcome::BothExist);
-        QVERIFY(job.reason().contains(u"/app/new"_s) && job.reason().contains(u"/app/old"_s));
-        QCOMPARE(RestClient(node.port()).get("/app/" + name).status, 200);
-    }
-    QCOMPARE(RestClient(node.port()).get("/app/old").status, 200);
-}
-
-void JobsTest::doesNotCopyHooksWithSecrets()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    cluster.rest().put(
-        "/app/a/web-hooks/h",
-        "{\"name\": \"h\", \"endpoint\": \"http://127.0.0.1:9/\", \"secret\": \"0123456789abcdef0123\"}");
-    CopyJob job(cluster.client, CopyJob::Kind::Rename, pathOf("/app/a/web-hooks/h"), "i");
-    QVERIFY(finish(job));
-    QCOMPARE(job.outcome(), CopyJob::Outcome::NothingChanged);
-    QCOMPARE(cluster.rest().get("/app/a/web-hooks/h").status, 200);
-    QCOMPARE(cluster.rest().get("/app/a/web-hooks/i").status, 404);
-}
-
-void JobsTest::rejectsInvalidNames()
-{
-    ClusterClient client; // Not connected, so it sends no request.
-    for (const QByteArray name : {"", "a b", "a", "..", "ä"}) {
-        CopyJob job(client, CopyJob::Kind::Rename, pathOf("/app/a"), name);
-        QVERIFY(finish(job));
-        QCOMPARE(job.outcome(), CopyJob::Outcome::NothingChanged);
-        QVERIFY(!job.reason().isEmpty() && !job.to());
-    }
-}
-
-void JobsTest::deletesManyResources()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    cluster.rest().put("/app/a", applicationBody("a"));
-    cluster.rest().put("/app/b", applicationBody("b"));
-    cluster.rest().put("/srv/web/h", hostBody("h"));
-    DeletionJob job(cluster.client, {pathOf("/app/a"), pathOf("/app/gone"), pathOf("/srv/web/h")});
-    const QSignalSpy progressed(&job, &DeletionJob::progressed);
-    const QSignalSpy finished(&job, &DeletionJob::finished);
-    job.start();
-    QVERIFY(waitFor([&] { return !finished.isEmpty(); }));
-    QVERIFY(job.failures().isEmpty());
-    QCOMPARE(progressed.size(), 3);
-    QCOMPARE(namesIn(cluster.rest().get("/app")), QByteArrayList{"b"});
-    QCOMPARE(cluster.rest().get("/srv/web/h").status, 404);
-
-    DeletionJob cancelled(cluster.client, {pathOf("/app/b")});
-    const QSignalSpy ended(&cancelled, &DeletionJob::finished);
-    cancelled.start();
-    cancelled.cancel();
-    QVERIFY(waitFor([&] { return !ended.isEmpty(); }));
-    QCOMPARE(cluster.rest().get("/app/b").status, 200);
-}
-
-void JobsTest::deletionKeepsHostsThatHaveComeBack()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    DeletionJob::ExpiredHosts expired;
-    for (const QByteArray path : {"/srv/web/a", "/srv/web/b"}) {
-        cluster.rest().put(path, hostBody(path.last(1), R"(, "ttl": 0.2)"));
-        expired[path] = parseHostRow("web", cluster.rest().get(path).body)->updatedAt;
-    }
-    cluster.rest().put("/srv/web/b", hostBody("b", R"(, "ttl": 0.2)"));
-    DeletionJob job(cluster.client, {pathOf("/srv/web/a"), pathOf("/srv/web/b")}, expired);
-    const QSignalSpy finished(&job, &DeletionJob::finished);
-    job.start();
-    QVERIFY(waitFor([&] { return !finished.isEmpty(); }));
-    QCOMPARE(job.deleted(), QList<ResourcePath>{pathOf("/srv/web/a")});
-    QCOMPARE(job.revived(), 1);
-    QCOMPARE(namesIn(cluster.rest().get("/srv/web")), QByteArrayList{"b"});
-}
-
-void JobsTest::deletionStopsIfTheClusterChanges()
-{
-    Cluster staging;
-    QVERIFY(staging.start());
-    NodeProcess production;
-    QVERIFY(production.start());
-    QList<ResourcePath> paths;
-    for (int i = 0; i < 20'000; ++i)
-        paths << *ResourcePath::applications().member("a" + QByteArray::number(i));
-    RestClient rest(production.port());
-    QCOMPARE(rest.put("/app/a19999", applicationBody("a19999")).status, 201);
-
-    DeletionJob job(staging.client, paths);
-    const QSignalSpy finished(&job, &DeletionJob::finished);
-    const auto leave = [&] { staging.client.connectTo({{u"127.0.0.1"_s, production.port()}}); };
-    connect(&job, &DeletionJob::progressed, this, leave, Qt::SingleShotConnection);
-    job.start();
-    QVERIFY(waitFor([&] { return !finished.isEmpty() && staging.client.isOnline(); }));
-    QVERIFY(job.isCancelled());
-    QCOMPARE(rest.get("/app/a19999").status, 200);
 }
 
 void JobsTest::testsAHookAndReadsItsDeliveries()
@@ -615,7 +441,7 @@ void JobsTest::saysWhyANodeIsNotMeasured()
     QVERIFY2(load.failure.contains(u"`read` on /metrics"_s), qPrintable(load.failure));
 }
 
-void JobsTest::exportImportAndRenameKeepFilesAndOrder()
+void JobsTest::exportAndImportKeepFilesAndOrder()
 {
     Cluster from;
     Cluster to;
@@ -630,10 +456,7 @@ void JobsTest::exportImportAndRenameKeepFilesAndOrder()
     QVERIFY(plan(job) && apply(job));
     QCOMPARE(job.count(ImportJob::Result::Done), 4);
     for (const ResourcePath &path : paths) {
-        const QByteArray name = path.name().toByteArray() + '2';
-        CopyJob rename(to.client, CopyJob::Kind::Rename, path, name);
-        QVERIFY(finish(rename));
-        QCOMPARE(to.rest().get("/app/" + name + "/config").body, from.rest().get(path.text() + "/config").body);
+        QCOMPARE(to.rest().get(path.text() + "/config").body, from.rest().get(path.text() + "/config").body);
     }
 }
 

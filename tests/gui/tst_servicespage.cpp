@@ -4,7 +4,6 @@
 #include "client/catalog/catalog.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
-#include "editing/resource/deletedialog.h"
 #include "editing/resource/elidedlabel.h"
 #include "editing/resource/fileexchange.h"
 #include "editing/resource/renamedialog.h"
@@ -19,10 +18,12 @@
 #include "pages/services/servicelist.h"
 #include "pages/services/servicespage.h"
 #include "pagewindow.h"
+#include "planreview.h"
 #include "shell/look/appearance.h"
 #include "shell/look/systemscheme.h"
 #include "shell/look/theme.h"
 #include "shell/window/windowlayout.h"
+#include "signin.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -31,7 +32,6 @@
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
 #include <QMenuBar>
 #include <QMessageBox>
 #include <QSettings>
@@ -630,6 +630,7 @@ void ServicesPageTest::renames()
     QVERIFY(dialog);
     QTest::keyClicks(dialog->findChild<QLineEdit *>(u"name"_s), u"db1"_s);
     QTest::keyClick(dialog, Qt::Key_Return);
+    QVERIFY(PlanReview(f.window).send());
     QVERIFY(f.waitForShown("/srv/dm/db1"));
     QVERIFY(waitFor([&] { return f.hostNames() == QStringList{u"db1"_s}; }));
     QCOMPARE(f.stored("dm"), QByteArrayList{"db1"});
@@ -643,12 +644,12 @@ void ServicesPageTest::deletesAHost()
     Fixture::clickRow(f.hosts(), 0);
     QVERIFY(f.waitForShown("/srv/dm/h1"));
     QTest::keyClick(&f.hosts(), Qt::Key_Delete);
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QVERIFY(dialog->findChild<QLabel *>(u"title"_s)->text().contains(u"h1"_s));
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QVERIFY(review.text().contains(u"h1"_s));
     // The service still has another host.
-    QVERIFY(!dialog->findChild<QLabel *>(u"hint"_s)->text().contains(u"The service"_s));
-    QVERIFY(click(*dialog, u"delete"_s));
+    QVERIFY(!review.text().contains(u"The service"_s));
+    QVERIFY(review.send());
     QVERIFY(f.waitForShown("/srv/dm/h2")); // The next host is selected.
     QCOMPARE(f.stored("dm"), QByteArrayList{"h2"});
 }
@@ -662,10 +663,10 @@ void ServicesPageTest::deletesARefreshedHost()
     QVERIFY(f.waitForShown("/srv/dm/h1"));
     f.rest().put("/srv/dm/h1", body("h1", ", \"ttl\": 300"));
     f.page->browser().action(HostAction::Delete)->trigger();
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
     f.rest().put("/srv/dm/h1", body("h1", ", \"ttl\": 300"));
-    QVERIFY(click(*dialog, u"delete"_s));
+    QVERIFY(review.send());
     QVERIFY(f.waitForBanner(u"h1 was deleted"_s));
     QCOMPARE(f.stored("dm"), QByteArrayList{"h2"});
 }
@@ -690,10 +691,10 @@ void ServicesPageTest::deletesSeveralHosts()
     Fixture::clickRow(f.hosts(), 0);
     Fixture::clickRow(f.hosts(), 2, Qt::ControlModifier);
     f.page->browser().action(HostAction::Delete)->trigger();
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QCOMPARE(dialog->findChild<QListWidget *>(u"names"_s)->count(), 2);
-    QVERIFY(click(*dialog, u"delete"_s));
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.rows().size(), 2);
+    QVERIFY(review.send());
     QVERIFY(waitFor([&] { return f.hostNames() == QStringList{u"h2"_s}; }));
     QCOMPARE(f.stored("dm"), QByteArrayList{"h2"});
 }
@@ -704,23 +705,21 @@ void ServicesPageTest::deletesAService()
     QVERIFY(f.begin({{"dm/h1", {}}, {"dm/h2", {}}, {"shop/h1", {}}}));
     QVERIFY(f.choose(u"dm"_s, 2));
     QTest::keyClick(&f.services(), Qt::Key_Delete);
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    const auto *names = dialog->findChild<QListWidget *>(u"names"_s);
-    QCOMPARE(names->count(), 2);
-    QCOMPARE(names->item(1)->text(), u"/srv/dm/h2"_s);
-    QVERIFY(dialog->findChild<QLabel *>(u"hint"_s)->text().contains(u"The service dm"_s));
-    takePicture(*dialog, u"delete-service"_s);
-    QTest::keyClick(dialog, Qt::Key_Return); // Enter cancels.
-    QVERIFY(waitFor([&] { return f.window.findChildren<DeleteDialog *>().isEmpty(); }));
+    PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.rows().size(), 2);
+    QCOMPARE(review.rows().at(1), u"/srv/dm/h2: delete"_s);
+    QVERIFY(review.text().contains(u"The service dm"_s));
+    takePicture(review.dialog(), u"delete-service"_s);
+    QTest::keyClick(&review.dialog(), Qt::Key_Return); // Enter cancels.
+    QVERIFY(waitFor([&] { return f.window.findChildren<PlanDialog *>().isEmpty(); }));
     QCOMPARE(f.stored("dm").size(), 2);
 
     f.window.activateWindow(); // A window manager does this after a dialog was closed.
     QVERIFY(waitFor([&] { return f.window.isActiveWindow(); }));
     QTest::keyClick(&f.services(), Qt::Key_Delete);
-    dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    QVERIFY(click(*dialog, u"delete"_s));
+    review = PlanReview(f.window);
+    QVERIFY(review.send());
     QVERIFY(waitFor([&] { return f.serviceNames() == QStringList{u"shop"_s}; }));
     QVERIFY(waitFor([&] { return f.header(u"path"_s) == u"/srv/shop"_s; })); // The next service is selected.
     QCOMPARE(f.stored("dm"), QByteArrayList());
@@ -762,16 +761,15 @@ void ServicesPageTest::deletesAllExpiredHostsExceptRevivedOnes()
     QVERIFY(waitFor([&] { return f.catalog.counts().expiredHosts == 2; }));
     f.page->select(placeOfExpiredHosts().selection);
     QVERIFY(click(f.window, u"deleteExpiredHosts"_s));
-    DeleteDialog *dialog = openDialog<DeleteDialog>(f.window);
-    QVERIFY(dialog);
-    const auto *names = dialog->findChild<QListWidget *>(u"names"_s);
-    QCOMPARE(names->count(), 2);
-    QCOMPARE(names->item(0)->text(), u"/srv/dm/h1"_s);
-    QCOMPARE(names->item(1)->text(), u"/srv/shop/h1"_s);
-    takePicture(*dialog, u"delete-expired"_s);
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.rows().size(), 2);
+    QCOMPARE(review.rows().at(0), u"/srv/dm/h1: delete"_s);
+    QCOMPARE(review.rows().at(1), u"/srv/shop/h1: delete"_s);
+    takePicture(review.dialog(), u"delete-expired"_s);
     f.rest().put("/srv/shop/h1", body("h1", ", \"ttl\": 300"));
-    QVERIFY(click(*dialog, u"delete"_s));
-    QVERIFY(f.waitForBanner(u"1 host(s) came back and were kept"_s));
+    QVERIFY(review.send());
+    QVERIFY(showsText(f.window, u"came back and were kept"_s));
     QCOMPARE(f.stored("dm"), QByteArrayList{"h2"});
     QCOMPARE(f.stored("shop"), QByteArrayList{"h1"});
     QVERIFY(waitFor([&] { return f.emptyTitle(f.page->browser().list()) == u"No host is expired"_s; }));

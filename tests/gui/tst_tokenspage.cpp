@@ -3,7 +3,6 @@
 
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
-#include "editing/resource/deletedialog.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
@@ -285,9 +284,9 @@ void TokensPageTest::deletesAToken()
     QCOMPARE(fixture.put(ci, R"({"name": "ci", "allow": {"/srv": "read"}})").status, 201);
     QVERIFY(waitFor([&] { return page->action(TokensPage::Action::Delete)->isEnabled(); }));
     page->action(TokensPage::Action::Delete)->trigger();
-    auto *dialog = openDialog<DeleteDialog>(*page);
-    QVERIFY(dialog);
-    QVERIFY(click(*dialog, u"Delete"_s));
+    const PlanReview review(*page);
+    QVERIFY(review.isOpen());
+    QVERIFY(review.send());
     QVERIFY(fixture.waitForBanner(u"ci was deleted"_s));
     QVERIFY(waitFor([&] { return cell(*page, 0, 0).isEmpty(); }));
 }

@@ -74,34 +74,25 @@ ResourceBrowser::~ResourceBrowser()
 
 void ResourceBrowser::makeActions()
 {
-    const std::array names{u"new"_s,    u"duplicate"_s, u"rename"_s, u"delete"_s, u"related"_s,
-                           u"filter"_s, u"switch"_s,    u"import"_s, u"export"_s, u"copyToCluster"_s};
-    const std::array symbols{u"add"_s,  u"copy"_s, u"edit"_s,   u"remove"_s, u"webhooks"_s,
-                             QString(), QString(), u"import"_s, u"export"_s, QString()};
-    for (size_t i = 0; i < m_actions.size(); ++i) {
-        m_actions.at(i) = new QAction(this);
-        m_actions.at(i)->setObjectName(m_prefix + u'.' + names.at(i));
-        if (!symbols.at(i).isEmpty())
-            m_actions.at(i)->setIcon(symbol(symbols.at(i)));
-    }
-    const auto does
-        = [this](Action one, auto *receiver, auto slot) { connect(action(one), &QAction::triggered, receiver, slot); };
-    does(Action::New, this, &ResourceBrowser::createRequested);
-    does(Action::Duplicate, this, &ResourceBrowser::duplicate);
-    does(Action::Rename, this, &ResourceBrowser::rename);
-    does(Action::Delete, this, &ResourceBrowser::askToDelete);
-    does(Action::ShowRelated, this, &ResourceBrowser::showRelated);
-    does(Action::Filter, this, &ResourceBrowser::filter);
-    does(Action::SwitchPane, this, &ResourceBrowser::switchPane);
-    does(Action::Import, m_files, &FileExchange::askToImport);
-    does(Action::Export, this, &ResourceBrowser::exportSelected);
-    does(Action::CopyToCluster, this, [this] { m_context.compare(QString::fromLatin1(m_editor->path()->text())); });
-    action(Action::New)->setShortcut(QKeySequence::New);
-    action(Action::Duplicate)->setShortcut(Qt::CTRL | Qt::Key_D);
-    action(Action::Rename)->setShortcut(Qt::Key_F2);
-    action(Action::Delete)->setShortcut(QKeySequence::Delete);
-    action(Action::Filter)->setShortcut(QKeySequence::Find);
-    action(Action::SwitchPane)->setShortcut(Qt::Key_F6);
+    const auto add = [this](Action one, const QString &name, const QString &icon, const QKeySequence &keys, auto slot) {
+        QAction *made = m_actions.at(static_cast<size_t>(one))
+            = new QAction(icon.isEmpty() ? QIcon() : symbol(icon), {}, this);
+        made->setObjectName(m_prefix + u'.' + name);
+        made->setShortcut(keys);
+        connect(made, &QAction::triggered, this, slot);
+    };
+    add(Action::New, u"new"_s, u"add"_s, QKeySequence::New, &ResourceBrowser::createRequested);
+    add(Action::Duplicate, u"duplicate"_s, u"copy"_s, Qt::CTRL | Qt::Key_D, &ResourceBrowser::duplicate);
+    add(Action::Rename, u"rename"_s, u"edit"_s, Qt::Key_F2, [this] { m_operations->rename(*m_editor->path()); });
+    add(Action::Delete, u"delete"_s, u"remove"_s, QKeySequence::Delete,
+        [this] { m_operations->remove(m_list->selected()); });
+    add(Action::ShowRelated, u"related"_s, u"webhooks"_s, {}, &ResourceBrowser::showRelated);
+    add(Action::Filter, u"filter"_s, {}, QKeySequence::Find, &ResourceBrowser::filter);
+    add(Action::SwitchPane, u"switch"_s, {}, Qt::Key_F6, &ResourceBrowser::switchPane);
+    add(Action::Import, u"import"_s, u"import"_s, {}, [this] { m_files->askToImport(); });
+    add(Action::Export, u"export"_s, u"export"_s, {}, &ResourceBrowser::exportSelected);
+    add(Action::CopyToCluster, u"copyToCluster"_s, {}, {},
+        [this] { m_context.compare(QString::fromLatin1(m_editor->path()->text())); });
 
     // Only in the list: in the text, Del deletes characters.
     for (const Action one : {Action::Duplicate, Action::Rename, Action::Delete})
@@ -346,19 +337,6 @@ void ResourceBrowser::duplicate()
         json.goToError();
     else
         m_operations->duplicate(*m_editor->path(), json.text());
-}
-
-void ResourceBrowser::rename()
-{
-    m_operations->rename(*m_editor->path());
-}
-
-void ResourceBrowser::askToDelete()
-{
-    const QList<ResourcePath> selected = m_list->selected();
-    // The user has seen the content of a single resource. It is deleted only if it still has this content.
-    const bool isSeen = selected.size() == 1 && m_editor->path() == selected.first() && m_editor->base();
-    m_operations->remove(selected, isSeen ? m_editor->base() : std::nullopt);
 }
 
 void ResourceBrowser::deleted(const QList<ResourcePath> &gone)

@@ -104,8 +104,6 @@ private:
     void showHint();
 
     void duplicate();
-    void rename();
-    void askToDelete();
     void deleted(const QList<ResourcePath> &gone);
     void showRelated();
     void exportSelected();

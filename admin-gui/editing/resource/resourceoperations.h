@@ -3,23 +3,18 @@
 
 #pragma once
 
-#include "client/jobs/deletionjob.h"
 #include "editing/form/resourceform.h"
 #include "editing/pagecontext.h"
 #include "editing/resource/namefield.h"
-#include "editing/resource/snapshot.h"
 
 #include <QList>
 #include <QObject>
-
-#include <optional>
 
 class QWidget;
 
 namespace nesoi
 {
 
-class CopyJob;
 class CreateDialog;
 
 /// Creates, duplicates, renames and deletes the resources of a page. It asks the user for the details and shows the
@@ -42,9 +37,7 @@ public:
     /// content: the text in the editor, including unsaved changes.
     void duplicate(const ResourcePath &path, const QByteArray &content);
     void rename(const ResourcePath &path);
-    /// paths: of the same kind. seen: the version of a single resource that is shown. The resource is deleted only if
-    /// it still has this content. Expired hosts are deleted only if they are still expired.
-    void remove(const QList<ResourcePath> &paths, const std::optional<ResourceSnapshot> &seen = {});
+    void remove(const QList<ResourcePath> &paths); ///< paths: of the same kind.
 
 Q_SIGNALS:
     void created(const nesoi::ResourcePath &path);
@@ -55,20 +48,6 @@ Q_SIGNALS:
 private:
     CreateDialog &openCreateDialog(const ResourcePath &collection, bool isCopy, const QByteArray &content,
                                    const QString &name);
-    void copyFinished(const CopyJob &job);
-    void removeIfUnchanged(const ResourcePath &path, const ResourceSnapshot &seen);
-    void removeAll(const QList<ResourcePath> &paths, const DeletionJob::ExpiredHosts &expired);
-    void showProgress(DeletionJob &job);
-    void deletionFinished(const DeletionJob &job, const DeletionJob::ExpiredHosts &expired);
-    void removed(const QList<ResourcePath> &paths);
-    /// left: resources that the user can try to delete again.
-    void showDeletionFailure(const QString &reason, const QList<ResourcePath> &left,
-                             const DeletionJob::ExpiredHosts &expired = {});
-    /// Returns the services that would lose their last host.
-    [[nodiscard]] QStringList servicesEmptiedBy(const QList<ResourcePath> &paths) const;
-    /// Returns those of the paths that are expired hosts.
-    [[nodiscard]] DeletionJob::ExpiredHosts expiredOf(const QList<ResourcePath> &paths) const;
-    [[nodiscard]] qsizetype hooksOf(const QList<ResourcePath> &paths) const;
     [[nodiscard]] QString unusedName(const ResourcePath &path) const; ///< Returns a name for a copy.
 
     PageContext &m_context;

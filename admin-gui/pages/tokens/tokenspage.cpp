@@ -375,7 +375,7 @@ void TokensPage::create(const QString &application)
 void TokensPage::remove()
 {
     if (const std::optional<ResourcePath> path = current())
-        m_operations->remove({*path}, m_editor->path() == path ? m_editor->base() : std::nullopt);
+        m_operations->remove({*path});
 }
 
 QList<ConsolePage::Entry> TokensPage::entries() const

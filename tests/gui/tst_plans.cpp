@@ -1,0 +1,576 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "applicationfiles.h"
+#include "client/jobs/resourcetexts.h"
+#include "editing/plan/plan.h"
+#include "keyfile.h"
+#include "pagewindow.h"
+#include "planreview.h"
+#include "rejectingproxy.h"
+#include "shell/banner/bannerstack.h"
+#include "shell/connection/connectionband.h"
+
+#include <QMessageBox>
+#include <QtTest>
+
+#include <map>
+
+namespace tst_plans
+{
+
+using namespace nesoi;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+ResourcePath pathOf(QByteArrayView text)
+{
+    return *ResourcePath::parse(text);
+}
+
+/// Returns a plan that writes these texts. A null text deletes.
+Plan planOf(const std::map<QByteArray, QByteArray> &texts)
+{
+    Plan plan{.title = u"Test"_s};
+    for (const auto &entry : texts)
+        plan.paths << pathOf(entry.first);
+    plan.decide = [texts](const PlanStep &step) { step.write(texts.at(step.path().text())); };
+    return plan;
+}
+
+struct Fixture : PageWindow {
+    [[nodiscard]] bool begin(const QStringList &options = {})
+    {
+        show(new QWidget);
+        return start(options);
+    }
+    [[nodiscard]] bool connectThrough(const RejectingProxy &proxy)
+    {
+        client.connectTo({{u"127.0.0.1"_s, proxy.port()}});
+        return waitUntilRead();
+    }
+    [[nodiscard]] PlanReview open(const Plan &plan)
+    {
+        review(PlanTarget::of(context), plan, window);
+        return PlanReview(window);
+    }
+    [[nodiscard]] PlanReview clickInBanner(const QString &action)
+    {
+        QTest::qVerify(waitFor([&] { return click(*banners, action); }), "click", "", __FILE__, __LINE__);
+        return PlanReview(window);
+    }
+    [[nodiscard]] PlanReview undo() { return clickInBanner(u"Undo…"_s); }
+    /// Returns the resource without its time. Null if it does not exist.
+    [[nodiscard]] QByteArray stored(const QByteArray &path)
+    {
+        const auto response = rest().get(path);
+        return response.status == 200 ? *storedText(pathOf(path).kind(), response.body) : QByteArray();
+    }
+    [[nodiscard]] bool waitForHosts(int count) const
+    {
+        return waitFor([&] {
+            int read = 0;
+            for (qsizetype row = 0; row < catalog.hosts().size(); ++row)
+                read += catalog.hosts().at(row).isRead ? 1 : 0;
+            return read == count;
+        });
+    }
+};
+
+} // namespace
+
+#define VERIFY_SHOWN(review, part) QVERIFY2((review).text().contains(part), qPrintable((review).text()))
+
+/// Tests how plans are reviewed, sent and undone, with a real node.
+class PlansTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void sendsTheChosenChangesWithAReason();
+    void undoesAndRedoesWithoutHistory();
+    void undoKeepsLaterChanges();
+    void checksTheSchemaAndLeavesSecretsOut();
+    void changesApplicationAndSchemaTogether();
+    void namesInstancesAndWarnsOfPatches();
+    void saysIfInstancesAreUnknown();
+    void conflictKeepsTheChoiceForAnotherReview();
+    void handsAFailureOverIfAsked();
+    void lostResponseIsClearedUp();
+    void readOnlyConnectionSendsNothing();
+    void endsIfTheClientLeavesTheCluster();
+    void endsIfTheClientIsDestroyed();
+    void stopsAndContinues();
+    void sendsARequestOfThePlan();
+    void warnsThatAWebHookLosesItsSecret();
+    void warnsThatAHeartbeatRevertsAnEdit();
+    void restoredTokenShowsItsSecret();
+    void deletionSkipsMissingResourcesAndRevivedHosts();
+    void renamesWithFileAndSchema();
+    void renamingRefusesToLoseAnything();
+    void halfDoneRenameSaysSo();
+};
+
+namespace
+{
+
+QByteArray instanceBody(const QByteArray &name, const QByteArray &more = {})
+{
+    return hostBody(name, R"(, "nesoi_files": 1, "using": {"/app/shop": "2026-01-01 00:00:00.000000"})" + more);
+}
+
+} // namespace
+
+void PlansTest::sendsTheChosenChangesWithAReason()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    for (const QByteArray name : {"a", "b", "c"})
+        f.rest().put("/app/" + name, applicationBody(name, R"({"pool": {"max": 200}, "zone": "eu"})"));
+    const QByteArray b = f.stored("/app/b");
+    const PlanReview review = f.open(planOf({{"/app/a", applicationBody("a", R"({"pool": {"max": 30}, "zone": "us"})")},
+                                             {"/app/b", {}},
+                                             {"/app/c", f.stored("/app/c")},
+                                             {"/app/d", applicationBody("d")}}));
+    QCOMPARE(review.rows(), (QStringList{u"/app/a: change"_s, u"/app/b: delete"_s, u"/app/d: create"_s}));
+    VERIFY_SHOWN(review, u"1 need"_s);
+    QVERIFY(review.toggleChange(u"zone"_s));
+    QVERIFY(review.toggle(u"/app/b"_s));
+    QVERIFY(review.select(u"/app/a"_s));
+    QCOMPARE(review.rows(), (QStringList{u"/app/a: 1 of 2 changes"_s, u"/app/b: left out"_s, u"/app/d: create"_s}));
+    review.setReason(u" smaller\npool für alle "_s);
+    takePicture(review.dialog(), u"plan-choice"_s);
+    QVERIFY(review.send());
+    QVERIFY(f.stored("/app/a").contains("30") && f.stored("/app/a").contains("eu"));
+    QCOMPARE(f.stored("/app/b"), b);
+    QVERIFY(!f.stored("/app/d").isNull());
+    QVERIFY(waitFor([&] { return f.rest().get("/app/a/history").body.contains("\"smaller pool für alle\""); }));
+    QVERIFY(f.bannerTexts().first().startsWith(u"2 resource"_s));
+}
+
+void PlansTest::undoesAndRedoesWithoutHistory()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const RejectingProxy proxy(f.node.port(), {"GET /app/a/history", "GET /app/b/history", "GET /app/c/history"});
+    QVERIFY(f.connectThrough(proxy));
+    f.rest().put("/app/a/config?format=yaml", yamlFile());
+    f.rest().put("/app/b?restore=true", mismatchBody("b"));
+    const auto all = [&f] { return QByteArrayList{f.stored("/app/a"), f.stored("/app/b"), f.stored("/app/c")}; };
+    const QByteArrayList before = all();
+    Plan plan = planOf({{"/app/a", applicationBody("a")}, {"/app/b", {}}, {"/app/c", applicationBody("c")}});
+    int changes = 0;
+    plan.changed = [&changes] { ++changes; };
+    QVERIFY(f.open(plan).send());
+    const QByteArrayList after = all();
+
+    f.undo().cancel(); // The offer stays.
+    QVERIFY(f.undo().send());
+    QCOMPARE(all(), before);
+    QCOMPARE(f.rest().get("/app/a/config").body, yamlFile());
+    QVERIFY(f.bannerTexts().first().endsWith(u"undone"_s));
+    QVERIFY(f.clickInBanner(u"Redo…"_s).send());
+    QCOMPARE(all(), after);
+    QVERIFY(f.bannerTexts().first().endsWith(u"redone"_s));
+    QCOMPARE(changes, 3);
+}
+
+void PlansTest::undoKeepsLaterChanges()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/srv/web/h", hostBody("h"));
+    const QByteArray before = f.stored("/srv/web/h");
+    const QByteArray host = hostBody("h", R"(, "ttl": 300)");
+    QVERIFY(f.open(planOf({{"/app/a", applicationBody("a")}, {"/srv/web/h", host}})).send());
+    f.rest().put("/app/a", applicationBody("a", "\"theirs\""));
+    f.rest().put("/srv/web/h", host); // A heartbeat is no change.
+    const PlanReview undo = f.undo();
+    QCOMPARE(undo.rows(), (QStringList{u"/app/a: It has been changed since."_s, u"/srv/web/h: change"_s}));
+    QVERIFY(undo.send());
+    QVERIFY(f.stored("/app/a").contains("theirs"));
+    QCOMPARE(f.stored("/srv/web/h"), before);
+}
+
+void PlansTest::checksTheSchemaAndLeavesSecretsOut()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/app/a/schema", R"({"properties": {"max": {"maximum": 100}, "pin": {"writeOnly": true}}})");
+    f.rest().put("/app/a", applicationBody("a", R"({"max": 1, "pin": 1234, "zone": "eu"})"));
+    Plan plan = planOf({{"/app/a", applicationBody("a", R"({"max": 2000, "pin": 5678, "zone": "us"})")}});
+    plan.leavesSecretsOut = true;
+    const PlanReview review = f.open(plan);
+    VERIFY_SHOWN(review, u"must be at most 100"_s);
+    QVERIFY(!review.canSend());
+    takePicture(review.dialog(), u"plan-schema"_s);
+    QVERIFY(review.toggleChange(u"max"_s));
+    QVERIFY(review.toggleChange(u"zone"_s));
+    QVERIFY(!review.canSend()); // Nothing is chosen.
+    QVERIFY(review.toggleChange(u"zone"_s));
+    QVERIFY(review.send());
+    QCOMPARE(f.stored("/app/a"),
+             storedText(ResourceKind::Application, applicationBody("a", R"({"max": 1, "pin": 1234, "zone": "us"})")));
+}
+
+void PlansTest::changesApplicationAndSchemaTogether()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/app/a/schema", R"({"type": "number"})");
+    f.rest().put("/app/a", applicationBody("a", "1"));
+    const QByteArrayList before{f.stored("/app/a"), f.stored("/app/a/schema")};
+    const PlanReview review
+        = f.open(planOf({{"/app/a", applicationBody("a", "\"x\"")}, {"/app/a/schema", R"({"type": "string"})"}}));
+    QVERIFY(review.toggle(u"/app/a/schema"_s));
+    QVERIFY(!review.canSend());
+    QVERIFY(review.toggle(u"/app/a/schema"_s));
+    QVERIFY(review.send());
+    QVERIFY(f.undo().send());
+    QCOMPARE((QByteArrayList{f.stored("/app/a"), f.stored("/app/a/schema")}), before);
+}
+
+void PlansTest::namesInstancesAndWarnsOfPatches()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/app/shop", applicationBody("shop", R"({"theme": "old"})"));
+    f.rest().put("/srv/shop/web1", instanceBody("web1"));
+    f.rest().put("/srv/shop/web2", instanceBody("web2", R"(, "labels": ["canary"])"));
+    f.rest().put("/srv/shop/web3", instanceBody("web3"));
+    f.rest().put("/srv/shop/dead", instanceBody("dead", R"(, "ttl": 0.1)"));
+    f.rest().put("/srv/shop/other", hostBody("other"));
+    QVERIFY(f.waitForHosts(5) && waitFor([&] { return f.catalog.counts().expiredHosts == 1; }));
+    const PlanReview review = f.open(planOf({{"/app/shop", R"({"name": "shop", "config": {"theme": "old"}, "for": {
+        "web1": "new", "canary": {"config": {"theme": "new"}}, "canray": {"theme": "new"}}})"}}));
+    VERIFY_SHOWN(review, u"affected: shop/web1, shop/web2\n"_s);
+    VERIFY_SHOWN(review, u"“web1” replaces the whole configuration"_s);
+    VERIFY_SHOWN(review, u"“canary” adds a key “config”"_s);
+    VERIFY_SHOWN(review, u"the name or the label “canray”"_s);
+    VERIFY_SHOWN(review, u"Patches for shop/web1: web1 (everything)"_s);
+    VERIFY_SHOWN(review, u"Patches for shop/web2: canary (config)"_s);
+    takePicture(review.dialog(), u"plan-patches"_s);
+    review.cancel();
+
+    const PlanReview note = f.open(planOf({{"/app/shop", applicationBody("shop", R"({"theme": "old"}, "note": 1)")}}));
+    VERIFY_SHOWN(note, u"No instance that has a host is affected."_s);
+    note.cancel();
+    for (const Plan &plan :
+         {deletePlan({pathOf("/app/shop")}, f.catalog), renamePlan(pathOf("/app/shop"), pathOf("/app/till"))}) {
+        const PlanReview removal = f.open(plan);
+        VERIFY_SHOWN(removal, u"will no longer exist: shop/web1, shop/web2, shop/web3"_s);
+        takePicture(removal.dialog(), plan.isDeletion ? u"plan-delete"_s : u"plan-rename"_s);
+        removal.cancel();
+    }
+}
+
+void PlansTest::saysIfInstancesAreUnknown()
+{
+    Fixture f;
+    KeyFile key;
+    f.show(new QWidget);
+    QVERIFY(key.create() && f.node.start(key.options()));
+    f.client.connectTo({f.address()}, {.token = key.adminToken()});
+    QVERIFY(f.waitUntilRead());
+    Plan create = planOf({{"/tokens/ci", R"({"name": "ci", "allow": {"/app": "read", "/app/b": "write"}})"}});
+    QString secret;
+    create.finished = [&secret](const PlanResult &items) { secret = items.first().outcome->secret; };
+    QVERIFY(f.open(create).send());
+    f.window.findChild<QMessageBox *>()->close();
+    f.client.connectTo({f.address()}, {.token = secret.toLatin1()});
+    QVERIFY(f.waitUntilRead() && waitFor([&] { return f.client.ownToken().has_value(); }));
+
+    const PlanReview review = f.open(
+        planOf({{"/app/a", applicationBody("a")}, {"/app/b", applicationBody("b", R"({}, "for": {"x": {}})")}}));
+    QCOMPARE(review.rows(), (QStringList{u"/app/a: Your token has no right to change it."_s, u"/app/b: create"_s}));
+    QVERIFY(review.select(u"/app/b"_s));
+    VERIFY_SHOWN(review, u"Your token may not read all hosts"_s);
+    QVERIFY(!review.text().contains(u"No "_s));
+    QVERIFY(review.send());
+}
+
+void PlansTest::conflictKeepsTheChoiceForAnotherReview()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/app/a", applicationBody("a", R"({"x": 1, "y": 1})"));
+    const PlanReview review
+        = f.open(planOf({{"/app/a", applicationBody("a", R"({"x": 2, "y": 2})")}, {"/app/b", applicationBody("b")}}));
+    QVERIFY(review.toggleChange(u"y"_s));
+    f.rest().put("/app/a", applicationBody("a", R"({"x": 3, "y": 3})"));
+    const QByteArray theirs = f.stored("/app/a");
+    QVERIFY(review.sendAndFail());
+    QCOMPARE(review.rows(), QStringList{u"/app/a: Another user has just changed it."_s});
+    QCOMPARE(f.stored("/app/a"), theirs);
+    takePicture(review.dialog(), u"plan-failed"_s);
+    QVERIFY(review.reviewAgain());
+    QVERIFY(review.send());
+    QCOMPARE(f.stored("/app/a"), storedText(ResourceKind::Application, applicationBody("a", R"({"x": 2, "y": 3})")));
+    QVERIFY(f.undo().send()); // Both attempts are undone.
+    QCOMPARE(f.stored("/app/a"), theirs);
+    QVERIFY(f.stored("/app/b").isNull());
+}
+
+void PlansTest::handsAFailureOverIfAsked()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/app/a", applicationBody("a", "\"theirs\""));
+    Plan plan = writePlan(pathOf("/app/a"), applicationBody("a"), {}); // The user has seen that it is missing.
+    plan.closesOnFailure = true;
+    PlanResult result;
+    plan.finished = [&result](const PlanResult &items) { result = items; };
+    QVERIFY(f.open(plan).send());
+    QCOMPARE(result.first().outcome->kind, WriteOutcome::Kind::Conflict);
+    QCOMPARE(result.first().outcome->now.text, f.stored("/app/a"));
+    QCOMPARE(f.banners->count(), 0);
+}
+
+void PlansTest::lostResponseIsClearedUp()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/app/a", applicationBody("a", "1"));
+    const QByteArray before = f.stored("/app/a");
+    RejectingProxy proxy(f.node.port(), {"PUT /app/a"}, {});
+    QVERIFY(f.connectThrough(proxy));
+    const PlanReview review = f.open(planOf({{"/app/a", applicationBody("a", "2")}}));
+    QVERIFY(review.sendAndFail());
+    VERIFY_SHOWN(review, u"It is not known whether it was changed"_s);
+    QVERIFY(waitFor([&] { return f.stored("/app/a") != before; }) && f.waitUntilRead());
+    QVERIFY(review.send()); // Another review finds that nothing is left to do.
+    QVERIFY(f.undo().sendAndFail());
+    QVERIFY(waitFor([&] { return f.stored("/app/a") == before; }));
+}
+
+void PlansTest::readOnlyConnectionSendsNothing()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.client.setReadOnly(true);
+    const ShownConnection shown{.title = u"Production"_s, .colour = Connection::Colour::Red, .isReadOnly = true};
+    nesoi::review({f.client, f.catalog, *f.banners, shown}, planOf({{"/app/a", applicationBody("a")}}), f.window);
+    const PlanReview review(f.window);
+    VERIFY_SHOWN(review, u"This connection is read-only."_s);
+    VERIFY_SHOWN(review, u"on Production"_s);
+    QVERIFY(review.dialog().findChild<ConnectionBand *>());
+    QVERIFY(!review.canSend());
+    QVERIFY(review.dialog().minimumSizeHint().width() < 1000 && review.dialog().minimumSizeHint().height() < 620);
+}
+
+void PlansTest::endsIfTheClientLeavesTheCluster()
+{
+    Fixture f;
+    NodeProcess production;
+    QVERIFY(f.begin() && production.start());
+    QVERIFY(f.open(planOf({{"/app/a", applicationBody("a")}})).send());
+    QCOMPARE(f.banners->count(), 1);
+    Plan plan = planOf({{"/app/b", applicationBody("b")}, {"/app/c", applicationBody("c")}});
+    plan.isOrdered = true;
+    const PlanReview review = f.open(plan);
+    review.child<QPushButton>("send").click();
+    f.client.connectTo({{u"127.0.0.1"_s, production.port()}});
+    QVERIFY(!review.isOpen());
+    QCOMPARE(f.banners->count(), 0);
+    QVERIFY(f.waitUntilRead());
+    QVERIFY(namesIn(RestClient(production.port()).get("/app")).isEmpty());
+}
+
+void PlansTest::endsIfTheClientIsDestroyed()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    auto client = std::make_unique<ClusterClient>();
+    const PlanTarget target{*client, *new Catalog(*client, client.get()), *f.banners};
+    client->connectTo({f.address()});
+    QVERIFY(waitFor([&] { return client->isOnline(); }));
+    nesoi::review(target, planOf({{"/app/a", applicationBody("a")}}), f.window);
+    QVERIFY(PlanReview(f.window).send());
+    const PlanReview undo = f.undo();
+    undo.child<QPushButton>("send").click();
+    client.reset();
+    QVERIFY(!undo.isOpen());
+    QCOMPARE(f.banners->count(), 0);
+    QVERIFY(waitFor([&] { return f.window.findChildren<PlanDialog *>().isEmpty(); }));
+    QVERIFY(!f.stored("/app/a").isNull());
+}
+
+void PlansTest::stopsAndContinues()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const PlanReview review = f.open(planOf({{"/app/a", applicationBody("a")}, {"/app/b", applicationBody("b")}}));
+    review.child<QPushButton>("send").click();
+    review.cancel();
+    QVERIFY(waitFor([&] { return review.canSend(); }));
+    QVERIFY(namesIn(f.rest().get("/app")).isEmpty());
+    QVERIFY(review.reviewAgain() && review.send());
+    QCOMPARE(namesIn(f.rest().get("/app")), (QByteArrayList{"a", "b"}));
+}
+
+void PlansTest::sendsARequestOfThePlan()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    Plan plan = planOf({{"/app/a", applicationBody("a")}});
+    QString mistake = u"The steps are invalid."_s;
+    plan.request = [&mistake](const PlanItem &) -> Result<ApiRequest, QString> {
+        if (!mistake.isEmpty())
+            return std::exchange(mistake, {});
+        return ApiRequest::create(pathOf("/app/b"), applicationBody("b"));
+    };
+    const PlanReview review = f.open(plan);
+    QVERIFY(review.sendAndFail());
+    VERIFY_SHOWN(review, u"The steps are invalid."_s);
+    QVERIFY(review.reviewAgain() && review.send());
+    QCOMPARE(namesIn(f.rest().get("/app")), QByteArrayList{"b"});
+    QVERIFY(f.banners->count() == 1 && !button(*f.banners, u"Undo…"_s));
+}
+
+void PlansTest::warnsThatAWebHookLosesItsSecret()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const QByteArray hook = "/app/a/web-hooks/h";
+    const QByteArray etag
+        = f.rest()
+              .put(hook, R"({"name": "h", "endpoint": "http://127.0.0.1:9/", "secret": "0123456789abcdef0123"})")
+              .field("ETag");
+    const PlanReview removal = f.open(deletePlan({pathOf(hook)}, f.catalog));
+    VERIFY_SHOWN(removal, u"Undo cannot bring it back."_s);
+    QVERIFY(removal.send());
+    const PlanReview restore = f.open(restorePlan(pathOf(hook), etag));
+    VERIFY_SHOWN(restore, u"If the web-hook had a secret, it comes back without it."_s);
+    restore.cancel();
+    const PlanReview undo = f.undo();
+    VERIFY_SHOWN(undo, u"The web-hook loses its secret"_s);
+    QVERIFY(undo.send());
+    QVERIFY(f.stored(hook).contains("127.0.0.1:9") && !f.stored(hook).contains("secret"));
+}
+
+void PlansTest::warnsThatAHeartbeatRevertsAnEdit()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/srv/web/a", hostBody("a"));
+    f.rest().put("/srv/web/b", instanceBody("b"));
+    const PlanReview review = f.open(
+        planOf({{"/srv/web/a", hostBody("a", R"(, "x": 1)")}, {"/srv/web/b", instanceBody("b", R"(, "x": 1)")}}));
+    QCOMPARE(review.rows().first(), u"/srv/web/b: change"_s); // Those with warnings come first.
+    VERIFY_SHOWN(review, u"its next heartbeat reverts the change"_s);
+    QVERIFY(review.select(u"/srv/web/a"_s));
+    QVERIFY(!review.text().contains(u"heartbeat"_s));
+}
+
+void PlansTest::restoredTokenShowsItsSecret()
+{
+    Fixture f;
+    KeyFile key;
+    f.show(new QWidget);
+    QVERIFY(key.create() && f.node.start(key.options()));
+    f.client.connectTo({f.address()}, {.token = key.adminToken()});
+    QVERIFY(f.waitUntilRead());
+    QVERIFY(f.open(planOf({{"/tokens/ci", R"({"name": "ci", "allow": {"/app": "read"}})"}})).send());
+    delete f.window.findChild<QMessageBox *>();
+    QVERIFY(f.open(deletePlan({pathOf("/tokens/ci")}, f.catalog)).send());
+    const PlanReview undo = f.undo();
+    VERIFY_SHOWN(undo, u"The token gets a new secret"_s);
+    QVERIFY(undo.send());
+    const auto *secret = f.window.findChild<QMessageBox *>();
+    QVERIFY(secret && secret->informativeText().startsWith("nesoi_"_L1));
+}
+
+void PlansTest::deletionSkipsMissingResourcesAndRevivedHosts()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const auto beat
+        = [&f](const QByteArray &name) { f.rest().put("/srv/web/" + name, hostBody(name, R"(, "ttl": 0.1)")); };
+    for (const QByteArray name : {"a", "b", "c"})
+        beat(name);
+    QVERIFY(f.waitForHosts(3) && waitFor([&] { return f.catalog.counts().expiredHosts == 3; }));
+    const Plan plan = deletePlan(
+        {pathOf("/srv/web/a"), pathOf("/srv/web/b"), pathOf("/srv/web/c"), pathOf("/srv/web/gone")}, f.catalog);
+    beat("a");
+    const PlanReview review = f.open(plan);
+    QCOMPARE(review.rows(),
+             (QStringList{u"/srv/web/a: It has come back, and is kept."_s, u"/srv/web/b: delete"_s,
+                          u"/srv/web/c: delete"_s}));
+    beat("b");
+    QVERIFY(review.send());
+    QVERIFY(!f.stored("/srv/web/a").isNull() && !f.stored("/srv/web/b").isNull() && f.stored("/srv/web/c").isNull());
+}
+
+void PlansTest::renamesWithFileAndSchema()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/app/a/config?format=yaml", yamlFile());
+    f.rest().put("/app/a/schema", R"({"type": "object", "required": ["zone"]})");
+    f.rest().put("/app/b/config?format=text", fragileFile());
+    f.rest().put("/app/c?restore=true", mismatchBody("c"));
+    f.rest().put("/app/d", applicationBody("d", R"({"z": 1.10, "a": 1e6}, "note": "x")"));
+    for (const QByteArray from : {"/app/a", "/app/b", "/app/c", "/app/d"}) {
+        const auto all = [&f](const QByteArray &path) {
+            return QByteArrayList{f.rest().get(path + "/config").body, f.stored(path + "/schema"),
+                                  withoutName(f.stored(path))};
+        };
+        const QByteArrayList before = all(from);
+        const PlanReview review = f.open(renamePlan(pathOf(from), pathOf(from + '2')));
+        QVERIFY(!review.toggle(QString::fromLatin1(from)));
+        QVERIFY(review.send());
+        QCOMPARE(all(from + '2'), before);
+        QVERIFY(f.stored(from).isNull() && f.stored(from + "/schema").isNull());
+        QVERIFY(f.undo().send());
+        QCOMPARE(all(from), before);
+        QVERIFY(f.stored(from + '2').isNull() && f.stored(from + "2/schema").isNull());
+    }
+}
+
+void PlansTest::renamingRefusesToLoseAnything()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/app/a", applicationBody("a"));
+    f.rest().put("/app/b", applicationBody("b"));
+    f.rest().put("/app/a/web-hooks/h",
+                 R"({"name": "h", "endpoint": "http://127.0.0.1:9/", "secret": "0123456789abcdef0123"})");
+    const auto refusal = [&f](QByteArrayView from, QByteArrayView to) {
+        const PlanReview review = f.open(renamePlan(pathOf(from), pathOf(to)));
+        QString text = review.canSend() ? QString() : review.text();
+        review.cancel();
+        return text;
+    };
+    QVERIFY(refusal("/app/a", "/app/b").contains(u"/app/b exists already."_s));
+    QVERIFY(refusal("/app/gone", "/app/c").contains(u"It has been deleted."_s));
+    QVERIFY(refusal("/app/a/web-hooks/h", "/app/a/web-hooks/i").contains(u"has a secret"_s));
+
+    const PlanReview review = f.open(renamePlan(pathOf("/app/a"), pathOf("/app/c")));
+    f.rest().put("/app/c", applicationBody("c", "\"theirs\""));
+    QVERIFY(review.sendAndFail());
+    QVERIFY(!f.stored("/app/a").isNull() && f.stored("/app/c").contains("theirs"));
+}
+
+void PlansTest::halfDoneRenameSaysSo()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.rest().put("/app/old", applicationBody("old"));
+    const PlanReview review = f.open(renamePlan(pathOf("/app/old"), pathOf("/app/new")));
+    f.rest().put("/app/old", applicationBody("old", "\"theirs\""));
+    QVERIFY(review.sendAndFail() && review.reviewAgain());
+    VERIFY_SHOWN(review, u"both exist now"_s);
+    QVERIFY(!review.canSend());
+    review.cancel();
+    QVERIFY(f.bannerTexts().first().startsWith(u"1 resource"_s));
+    QVERIFY(f.undo().send());
+    QCOMPARE(namesIn(f.rest().get("/app")), QByteArrayList{"old"});
+}
+
+QTEST_MAIN(PlansTest)
+
+} // namespace tst_plans
+
+#include "tst_plans.moc"
