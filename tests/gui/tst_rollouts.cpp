@@ -17,6 +17,7 @@
 #include "signin.h"
 
 #include <QComboBox>
+#include <QJsonDocument>
 #include <QJsonObject>
 #include <QSpinBox>
 #include <QTreeView>
@@ -73,10 +74,12 @@ struct Fixture : PageWindow {
     /// Registers a host that says that it uses the application. It never gets a change.
     void putInstance(const QByteArray &name, int support = 1)
     {
-        const QByteArray version = jsonOf(rest().get("/app/shop")).value("updated_at"_L1).toString().toUtf8();
-        rest().put("/srv/shop/" + name,
-                   R"({"endpoints": {}, "name": ")" + name + R"(", "nesoi_rollout": )" + QByteArray::number(support)
-                       + R"(, "using": {"/app/shop": ")" + version + "\"}}");
+        const QJsonObject used{{u"/app/shop"_s, jsonOf(rest().get("/app/shop")).value("updated_at"_L1)}};
+        const QJsonObject host{{u"endpoints"_s, QJsonObject()},
+                               {u"name"_s, QString::fromLatin1(name)},
+                               {u"nesoi_rollout"_s, support},
+                               {u"using"_s, used}};
+        rest().put("/srv/shop/" + name, QJsonDocument(host).toJson());
     }
 };
 
