@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "consolefixture.h"
+#include "editing/form/configeditor.h"
 #include "editing/places.h"
+#include "editor/jsoneditor.h"
 #include "keyfile.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/overview/issuebutton.h"
 #include "pages/search/hitmodel.h"
 #include "pagewindow.h"
+#include "runninginstance.h"
 #include "shell/window/sidebarbutton.h"
 #include "signin.h"
 
@@ -100,6 +103,7 @@ private Q_SLOTS:
     void findOutWhyAWebHookFails();
     void copyAnApplicationToProduction();
     void giveAnApplicationItsToken();
+    void rollOutABadChangeAndReadWhyItWasTakenBack();
     void changeTheToken();
 };
 
@@ -277,6 +281,39 @@ void TasksTest::changeTheToken()
     fixture.picture(u"task-signed-out"_s);
     QVERIFY(user.click(u"Sign In…"_s));
     QVERIFY(openDialog<SignInDialog>(window));
+}
+
+void TasksTest::rollOutABadChangeAndReadWhyItWasTakenBack()
+{
+    const QByteArray good = "pool:\n  max: 20";
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/shop/config?format=yaml", good));
+    const RunningInstance first(fixture.node(0).port(), u"web1"_s);
+    const RunningInstance second(fixture.node(0).port(), u"web2"_s);
+    QVERIFY(fixture.connect());
+    QVERIFY(waitFor([&] { return instancesOf(fixture.console().catalog().hosts(), "shop").size() == 2; }));
+    MainWindow &window = fixture.console().window();
+    window.open({pageId::applications, u"/app/shop"_s});
+    JsonEditor &file = window.findChild<ConfigEditor *>()->json();
+    QVERIFY(waitFor([&] { return file.isVisible() && file.text() == good; }));
+
+    User user(window);
+    file.setFocus();
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_End, Qt::ControlModifier);
+    user.type(u"00"_s);
+    QVERIFY(user.click(u"rollOut"_s));
+    QVERIFY(user.click(u"send"_s));
+    QVERIFY(waitFor([&] { return showsText(window, u"Taken back in step 1 of 2"_s); }));
+    QVERIFY(showsText(window, u"shop/web1 has failed. Its program has ended with exit code 3"_s));
+    QCOMPARE(user.clicks(), 2);
+    QVERIFY(waitFor([&] { return first.file() == good; }));
+    QCOMPARE(second.file(), good);
+    QCOMPARE(RestClient(fixture.node(0).port()).get("/app/shop/config").body, good);
+    takePicture(window, u"task-rollout"_s);
+
+    QVERIFY(user.click(u"editCandidate"_s));
+    QVERIFY(file.isVisible());
+    QCOMPARE(file.text(), good + "00");
 }
 
 QTEST_MAIN(TasksTest)

@@ -7,6 +7,7 @@
 //   nesoi-screenshots FOLDER LANGUAGE...
 
 #include "democluster.h"
+#include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/plan/plandialog.h"
 #include "editing/resource/createdialog.h"
@@ -20,6 +21,7 @@
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
+#include "runninginstance.h"
 #include "signin.h"
 
 #include <QApplication>
@@ -61,6 +63,7 @@ private:
     [[nodiscard]] bool take(const QString &view);
     [[nodiscard]] bool edit(QByteArrayView what, const QString &by);
     [[nodiscard]] bool takeEditing();
+    [[nodiscard]] bool takeRollout();
     [[nodiscard]] bool takeReplacing();
     [[nodiscard]] bool takeComparing();
     void show(const Place &place) { m_fixture.console().window().open(place); }
@@ -157,6 +160,28 @@ bool Photographer::takeEditing()
     return m_fixture.put("/app/shop", stored);
 }
 
+/// Shows a rollout that was taken back, and the proposal of a schema.
+bool Photographer::takeRollout()
+{
+    const quint16 port = m_fixture.nodeAddress(0).port;
+    const RunningInstance instance(port, u"web9"_s, {u"--label"_s, u"canary"_s});
+    RestClient rest(port);
+    const QByteArray bad = rest.get("/app/shop/config").body.replace("99", "2000");
+    const auto start
+        = [&] { return rest.post("/app/shop/rollout?label=canary", bad, "Nesoi-Reason: larger carts\r\n").status; };
+    const auto isTakenBack = [&] { return rest.get("/app/shop/rollout").body.contains("taken-back"); };
+    // The start is refused until the instance has registered.
+    bool isGood = ConsoleFixture::waitUntil([&] { return start() == 201; }) && ConsoleFixture::waitUntil(isTakenBack);
+    DocumentEditor &tabs = editor().views();
+    tabs.setCurrentIndex(tabs.count() - 1);
+    isGood = take(u"rollout"_s) && isGood;
+    tabs.setCurrentIndex(tabs.count() - 2);
+    isGood = take(u"schema"_s) && isGood;
+    tabs.setCurrentIndex(0);
+    rest.remove("/srv/shop/web9");
+    return isGood;
+}
+
 /// Shows a search, and what a replacement would change.
 bool Photographer::takeReplacing()
 {
@@ -234,7 +259,7 @@ bool Photographer::takeAll(const QString &language, Appearance::Choice look)
     show({pageId::overview});
     bool isGood = take(u"overview"_s);
     show({pageId::applications, u"/app/shop"_s});
-    isGood = take(u"applications"_s) && takeEditing() && isGood;
+    isGood = take(u"applications"_s) && takeEditing() && takeRollout() && isGood;
     show({pageId::services, u"/srv/shop/web1"_s});
     isGood = take(u"services"_s) && isGood;
     show({pageId::webHooks, u"/app/till/web-hooks/tills"_s});
