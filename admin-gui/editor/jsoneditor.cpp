@@ -8,18 +8,17 @@
 #include "editor/pane/codepane.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
+#include "shell/look/boxes.h"
 
 #include <QAction>
 #include <QContextMenuEvent>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QInputDialog>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLocale>
 #include <QMenu>
 #include <QToolTip>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -80,7 +79,7 @@ JsonEditor::JsonEditor(QWidget *parent)
     , m_findBar(new FindBar(*m_pane, this))
     , m_message(makeMessage(this))
     , m_position(new QLabel(this))
-    , m_foot(new QHBoxLayout)
+    , m_foot(boxRow(16, {{m_message, 1}, m_position}))
     , m_check([this](const QByteArray &json) { return m_format ? std::nullopt : checkObject(json); })
 {
     m_checkTimer.setSingleShot(true);
@@ -92,15 +91,7 @@ JsonEditor::JsonEditor(QWidget *parent)
     new AutoIndent(*m_pane, this);
 
     m_foot->setContentsMargins(10, 6, 10, 6);
-    m_foot->setSpacing(16);
-    m_foot->addWidget(m_message, 1);
-    m_foot->addWidget(m_position);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(m_pane, 1);
-    column->addWidget(m_findBar);
-    column->addLayout(m_foot);
+    boxColumn(0, {{m_pane, 1}, m_findBar, m_foot}, this);
     setFocusProxy(m_pane);
 
     addActions();
@@ -108,8 +99,6 @@ JsonEditor::JsonEditor(QWidget *parent)
     retranslate();
     enableActions();
 }
-
-JsonEditor::~JsonEditor() = default;
 
 void JsonEditor::addActions()
 {
@@ -121,8 +110,9 @@ void JsonEditor::addActions()
     addAction(Action::Paste, QKeySequence::Paste, [](JsonEditor &editor) { editor.pane().paste(); });
     addAction(Action::Format, Qt::CTRL | Qt::SHIFT | Qt::Key_I, &JsonEditor::format);
     addAction(Action::Find, QKeySequence::Find, &JsonEditor::find);
-    addAction(Action::FindNext, Qt::Key_F3, &JsonEditor::findNext);
-    addAction(Action::FindPrevious, Qt::SHIFT | Qt::Key_F3, &JsonEditor::findPrevious);
+    addAction(Action::FindNext, Qt::Key_F3, [](JsonEditor &editor) { editor.findAgain(&FindBar::next); });
+    addAction(Action::FindPrevious, Qt::SHIFT | Qt::Key_F3,
+              [](JsonEditor &editor) { editor.findAgain(&FindBar::previous); });
     addAction(Action::GoToLine, Qt::CTRL | Qt::Key_G, &JsonEditor::askForLine);
     addAction(Action::GoToError, Qt::Key_F8, &JsonEditor::goToError);
     addAction(Action::ZoomIn, QKeySequence::ZoomIn, [](JsonEditor &editor) { editor.pane().zoomIn(); });
@@ -451,20 +441,12 @@ void JsonEditor::find()
     m_findBar->open();
 }
 
-void JsonEditor::findNext()
+void JsonEditor::findAgain(void (FindBar::*step)())
 {
     if (m_findBar->isHidden())
         m_findBar->open();
     else
-        m_findBar->next();
-}
-
-void JsonEditor::findPrevious()
-{
-    if (m_findBar->isHidden())
-        m_findBar->open();
-    else
-        m_findBar->previous();
+        (m_findBar->*step)();
 }
 
 void JsonEditor::showPosition()

@@ -56,7 +56,6 @@ public:
     static constexpr int actionCount = 14;
 
     explicit JsonEditor(QWidget *parent = nullptr);
-    ~JsonEditor() override;
 
     /// Chooses the syntax: that of a file, or nothing for strict JSON, which is the default.
     void setFormat(std::optional<ConfigFormat> format);
@@ -130,8 +129,7 @@ protected:
 private:
     void addActions();
     void addAction(Action action, const QKeySequence &key, const std::function<void(JsonEditor &)> &run);
-    void findNext();
-    void findPrevious();
+    void findAgain(void (FindBar::*step)());
     void connectPane();
     void retranslate();
     void showErrors(QList<TextError> errors);

@@ -7,19 +7,18 @@
 #include "editor/pane/actionbutton.h"
 #include "editor/pane/panecolumn.h"
 #include "editor/text/jsontext.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/focusforwarder.h"
+#include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
 #include <QAction>
-#include <QEvent>
-#include <QHBoxLayout>
-#include <QLabel>
 #include <QLocale>
 #include <QPushButton>
 #include <QShowEvent>
 #include <QSplitter>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -67,134 +66,82 @@ QToolButton *makeTextButton(QWidget *parent, QAction *action)
     return button;
 }
 
-void makeBold(QLabel &label)
+QHBoxLayout *paddedRow(std::initializer_list<BoxItem> items)
 {
-    QFont font = label.font();
-    font.setBold(true);
-    label.setFont(font);
+    QHBoxLayout *row = boxRow(8, items);
+    row->setContentsMargins(10, 4, 10, 4);
+    return row;
 }
 
 } // namespace
 
 MergeView::MergeView(QWidget *parent)
     : QWidget(parent)
-    , m_state(new QLabel(this))
-    , m_merged(new QLabel(this))
+    , m_state(new Label(Label::Rank::Warning, this))
+    , m_merged(new Label(Label::Rank::Body, this))
     , m_counter(new QLabel(this))
-    , m_resultTitle(new QLabel(this))
+    , m_resultTitle(new Label(Label::Rank::Heading, this))
     , m_result(new JsonEditor(this))
     , m_save(new QPushButton(this))
     , m_cancel(new QPushButton(this))
+    , m_takeMine(addAction(Qt::ALT | Qt::Key_1, [this] { resolve(Choice::Mine); }))
+    , m_takeTheirs(addAction(Qt::ALT | Qt::Key_2, [this] { resolve(Choice::Theirs); }))
+    , m_takeBoth(addAction(Qt::ALT | Qt::Key_3, [this] { resolve(Choice::Both); }))
+    , m_next(addAction(Qt::Key_F7, [this] { goToNext(); }))
+    , m_previous(addAction(Qt::SHIFT | Qt::Key_F7, [this] { goToPrevious(); }))
+    , m_saveAction(addAction(Qt::CTRL | Qt::Key_Return, [this] { save(); }))
 {
     m_refreshTimer.setSingleShot(true);
-    m_refreshTimer.setInterval(0);
-    makeBold(*m_state);
-    makeBold(*m_resultTitle);
-    addActions();
-    auto *panes = new QSplitter(Qt::Vertical, this);
-    panes->setChildrenCollapsible(false);
-    panes->addWidget(makeColumns());
-    panes->addWidget(makeResult());
-    panes->setSizes({1000, 1000});
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(makeHeader());
-    column->addWidget(panes, 1);
-    column->addWidget(makeFooter());
+    m_next->setIcon(symbol(QStringLiteral("down")));
+    m_previous->setIcon(symbol(QStringLiteral("up")));
+    m_state->setWordWrap(false);
+    createLayout();
     new FocusForwarder(*this, *m_result);
-
+    connect(m_save, &QPushButton::clicked, this, &MergeView::save);
+    connect(m_cancel, &QPushButton::clicked, this, &MergeView::cancelled);
     connect(&m_refreshTimer, &QTimer::timeout, this, &MergeView::refresh);
     connect(m_result, &JsonEditor::textChanged, this, [this] {
-        m_refreshTimer.start();
+        m_refreshTimer.start(0);
         showState();
     });
     connect(m_result, &JsonEditor::checked, this, &MergeView::showState);
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
-MergeView::~MergeView() = default;
-
-void MergeView::addActions()
+QAction *MergeView::addAction(const QKeySequence &key, const std::function<void()> &run)
 {
-    m_takeMine = addAction(Qt::ALT | Qt::Key_1, &MergeView::takeMine);
-    m_takeTheirs = addAction(Qt::ALT | Qt::Key_2, &MergeView::takeTheirs);
-    m_takeBoth = addAction(Qt::ALT | Qt::Key_3, &MergeView::takeBoth);
-    m_next = addAction(Qt::Key_F7, &MergeView::goToNext);
-    m_previous = addAction(Qt::SHIFT | Qt::Key_F7, &MergeView::goToPrevious);
-    m_saveAction = addAction(Qt::CTRL | Qt::Key_Return, &MergeView::save);
-    m_next->setIcon(symbol(QStringLiteral("down")));
-    m_previous->setIcon(symbol(QStringLiteral("up")));
-}
-
-QAction *MergeView::addAction(const QKeySequence &key, void (MergeView::*slot)())
-{
-    auto *action = new QAction(this);
-    action->setShortcut(key);
+    QAction *action = QWidget::addAction(QString(), key, this, run);
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    connect(action, &QAction::triggered, this, slot);
-    QWidget::addAction(action);
     return action;
 }
 
-QWidget *MergeView::makeHeader()
+void MergeView::createLayout()
 {
-    auto *head = new QWidget(this);
-    auto *row = new QHBoxLayout(head);
-    row->setContentsMargins(10, 6, 6, 6);
-    row->setSpacing(12);
-    m_merged->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    row->addWidget(m_state);
-    row->addWidget(m_merged, 1);
-    row->addWidget(m_counter);
-    row->addWidget(makeActionButton(head, m_previous));
-    row->addWidget(makeActionButton(head, m_next));
-    return head;
-}
-
-QWidget *MergeView::makeColumns()
-{
-    auto *splitter = new QSplitter(this);
-    splitter->setChildrenCollapsible(false);
-    splitter->setHandleWidth(1);
+    auto *columns = new QSplitter;
     auto *group = new PaneGroup(this);
     for (PaneColumn *&column : m_columns) {
-        column = new PaneColumn(splitter);
-        splitter->addWidget(column);
+        column = new PaneColumn(columns);
         group->add(column->pane());
     }
-    splitter->setSizes({1000, 1000, 1000}); // Equal widths
-    return splitter;
-}
-
-QWidget *MergeView::makeResult()
-{
-    auto *box = new QWidget(this);
-    auto *row = new QHBoxLayout;
-    row->setContentsMargins(10, 6, 10, 6);
-    row->setSpacing(8);
-    row->addWidget(m_resultTitle, 1);
-    for (QAction *action : {m_takeMine, m_takeTheirs, m_takeBoth})
-        row->addWidget(makeTextButton(box, action));
-    auto *column = new QVBoxLayout(box);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addLayout(row);
-    column->addWidget(m_result, 1);
-    return box;
-}
-
-QWidget *MergeView::makeFooter()
-{
-    auto *foot = new QWidget(this);
-    auto *row = new QHBoxLayout(foot);
-    row->setContentsMargins(10, 6, 10, 10);
-    row->addStretch(1);
-    row->addWidget(m_cancel);
-    row->addWidget(m_save);
-    connect(m_save, &QPushButton::clicked, this, &MergeView::save);
-    connect(m_cancel, &QPushButton::clicked, this, &MergeView::cancelled);
-    return foot;
+    columns->setHandleWidth(1);
+    auto *result = new QWidget;
+    boxColumn(0,
+              {paddedRow({{m_resultTitle, 1},
+                          makeTextButton(result, m_takeMine),
+                          makeTextButton(result, m_takeTheirs),
+                          makeTextButton(result, m_takeBoth)}),
+               {m_result, 1}},
+              result);
+    auto *panes = new QSplitter(Qt::Vertical);
+    panes->addWidget(columns);
+    panes->addWidget(result);
+    for (QSplitter *splitter : {columns, panes}) {
+        splitter->setChildrenCollapsible(false);
+        splitter->setSizes(QList<int>(splitter->count(), 1000)); // Equal sizes
+    }
+    QLayout *head = paddedRow(
+        {m_state, {m_merged, 1}, m_counter, makeActionButton(this, m_previous), makeActionButton(this, m_next)});
+    boxColumn(0, {head, {panes, 1}, paddedRow({freeSpace, m_cancel, m_save})}, this);
 }
 
 void MergeView::retranslate()
@@ -485,11 +432,6 @@ void MergeView::save()
 void MergeView::showState()
 {
     const int left = conflictsLeft();
-    const QColor window = palette().color(QPalette::Window);
-    QPalette colours = palette();
-    if (left > 0)
-        colours.setColor(QPalette::WindowText, readable(m_result->pane().theme().conflict, window));
-    m_state->setPalette(colours);
     m_state->setText(left > 0 ? tr("%n conflict(s) left", "Of two people's changes", left) : tr("No conflict is left"));
     const auto merged = std::count_if(m_chunks.begin(), m_chunks.end(), [](const MergeChunk &chunk) {
         return chunk.kind != Kind::Unchanged && chunk.kind != Kind::Conflict;
@@ -497,7 +439,6 @@ void MergeView::showState()
     m_merged->setText(merged == 0 ? QString()
                                   : tr("%n other change(s) merged automatically", "Of two people's changes",
                                        static_cast<int>(merged)));
-    m_merged->setToolTip(m_merged->text()); // The label may be too narrow for the text.
     if (m_current < 0)
         m_counter->clear();
     else
@@ -520,15 +461,6 @@ void MergeView::showEvent(QShowEvent *event)
     QWidget::showEvent(event);
     if (!event->spontaneous() && m_current >= 0)
         goToConflict(m_current);
-}
-
-void MergeView::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::LocaleChange)
-        retranslate();
-    else if (event->type() == QEvent::PaletteChange)
-        showState();
 }
 
 } // namespace nesoi

@@ -11,6 +11,7 @@
 #include <QWidget>
 
 #include <array>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -43,7 +44,6 @@ public:
     enum class Choice : quint8 { Mine, Theirs, Both };
 
     explicit MergeView(QWidget *parent = nullptr);
-    ~MergeView() override;
 
     /// Sets the three texts (UTF-8). They are converted to canonical JSON, so that only differences in content count.
     /// path: of the resource.
@@ -72,7 +72,6 @@ Q_SIGNALS:
     void cancelled();
 
 protected:
-    void changeEvent(QEvent *event) override;
     void showEvent(QShowEvent *event) override;
 
 private:
@@ -84,15 +83,8 @@ private:
     enum Side : quint8 { Mine, Base, Theirs };
 
     void mergeTexts(std::optional<ConfigFormat> format);
-    void addActions();
-    QAction *addAction(const QKeySequence &key, void (MergeView::*slot)());
-    QWidget *makeHeader();
-    QWidget *makeColumns();
-    QWidget *makeResult();
-    QWidget *makeFooter();
-    void takeMine() { resolve(Choice::Mine); }
-    void takeTheirs() { resolve(Choice::Theirs); }
-    void takeBoth() { resolve(Choice::Both); }
+    QAction *addAction(const QKeySequence &key, const std::function<void()> &run);
+    void createLayout();
     void retranslate();
 
     [[nodiscard]] const LineRange &rangeOf(const MergeChunk &chunk, Side side) const;
@@ -128,12 +120,12 @@ private:
     JsonEditor *m_result;
     QPushButton *m_save;
     QPushButton *m_cancel;
-    QAction *m_takeMine = nullptr;
-    QAction *m_takeTheirs = nullptr;
-    QAction *m_takeBoth = nullptr;
-    QAction *m_next = nullptr;
-    QAction *m_previous = nullptr;
-    QAction *m_saveAction = nullptr;
+    QAction *m_takeMine;
+    QAction *m_takeTheirs;
+    QAction *m_takeBoth;
+    QAction *m_next;
+    QAction *m_previous;
+    QAction *m_saveAction;
 };
 
 } // namespace nesoi

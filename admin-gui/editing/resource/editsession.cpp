@@ -284,7 +284,6 @@ void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
         m_state.isGone = false;
         setBase(outcome.now, isAllSent && m_document.text() == reviewed ? outcome.now.text : m_document.text());
         m_watch->readNow(); // A newer version may have arrived meanwhile.
-        Q_EMIT saved(item.path);
         Q_EMIT read(outcome.now);
         break;
     case Kind::Conflict:

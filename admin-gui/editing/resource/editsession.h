@@ -67,7 +67,6 @@ Q_SIGNALS:
     void changed(); ///< state() or the user's rights may have changed.
     void partnerChanged();
     void closing(); ///< Emitted before another resource is opened, or none.
-    void saved(const nesoi::ResourcePath &path);
     /// Emitted for each version that is read, even while the text is edited.
     void read(const nesoi::ResourceSnapshot &snapshot);
 

@@ -66,7 +66,6 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     createLayout();
     connect(m_session, &EditSession::changed, this, &ResourceEditor::showState);
     connect(m_session, &EditSession::partnerChanged, this, &ResourceEditor::schemaChanged);
-    connect(m_session, &EditSession::saved, this, &ResourceEditor::saved);
     connect(m_session, &EditSession::read, this, &ResourceEditor::read);
     connect(m_retry, &QPushButton::clicked, m_session, &EditSession::readAgain);
     m_loadingTimer.setSingleShot(true);
@@ -74,8 +73,6 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     keepTranslated(*this, [this] { retranslate(); });
     close();
 }
-
-ResourceEditor::~ResourceEditor() = default;
 
 void ResourceEditor::makeActions()
 {

@@ -38,7 +38,6 @@ public:
     static constexpr int actionCount = 9;
 
     explicit ResourceEditor(PageContext &context, QWidget *parent = nullptr); ///< context: must outlive this object.
-    ~ResourceEditor() override;
 
     void setForm(const ResourceForm::Maker &makeForm); ///< See DocumentEditor::setForm().
     void open(const ResourcePath &path);
@@ -84,7 +83,6 @@ Q_SIGNALS:
     void pathChanged(); ///< Emitted when another resource is shown, or none.
     void editedChanged(bool isEdited);
     void schemaChanged();
-    void saved(const nesoi::ResourcePath &path);
     /// Emitted for each version that is read, even while the text is edited.
     void read(const nesoi::ResourceSnapshot &snapshot);
 

@@ -5,10 +5,8 @@
 
 #include "editing/resource/elidedlabel.h"
 #include "models/agetext.h"
-
-#include <QEvent>
-#include <QHBoxLayout>
-#include <QVBoxLayout>
+#include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 
 namespace nesoi
 {
@@ -24,7 +22,7 @@ ResourceHeader::ResourceHeader(QWidget *parent)
     , m_facts(new ElidedLabel(Label::Rank::Hint, this))
     , m_updated(new Label(Label::Rank::Hint, this))
     , m_tag(new ElidedLabel(Label::Rank::Hint, this))
-    , m_buttons(new QHBoxLayout)
+    , m_buttons(boxRow(8, {}))
 {
     m_name->setObjectName(u"resourceName"_s);
     m_remark->setObjectName(u"remark"_s);
@@ -33,38 +31,17 @@ ResourceHeader::ResourceHeader(QWidget *parent)
     m_facts->hide();
     m_updated->setObjectName(u"updated"_s);
     m_tag->setObjectName(u"etag"_s);
-    m_buttons->setSpacing(8);
-
-    auto *title = new QHBoxLayout;
-    title->setSpacing(10);
-    title->addWidget(m_name, 0, Qt::AlignBaseline);
-    title->addWidget(m_remark, 0, Qt::AlignBaseline);
-    title->addStretch(1);
-
-    auto *facts = new QHBoxLayout;
-    facts->setSpacing(18);
-    facts->addWidget(m_path);
-    facts->addWidget(m_facts);
-    facts->addWidget(m_updated);
-    facts->addWidget(m_tag, 1000); // Elided before the others.
-    facts->addStretch(1);
     m_tag->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-
-    auto *top = new QHBoxLayout;
-    top->setSpacing(12);
-    top->addLayout(title, 1);
-    top->addLayout(m_buttons);
-
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
-    column->addLayout(top);
-    column->addLayout(facts);
-
+    QHBoxLayout *title = boxRow(10, {m_name, m_remark, freeSpace});
+    title->setAlignment(m_name, Qt::AlignBaseline);
+    title->setAlignment(m_remark, Qt::AlignBaseline);
+    // The ETag is elided before the others.
+    boxColumn(4, {boxRow(12, {{title, 1}, m_buttons}), boxRow(18, {m_path, m_facts, m_updated, {m_tag, 1}})}, this);
     m_tick.setInterval(1s);
     connect(&m_tick, &QTimer::timeout, this, &ResourceHeader::showState);
     for (Label *label : {m_remark, m_updated})
         label->setWordWrap(false);
+    keepTranslated(*this, [this] { showState(); });
 }
 
 void ResourceHeader::setName(const QString &name, const QString &path)
@@ -108,13 +85,6 @@ void ResourceHeader::showState()
     m_tag->setVisible(!m_etag.isEmpty());
     //: ETag is an HTTP term: it identifies the version of a resource.
     m_tag->setFullText(tr("ETag %1").arg(QString::fromLatin1(m_etag)));
-}
-
-void ResourceHeader::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showState();
 }
 
 void ResourceHeader::showEvent(QShowEvent *event)

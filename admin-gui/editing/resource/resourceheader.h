@@ -33,7 +33,6 @@ public:
     void addButton(QWidget *button, const QWidget *before = nullptr); ///< before: null adds it at the end.
 
 protected:
-    void changeEvent(QEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 
