@@ -5,6 +5,7 @@
 
 #include "editing/pagecontext.h"
 #include "editing/places.h"
+#include "editing/resource/resourceeditor.h"
 #include "editing/rightsnotice.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/changes/changespage.h"
@@ -14,6 +15,9 @@
 #include "pages/search/searchpage.h"
 #include "pages/services/servicespage.h"
 #include "pages/tokens/tokenspage.h"
+#include "shell/banner/bannerstack.h"
+
+#include <QSettings>
 
 #include <utility>
 
@@ -21,7 +25,8 @@ namespace nesoi
 {
 
 Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &languageSwitch)
-    : m_commands(m_catalog, m_client, [this](const Place &place) { m_window.open(place); })
+    : m_draftStore(m_drafts, QFileInfo(settings.fileName()).dir().filePath(QStringLiteral("drafts")))
+    , m_commands(m_catalog, m_client, [this](const Place &place) { m_window.open(place); })
     , m_window(settings, appearance, languageSwitch)
     , m_control(m_window, m_client, settings)
     , m_comparisons(m_window, m_client, settings)
@@ -44,6 +49,14 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
     });
     m_window.setLeaveConfirmation([this](const std::function<void()> &leave) { m_unsaved.confirmDiscard(leave); });
     addPages();
+    connect(&m_window, &MainWindow::placeShown, this, [this](const Place &place) {
+        for (ResourceEditor *editor : m_window.findChildren<ResourceEditor *>())
+            editor->selectHit(place);
+    });
+    connect(&m_window, &MainWindow::connectRequested, this, &Console::restoreDrafts);
+    connect(&m_draftStore, &DraftStore::failed, this, [this](const QString &reason) {
+        m_window.banners().post(Banner::failed(tr("Unsent changes will be lost if the console ends"), reason));
+    });
     connect(&m_catalog, &Catalog::countsChanged, this, &Console::showBadges);
     connect(&m_client, &ClusterClient::statusRead, this, &Console::showBadges);
     connect(&m_client, &ClusterClient::stateChanged, this, &Console::showBadges);
@@ -88,6 +101,21 @@ void Console::add(const ConsolePage &added)
         m_creators.emplace(added.page.id, added.create);
     for (const ConsolePage::Entry &entry : added.entries)
         m_window.addPageAction(entry.menu, entry.action, entry.isGlobal ? QString() : added.page.id);
+}
+
+void Console::restoreDrafts(const Connection &connection)
+{
+    if (!m_draftStore.setCluster(connection.addresses.join(u' ')))
+        return;
+    const QList<ResourcePath> paths = m_drafts.paths();
+    QStringList names;
+    for (const ResourcePath &path : paths)
+        names << QString::fromLatin1(path.text());
+    const Place first = placeOf(paths.first().isPart() ? paths.first().subject() : paths.first());
+    m_window.banners().post({.text = tr("Unsent changes from an earlier start are back"),
+                             .reason = names.join(QStringLiteral(", ")),
+                             //: Button: opens the first resource that has unsent changes.
+                             .actions = {{tr("Show"), [this, first] { m_window.open(first); }}}});
 }
 
 void Console::showBadges()

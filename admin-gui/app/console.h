@@ -12,6 +12,7 @@
 #include "client/transport/clusterclient.h"
 #include "editing/consolepage.h"
 #include "editing/resource/drafts.h"
+#include "editing/resource/draftstore.h"
 #include "editing/resource/unsavedguard.h"
 #include "pages/cluster/clusterrecorder.h"
 #include "shell/window/mainwindow.h"
@@ -43,12 +44,14 @@ private:
     void addPages();
     void add(const ConsolePage &added);
     void showBadges();
+    void restoreDrafts(const Connection &connection);
 
     // The order matters: later members use earlier ones.
     ClusterClient m_client;
     Catalog m_catalog{m_client};
     ClusterRecorder m_recorder{m_client};
     Drafts m_drafts;
+    DraftStore m_draftStore;
     ResourceCommands m_commands;
     MainWindow m_window;
     UnsavedGuard m_unsaved{m_window, m_drafts};

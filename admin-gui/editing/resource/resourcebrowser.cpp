@@ -272,7 +272,7 @@ void ResourceBrowser::visitSoon(const ResourcePath &path)
 /// Disables the shortcut of the filter while the focus is in the text, because the text has its own search.
 void ResourceBrowser::updateFilterShortcut(const QWidget *now)
 {
-    const bool isInText = now && m_editor->json().isAncestorOf(now);
+    const bool isInText = m_editor->isInText(now);
     action(Action::Filter)->setShortcut(isInText ? QKeySequence() : QKeySequence(QKeySequence::Find));
 }
 
@@ -331,12 +331,9 @@ void ResourceBrowser::enableActions()
 
 void ResourceBrowser::duplicate()
 {
-    JsonEditor &json = m_editor->json();
     // The dialog accepts file and values as it gets them, so an edit must not have made them disagree.
-    if (hasConfigFile(*m_editor->path(), json.text()) && !json.isValid())
-        json.goToError();
-    else
-        m_operations->duplicate(*m_editor->path(), json.text());
+    if (!hasConfigFile(*m_editor->path(), m_editor->document()) || !m_editor->isEdited() || m_editor->isValid())
+        m_operations->duplicate(*m_editor->path(), m_editor->document());
 }
 
 void ResourceBrowser::deleted(const QList<ResourcePath> &gone)

@@ -213,6 +213,7 @@ void MainWindow::showPlace(const Place &place)
     if (!keepsFocus)
         shown->widget->setFocus();
     updateNavigation();
+    Q_EMIT placeShown(place);
 }
 
 void MainWindow::goBack()

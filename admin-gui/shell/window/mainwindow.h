@@ -76,6 +76,7 @@ Q_SIGNALS:
     /// The user wants another window, with this connection. Without addresses: with the welcome page.
     void windowRequested(const nesoi::Connection &connection);
     void closed();
+    void placeShown(const nesoi::Place &place); ///< Emitted after its page has selected it.
     void connectionsSaved(); ///< The user has edited the saved connections.
     void connectionsRead(const QList<nesoi::Connection> &saved);
     void connectRequested(const nesoi::Connection &connection);

@@ -8,7 +8,7 @@ namespace nesoi
 
 void Navigator::visit(const Place &place)
 {
-    if (m_current >= 0 && m_places[m_current] == place)
+    if (m_current >= 0 && current().page == place.page && current().selection == place.selection)
         return;
     m_places.resize(m_current + 1);
     // If nothing was selected on the current page, the new place replaces it. The user need not go back there.
