@@ -110,11 +110,15 @@ void JsonEditor::addActions()
     addAction(Action::Paste, QKeySequence::Paste, [](JsonEditor &editor) { editor.pane().paste(); });
     addAction(Action::Format, Qt::CTRL | Qt::SHIFT | Qt::Key_I, &JsonEditor::format);
     addAction(Action::Find, QKeySequence::Find, &JsonEditor::find);
+    addAction(Action::Replace, Qt::CTRL | Qt::Key_H, [](JsonEditor &editor) { editor.m_findBar->openReplace(); });
     addAction(Action::FindNext, Qt::Key_F3, [](JsonEditor &editor) { editor.findAgain(&FindBar::next); });
     addAction(Action::FindPrevious, Qt::SHIFT | Qt::Key_F3,
               [](JsonEditor &editor) { editor.findAgain(&FindBar::previous); });
     addAction(Action::GoToLine, Qt::CTRL | Qt::Key_G, &JsonEditor::askForLine);
     addAction(Action::GoToError, Qt::Key_F8, &JsonEditor::goToError);
+    addAction(Action::Wrap, Qt::ALT | Qt::Key_Z,
+              [](JsonEditor &editor) { editor.pane().setWrapping(!editor.pane().isWrapping()); });
+    action(Action::Wrap)->setCheckable(true);
     addAction(Action::ZoomIn, QKeySequence::ZoomIn, [](JsonEditor &editor) { editor.pane().zoomIn(); });
     addAction(Action::ZoomOut, QKeySequence::ZoomOut, [](JsonEditor &editor) { editor.pane().zoomOut(); });
     addAction(Action::ZoomReset, Qt::CTRL | Qt::Key_0, [](JsonEditor &editor) { editor.pane().zoomTo(0); });
@@ -175,6 +179,8 @@ void JsonEditor::retranslate()
     action(Action::Copy)->setText(tr("&Copy"));
     action(Action::Paste)->setText(tr("P&aste"));
     action(Action::Find)->setText(tr("F&ind…"));
+    action(Action::Replace)->setText(tr("Rep&lace…"));
+    action(Action::Wrap)->setText(tr("&Wrap Lines"));
     action(Action::FindNext)->setText(tr("Find &Next"));
     action(Action::FindPrevious)->setText(tr("Find &Previous"));
     action(Action::GoToLine)->setText(tr("&Go to Line…"));
@@ -295,6 +301,7 @@ void JsonEditor::enableActions()
     action(Action::Cut)->setEnabled(canEdit && m_pane->hasSelectedText());
     action(Action::Copy)->setEnabled(m_pane->hasSelectedText());
     action(Action::Paste)->setEnabled(canEdit);
+    action(Action::Replace)->setEnabled(canEdit);
     action(Action::Format)->setEnabled(canEdit && m_pane->format() == ConfigFormat::Json);
     action(Action::GoToError)->setEnabled(!m_errors.isEmpty());
 }

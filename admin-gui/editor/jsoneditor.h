@@ -45,15 +45,17 @@ public:
         Paste,
         Format,
         Find,
+        Replace,
         FindNext,
         FindPrevious,
         GoToLine,
         GoToError,
+        Wrap,
         ZoomIn,
         ZoomOut,
         ZoomReset,
     };
-    static constexpr int actionCount = 14;
+    static constexpr int actionCount = 16;
 
     explicit JsonEditor(QWidget *parent = nullptr);
 

@@ -106,6 +106,7 @@ private Q_SLOTS:
     void changesThatAreLeftOutStayInTheEditor();
     void mergesTheLinesOfAFileAndTheOtherMembers();
     void selectsASearchHit();
+    void wrapsLinesAndOffersToReplace();
     void scrollsBackAfterALongLineWasFormatted();
     void editsTheSchemaFromAProposal();
 };
@@ -369,6 +370,19 @@ void ConfigEditorTest::selectsASearchHit()
     QVERIFY(f.store("", R"(["shop", "shop"])"));
     QCOMPARE(selectedLine({u"shop"_s, 4, false}, f.config()), 3);
     QCOMPARE(selectedLine({u"shop"_s, 6, false}, f.editor->json()), 6);
+}
+
+void ConfigEditorTest::wrapsLinesAndOffersToReplace()
+{
+    Fixture f;
+    QVERIFY(f.begin("yaml", "a: 1"));
+    f.config().setFocus();
+    QTest::keyClick(&f.config().pane(), Qt::Key_Z, Qt::AltModifier);
+    QVERIFY(f.config().pane().isWrapping());
+    QTest::keyClick(&f.config().pane(), Qt::Key_H, Qt::ControlModifier);
+    const QList<QLineEdit *> fields = f.config().findChildren<QLineEdit *>();
+    QCOMPARE(std::ranges::count_if(fields, &QWidget::isVisible), 2);
+    QVERIFY(!f.editor->isEdited());
 }
 
 void ConfigEditorTest::scrollsBackAfterALongLineWasFormatted()
