@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
+#include "editing/form/configeditor.h"
+#include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/fileexchange.h"
@@ -23,6 +25,7 @@
 #include <QLineEdit>
 #include <QMenuBar>
 #include <QScrollBar>
+#include <QTabBar>
 #include <QTemporaryDir>
 #include <QTemporaryFile>
 #include <QTreeView>
@@ -78,6 +81,7 @@ struct Fixture : PageWindow {
         const QRect place = view().visualRect(view().model()->index(row, 0));
         QTest::mouseClick(view().viewport(), Qt::LeftButton, modifiers, place.center());
     }
+    [[nodiscard]] JsonEditor &config() const { return page->browser().editor().views().configuration()->json(); }
     [[nodiscard]] bool waitForShown(const QByteArray &name) const
     {
         return waitFor([&] {
@@ -166,11 +170,11 @@ void ApplicationsPageTest::keyboardMovesBetweenFilterListAndEditor()
     QVERIFY(f.view().hasFocus());
     QVERIFY(f.waitForShown("shop"));
     QTest::keyClick(&f.view(), Qt::Key_Return);
-    QVERIFY(f.page->browser().editor().json().isAncestorOf(QApplication::focusWidget()));
+    QVERIFY(f.page->browser().editor().isInText(QApplication::focusWidget()));
     // In the editor, Ctrl+F searches in the text, and F6 returns to the list.
     QTest::keySequence(QApplication::focusWidget(), QKeySequence::Find);
     QVERIFY(!f.filter().hasFocus());
-    QVERIFY(f.page->browser().editor().json().isAncestorOf(QApplication::focusWidget()));
+    QVERIFY(f.page->browser().editor().isInText(QApplication::focusWidget()));
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_F6);
     QVERIFY(f.view().hasFocus());
 }
@@ -201,7 +205,9 @@ void ApplicationsPageTest::tabMovesTheFocus()
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     }
     QCOMPARE(passed, (QStringList{u"applicationFilter"_s, u"applicationCreate"_s, u"applicationList"_s, u"more"_s}));
-    QVERIFY(f.page->browser().editor().json().pane().hasFocus());
+    QVERIFY(qobject_cast<QTabBar *>(QApplication::focusWidget()));
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+    QVERIFY(f.config().pane().hasFocus());
 }
 
 void ApplicationsPageTest::firstKeyPressSelectsARow()
@@ -394,11 +400,11 @@ void ApplicationsPageTest::deleteKeyInTheEditorDeletesCharacters()
     QVERIFY(f.begin({"dm"}));
     f.clickRow(0);
     QVERIFY(f.waitForShown("dm"));
-    CodePane &pane = f.page->browser().editor().json().pane();
+    CodePane &pane = f.config().pane();
     pane.setFocus();
-    pane.goTo(f.page->browser().editor().json().text().indexOf("blue"));
+    pane.goTo(f.config().text().indexOf("blue"));
     QTest::keyClick(&pane, Qt::Key_Delete);
-    QVERIFY(f.page->browser().editor().json().text().contains("\"lue\""));
+    QVERIFY(f.page->browser().editor().document().contains("\"lue\""));
     QVERIFY(f.window.findChildren<PlanDialog *>().isEmpty());
 }
 
@@ -474,8 +480,8 @@ void ApplicationsPageTest::marksEditedResources()
     QVERIFY(f.begin({"dm", "shop"}));
     f.clickRow(0);
     QVERIFY(f.waitForShown("dm"));
-    CodePane &pane = f.page->browser().editor().json().pane();
-    pane.select({f.page->browser().editor().json().text().indexOf("blue"), 4});
+    CodePane &pane = f.config().pane();
+    pane.select({f.config().text().indexOf("blue"), 4});
     QTest::keyClicks(&pane, u"green"_s);
     f.clickRow(1);
     QVERIFY(f.waitForShown("shop"));
@@ -565,8 +571,8 @@ void ApplicationsPageTest::groupsManyNames()
     QCOMPARE(f.page->browser().list().selected().size(), 2);
     QTest::keyClick(&f.view(), Qt::Key_Down);
     QVERIFY(f.waitForShown("shop.api"));
-    CodePane &pane = f.page->browser().editor().json().pane();
-    pane.select({f.page->browser().editor().json().text().indexOf("blue"), 4});
+    CodePane &pane = f.config().pane();
+    pane.select({f.config().text().indexOf("blue"), 4});
     QTest::keyClicks(&pane, u"red"_s);
     takePicture(f.window, u"applications-groups"_s);
     QTest::keyClick(&f.view(), Qt::Key_Left); // To the group.
@@ -608,7 +614,7 @@ void ApplicationsPageTest::duplicatesFileAndValuesAsTheyAreStored()
     json.replaceText(json.text().replace("2.50", "3"));
     QTest::keyClick(&f.view(), Qt::Key_D, Qt::ControlModifier);
     QVERIFY(!f.window.findChild<CreateDialog *>());
-    QVERIFY(json.message().contains("nesoi edit"_L1));
+    QVERIFY(json.message().contains("values of the application's file"_L1));
 
     f.page->browser().editor().discard();
     f.view().setFocus();

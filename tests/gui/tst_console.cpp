@@ -464,9 +464,9 @@ void ConsoleTest::zoomShortcutsWorkInTheFindBar()
     window.open({pageId::applications, u"/app/shop"_s});
     const ResourceEditor &editor = window.findChild<ApplicationsPage *>()->browser().editor();
     QVERIFY(fixture.waitUntil([&] { return editor.base().has_value(); }));
-    CodePane &pane = editor.json().pane();
+    CodePane &pane = editor.json().acting().pane();
     const auto zoom = [&pane] { return pane.SendScintilla(QsciScintillaBase::SCI_GETZOOM); };
-    editor.json().find();
+    editor.json().acting().find();
     QWidget *search = QApplication::focusWidget();
     QVERIFY(search != &pane);
     for (QWidget *widget : {search, static_cast<QWidget *>(&pane)}) {

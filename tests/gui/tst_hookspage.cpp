@@ -10,7 +10,6 @@
 #include "editing/resource/resourcelist.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
-#include "editor/reviewdialog.h"
 #include "hookreceiver.h"
 #include "models/deliverymodel.h"
 #include "models/filtermodel.h"
@@ -803,9 +802,7 @@ void HooksPageTest::savesAfterAChangeOfTheDeliveryState()
     pane.select({editor.json().text().indexOf("/status?code=500"), 16});
     QTest::keyClicks(&pane, u"/ok"_s);
     QTest::keySequence(&pane, QKeySequence::Save);
-    ReviewDialog *dialog = openDialog<ReviewDialog>(f.window);
-    QVERIFY(dialog);
-    dialog->accept();
+    QVERIFY(PlanReview(f.window).send());
     QVERIFY(f.waitForBanner(u"/app/dm/web-hooks/mine was saved"_s));
     QVERIFY(!editor.isEdited());
     QVERIFY(f.rest().get("/app/dm/web-hooks/mine").body.contains(f.receiver.url("/ok")));

@@ -12,7 +12,6 @@
 #include "editing/resource/unsavedguard.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
-#include "editor/reviewdialog.h"
 #include "models/hostmodel.h"
 #include "models/servicemodel.h"
 #include "pages/services/servicelist.h"
@@ -822,9 +821,7 @@ void ServicesPageTest::editsEndpoints()
     pane.select({f.editor().json().text().indexOf("8080"), 4});
     QTest::keyClicks(&pane, u"9090"_s);
     QTest::keySequence(&pane, QKeySequence::Save);
-    ReviewDialog *dialog = openDialog<ReviewDialog>(f.window);
-    QVERIFY(dialog);
-    QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
+    QVERIFY(PlanReview(f.window).send());
     QVERIFY(f.waitForBanner(u"/srv/dm/h1 was saved"_s));
     QVERIFY(f.rest().get("/srv/dm/h1").body.contains("http://h1.example:9090/"));
     QVERIFY(waitFor(

@@ -6,7 +6,6 @@
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
-#include "editor/reviewdialog.h"
 #include "keyfile.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/search/searchpage.h"
@@ -73,10 +72,7 @@ QString cell(const TokensPage &page, int row, int column)
 /// Confirms the difference before a change is sent.
 bool confirmReview(const QWidget &within)
 {
-    auto *dialog = openDialog<ReviewDialog>(within);
-    if (dialog)
-        dialog->accept();
-    return dialog != nullptr;
+    return PlanReview(within).send();
 }
 
 const ResourcePath shop = *ResourcePath::parse("/app/shop");

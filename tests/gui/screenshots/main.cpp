@@ -15,7 +15,6 @@
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
-#include "editor/reviewdialog.h"
 #include "editor/text/jsontext.h"
 #include "keyfile.h"
 #include "pages/applications/applicationspage.h"
@@ -63,6 +62,7 @@ private:
     [[nodiscard]] bool take(const QString &view);
     [[nodiscard]] bool edit(QByteArrayView what, const QString &by);
     [[nodiscard]] bool takeEditing();
+    [[nodiscard]] bool takeFile();
     [[nodiscard]] bool takeRollout();
     [[nodiscard]] bool takeReplacing();
     [[nodiscard]] bool takeComparing();
@@ -127,7 +127,7 @@ bool Photographer::take(const QString &view)
 
 bool Photographer::edit(QByteArrayView what, const QString &by)
 {
-    JsonEditor &json = editor().json();
+    JsonEditor &json = editor().json().acting();
     const qsizetype at = json.text().indexOf(what);
     if (at < 0)
         return false;
@@ -141,7 +141,7 @@ bool Photographer::takeEditing()
     if (!edit("\"EUR\"", u"\"SEK\""_s) || !edit("99", u"250"_s))
         return false;
     editor().save();
-    auto *review = openDialog<ReviewDialog>();
+    auto *review = openDialog<QDialog>();
     if (!review || !take(u"review"_s))
         return false;
     review->reject();
@@ -157,7 +157,24 @@ bool Photographer::takeEditing()
         return false;
     merge->reject();
     editor().discard();
-    return m_fixture.put("/app/shop", stored);
+    return m_fixture.put("/app/shop", stored) && takeFile();
+}
+
+/// Shows a file with a value that its schema does not allow.
+bool Photographer::takeFile()
+{
+    const QByteArray file
+        = "# Stockholm\npickers: 14\nzones: [a, b, c]\n\npool:\n  min: 2\n  max: 20 # for each node\n";
+    if (!m_fixture.put("/app/warehouse/config?format=yaml", file)
+        || !m_fixture.put("/app/warehouse/schema",
+                          R"({"properties": {"pool": {"properties": {"max": {"maximum": 100}}}}})"))
+        return false;
+    show({pageId::applications, u"/app/warehouse"_s});
+    const bool isGood = ConsoleFixture::waitUntil([this] { return editor().document().contains("Stockholm"); })
+        && edit("20", u"2000"_s) && take(u"configuration"_s);
+    editor().discard();
+    show({pageId::applications, u"/app/shop"_s});
+    return isGood && ConsoleFixture::waitUntil([this] { return editor().base().has_value(); });
 }
 
 /// Shows a rollout that was taken back, and the proposal of a schema.
