@@ -13,6 +13,7 @@
 #include "shell/connection/savedconnections.h"
 #include "signin.h"
 
+#include <QAbstractItemView>
 #include <QAction>
 #include <QMessageBox>
 #include <QPushButton>
@@ -35,6 +36,26 @@ QString addressOf(const NodeProcess &node)
 Connection production(const QString &address)
 {
     return {u"Production"_s, {address}, {}, Connection::Colour::Red, true};
+}
+
+bool hasRowWith(const QAbstractItemModel &model, const QString &part, const QModelIndex &parent = {})
+{
+    for (int row = 0; row < model.rowCount(parent); ++row) {
+        for (int column = 0; column < model.columnCount(parent); ++column) {
+            if (model.index(row, column, parent).data().toString().contains(part))
+                return true;
+        }
+    }
+    return false;
+}
+
+/// Returns whether a visible label or list has this text.
+bool shows(const QWidget &window, const QString &part)
+{
+    return showsText(window, part)
+        || std::ranges::any_of(window.findChildren<QAbstractItemView *>(), [&part](const QAbstractItemView *view) {
+               return view->isVisible() && view->model() && hasRowWith(*view->model(), part);
+           });
 }
 
 /// A console, and a node with a key that it can connect to.
@@ -84,6 +105,7 @@ private Q_SLOTS:
     void aRememberedTokenIsUsedUntilTheUserSignsOut();
     void removingAConnectionDeletesItsToken();
     void anAnonymousUserCanSignInAndKeepsDrafts();
+    void nothingThatThePreviousTokenReadStays();
     void newRulesOfTheTokenApplyAtOnce();
     void aNewTokenForAnUnknownApplicationGetsAHint();
     void offersToUseHttps();
@@ -169,6 +191,40 @@ void IdentityTest::anAnonymousUserCanSignInAndKeepsDrafts()
     QCOMPARE(window.connectionState().token, u"admin"_s);
     QVERIFY(click(*question, u"Discard Changes"_s));
     QVERIFY(fixture.waitForToken(u"anonymous"_s));
+}
+
+void IdentityTest::nothingThatThePreviousTokenReadStays()
+{
+    Fixture fixture;
+    QVERIFY(fixture.beginAsAdministrator());
+    RestClient rest(fixture.keyed.port());
+    const QByteArray admin = adminField(fixture.key);
+    QCOMPARE(rest.put("/app/billing", applicationBody("billing", R"({"currency": "EUR"})"), admin).status, 201);
+    QCOMPARE(rest.put("/srv/billing/one", hostBody("one"), admin).status, 201);
+    QCOMPARE(rest.put("/app/billing/web-hooks/mine", hookBody("mine", "http://127.0.0.1:9/"), admin).status, 201);
+    createToken(fixture.keyed.port(), fixture.key, "billing", "{}");
+    const QByteArray guest = createToken(fixture.keyed.port(), fixture.key, "guest", R"({"/app/shop": "read"})");
+    MainWindow &window = fixture.window();
+    const QList<Place> places{{pageId::overview},
+                              {pageId::applications, u"/app/billing"_s},
+                              {pageId::services, u"/srv/billing/one"_s},
+                              {pageId::webHooks, u"/app/billing/web-hooks/mine"_s},
+                              {pageId::search, u"EUR"_s},
+                              {pageId::changes},
+                              {pageId::tokens}};
+    for (const Place &place : places) {
+        window.open(place);
+        QVERIFY2(waitFor([&] { return shows(window, u"billing"_s); }), qPrintable(place.page));
+    }
+
+    fixture.choose("signIn");
+    QVERIFY(enterToken(window, guest) && fixture.waitForToken(u"guest"_s));
+    QVERIFY(!window.findChild<QAction *>(u"back"_s)->isEnabled());
+    for (const Place &place : places) {
+        window.open({place.page});
+        fixture.picture(u"guest-"_s + place.page);
+        QVERIFY2(!shows(window, u"billing"_s), qPrintable(place.page));
+    }
 }
 
 void IdentityTest::newRulesOfTheTokenApplyAtOnce()

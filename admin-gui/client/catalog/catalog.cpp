@@ -31,6 +31,8 @@ Catalog::Catalog(ClusterClient &client, QObject *parent)
     connect(&client, &ClusterClient::changed, this, &Catalog::enqueue);
     connect(&client, &ClusterClient::collectionChanged, this, &Catalog::collectionChanged);
     connect(&client, &ClusterClient::clusterLeft, this, [this] {
+        m_pending.clear();
+        m_nextPending = 0;
         for (CatalogPart *part : m_parts)
             part->clear();
         updateCounts();
