@@ -19,10 +19,14 @@
 
 #include <QSettings>
 
-#include <utility>
+#include <algorithm>
 
 namespace nesoi
 {
+
+using namespace std::chrono_literals;
+
+constexpr QLatin1StringView loadingBannerKey{"loading"};
 
 Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &languageSwitch)
     : m_draftStore(m_drafts, QFileInfo(settings.fileName()).dir().filePath(QStringLiteral("drafts")))
@@ -60,6 +64,9 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
     connect(&m_catalog, &Catalog::countsChanged, this, &Console::showBadges);
     connect(&m_client, &ClusterClient::statusRead, this, &Console::showBadges);
     connect(&m_client, &ClusterClient::stateChanged, this, &Console::showBadges);
+    connect(&m_catalog, &Catalog::progressChanged, this, &Console::followLoading);
+    connect(&m_client, &ClusterClient::stateChanged, this, &Console::followLoading);
+    connect(&m_loadingTimer, &QTimer::timeout, this, &Console::showLoading);
 }
 
 Console::~Console() = default;
@@ -118,15 +125,46 @@ void Console::restoreDrafts(const Connection &connection)
                              .actions = {{tr("Show"), [this, first] { m_window.open(first); }}}});
 }
 
+std::array<Badge, 4> Console::badges(const CatalogCounts &counts, const ClusterStatus &cluster)
+{
+    using State = MemberStatus::State;
+    const auto members
+        = [&cluster](State state) { return std::ranges::count(cluster.members, state, &MemberStatus::state); };
+    const auto badge = [](qint64 all, qint64 unhealthy) {
+        return Badge{unhealthy > 0 ? unhealthy : all, unhealthy > 0};
+    };
+    return {badge(counts.applications, 0), badge(counts.services, counts.expiredHosts),
+            badge(counts.hooks, counts.failingHooks),
+            badge(members(State::Alive), members(State::Suspect) + members(State::Dead))};
+}
+
 void Console::showBadges()
 {
-    const Badges now = Badges::of(m_catalog.counts(), m_client.status());
-    if (std::exchange(m_badges, now) == now)
-        return;
-    m_window.setBadge(pageId::applications, now.applications);
-    m_window.setBadge(pageId::services, now.services);
-    m_window.setBadge(pageId::webHooks, now.webHooks);
-    m_window.setBadge(pageId::members, now.members);
+    const auto [applications, services, webHooks, members] = badges(m_catalog.counts(), m_client.status());
+    m_window.setBadge(pageId::applications, applications);
+    m_window.setBadge(pageId::services, services);
+    m_window.setBadge(pageId::webHooks, webHooks);
+    m_window.setBadge(pageId::members, members);
+}
+
+/// Shows the progress in a banner while the catalog is being read, unless this takes only a moment.
+void Console::followLoading()
+{
+    if (!m_client.isOnline() || m_catalog.progress().isComplete) {
+        m_loadingTimer.stop();
+        m_window.banners().remove(loadingBannerKey);
+    } else if (!m_loadingTimer.isActive()) {
+        m_loadingTimer.start(1500ms);
+    }
+}
+
+void Console::showLoading()
+{
+    m_loadingTimer.start(500ms);
+    const auto resources = static_cast<int>(m_catalog.progress().resources);
+    //: The total number of resources is not known.
+    const QString text = tr("Reading what there is in the cluster: %Ln resource(s) so far…", nullptr, resources);
+    m_window.banners().post({.text = text, .key = loadingBannerKey, .dismissible = false});
 }
 
 } // namespace nesoi

@@ -3,10 +3,8 @@
 
 #pragma once
 
-#include "app/badges.h"
 #include "app/comparisons.h"
 #include "app/connectioncontrol.h"
-#include "app/loadingnotice.h"
 #include "app/resourcecommands.h"
 #include "client/catalog/catalog.h"
 #include "client/transport/clusterclient.h"
@@ -18,7 +16,9 @@
 #include "shell/window/mainwindow.h"
 
 #include <QObject>
+#include <QTimer>
 
+#include <array>
 #include <functional>
 #include <unordered_map>
 
@@ -40,10 +40,16 @@ public:
     [[nodiscard]] ClusterClient &client() { return m_client; }
     [[nodiscard]] const Catalog &catalog() const { return m_catalog; }
 
+    /// Returns the badges of applications, services, web-hooks and members. Each shows how many items need attention
+    /// or, if none does, how many there are.
+    [[nodiscard]] static std::array<Badge, 4> badges(const CatalogCounts &counts, const ClusterStatus &cluster);
+
 private:
     void addPages();
     void add(const ConsolePage &added);
     void showBadges();
+    void followLoading();
+    void showLoading();
     void restoreDrafts(const Connection &connection);
 
     // The order matters: later members use earlier ones.
@@ -57,10 +63,9 @@ private:
     UnsavedGuard m_unsaved{m_window, m_drafts};
     ConnectionControl m_control;
     Comparisons m_comparisons;
-    LoadingNotice m_loading{m_catalog, m_client, m_window.banners()};
+    QTimer m_loadingTimer; ///< Runs while the catalog is being read.
     /// Functions that create a resource. Keys are the ids of the pages.
     std::unordered_map<QString, std::function<void(const QString &selection)>> m_creators{};
-    Badges m_badges{};
 };
 
 } // namespace nesoi

@@ -132,17 +132,18 @@ void ConsoleTest::badgesPreferItemsThatNeedAttention()
 {
     using State = MemberStatus::State;
     const auto member = [](State state) { return MemberStatus{.id = "0", .address = {}, .state = state}; };
+    using Badges = std::array<Badge, 4>;
     ClusterStatus cluster;
     cluster.members = {member(State::Alive), member(State::Left), member(State::Alive)};
     const CatalogCounts healthy{.applications = 5, .services = 2, .hosts = 9, .hooks = 4};
-    QCOMPARE(Badges::of(healthy, cluster), (Badges{{5, false}, {2, false}, {4, false}, {2, false}}));
+    QCOMPARE(Console::badges(healthy, cluster), (Badges{{{5, false}, {2, false}, {4, false}, {2, false}}}));
 
     cluster.members << member(State::Dead) << member(State::Suspect);
     CatalogCounts unhealthy = healthy;
     unhealthy.expiredHosts = 3;
     unhealthy.failingHooks = 1;
-    QCOMPARE(Badges::of(unhealthy, cluster), (Badges{{5, false}, {3, true}, {1, true}, {2, true}}));
-    QCOMPARE(Badges::of({}, {}), Badges());
+    QCOMPARE(Console::badges(unhealthy, cluster), (Badges{{{5, false}, {3, true}, {1, true}, {2, true}}}));
+    QCOMPARE(Console::badges({}, {}), Badges());
 }
 
 void ConsoleTest::connectsAndReportsAFailOver()
