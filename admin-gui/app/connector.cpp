@@ -101,7 +101,7 @@ bool Connector::isCurrent(const Connection &connection) const
     return connection.addresses == m_connection.addresses;
 }
 
-/// Finds out whether the cluster is that of another saved connection. If not, saves its members.
+/// Finds out whether the cluster is that of another saved connection. Saves its members, but never in that other one.
 void Connector::recogniseCluster()
 {
     m_checkedMembers = m_client.knownMembers();
@@ -114,12 +114,11 @@ void Connector::recogniseCluster()
         && std::ranges::all_of(m_connection.addresses, isSavedMember)) {
         // The user has typed the address of a known member, which needs no connection of its own.
         replaceConnection(m_settings, m_connection, std::nullopt);
-        m_connection
-            = recordUse(m_settings, *std::exchange(m_recognised, std::nullopt), QDateTime::currentDateTimeUtc());
+        recordUse(m_settings, *m_recognised, QDateTime::currentDateTimeUtc());
     }
     // An open node does not check the token, so its members must not get it at the next start.
     const bool isTokenIgnored = m_client.status().isOpen && m_credentials.hasToken(m_connection);
-    if (!m_recognised && !isTokenIgnored) {
+    if (!(m_recognised && m_connection.isMarked()) && !isTokenIgnored) {
         m_connection = findSaved(savedConnections(m_settings), m_connection); // Another console may have edited it.
         m_connection.members = members;
         m_connection.memberIds = m_checkedMembers.ids;
@@ -183,8 +182,9 @@ void Connector::askForToken()
     ConnectionBand::addTo(*dialog, {.title = shown.title(), .colour = shown.colour, .isReadOnly = shown.isReadOnly});
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         useToken(dialog->token());
-        if (dialog->isRemembered())
-            m_credentials.saveToken(m_connection, dialog->token());
+        if (dialog->isRemembered()) // A token needs a saved connection, and this one may have been removed.
+            m_credentials.saveToken(recordUse(m_settings, m_connection, QDateTime::currentDateTimeUtc()),
+                                    dialog->token());
         else
             m_credentials.removeToken(m_connection);
     });

@@ -15,6 +15,7 @@
 
 #include <QAbstractItemView>
 #include <QAction>
+#include <QDir>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QtTest>
@@ -121,6 +122,7 @@ void IdentityTest::aMistypedTokenDoesNotReplaceAWorkingOne()
     Fixture fixture;
     QVERIFY(fixture.beginAsAdministrator(true));
     createToken(fixture.keyed.port(), fixture.key, "anonymous", R"({"/": "read"})");
+    fixture.appearance().choose(Appearance::Choice::Dark);
     fixture.choose("signIn");
     QVERIFY(enterToken(fixture.window(), "nesoi_0123"));
     auto *dialog = openDialog<SignInDialog>(fixture.window());
@@ -220,6 +222,7 @@ void IdentityTest::nothingThatThePreviousTokenReadStays()
     fixture.choose("signIn");
     QVERIFY(enterToken(window, guest) && fixture.waitForToken(u"guest"_s));
     QVERIFY(!window.findChild<QAction *>(u"back"_s)->isEnabled());
+    fixture.appearance().choose(Appearance::Choice::Dark);
     for (const Place &place : places) {
         window.open({place.page});
         fixture.picture(u"guest-"_s + place.page);

@@ -32,12 +32,12 @@ Connection::Colour colourNamed(const QString &name)
 QList<Connection>::const_iterator find(const QList<Connection> &saved, const Connection &connection)
 {
     const auto isSame = [&connection](const Connection &one) {
-        return one.addresses == connection.addresses && (connection.name.isEmpty() || one.name == connection.name);
+        return one.addresses == connection.addresses && (!connection.isMarked() || one.name == connection.name);
     };
     const auto hasAddresses = [&connection](const Connection &one) {
-        return connection.name.isEmpty() && std::ranges::all_of(connection.addresses, [&one](const QString &address) {
-                   return one.addresses.contains(address);
-               });
+        return !connection.isMarked() && std::ranges::all_of(connection.addresses, [&one](const QString &address) {
+            return one.addresses.contains(address);
+        });
     };
     const auto same = std::ranges::find_if(saved, isSame);
     return same == saved.end() ? std::ranges::find_if(saved, hasAddresses) : same;

@@ -36,6 +36,7 @@ QMenu::separator { height: 1px; background: %border; margin: 5px 8px; }
 QMenu::icon { padding-left: 8px; }
 
 QPushButton { background: %raised; color: %text; border: 1px solid %outline; border-radius: 6px; padding: 6px 16px; }
+QPushButton::menu-indicator { subcontrol-position: center right; right: 8px; }
 QPushButton:hover { background: %hover; }
 QPushButton:pressed { background: %border; }
 QPushButton:default { background: %accent; color: %onAccent; border-color: %accent; }
