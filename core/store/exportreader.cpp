@@ -160,14 +160,14 @@ std::optional<ExportError> ExportReader::readTopLevel(const QByteArray &key, con
 Result<CanonicalObject, Problem> ExportReader::parseMember(int maxDepth, QByteArrayView end) const
 {
     const QByteArrayView read = QByteArrayView(m_buffer).first(m_at);
+    const QByteArray json = QByteArray("{").append(read.sliced(m_member)).append(end);
+    if (auto object = parseCanonicalObject(json, maxDepth, KeyOrder::Kept))
+        return object;
+    // Only an error needs the position, which takes a pass over the whole buffer.
     TextPosition origin = m_position;
     origin.advance(read.first(m_member));
     --origin.column;
-    const QByteArray json = QByteArray("{").append(read.sliced(m_member)).append(end);
-    auto object = parseCanonicalObject(json, maxDepth, KeyOrder::Kept, origin);
-    if (object)
-        return object;
-    Problem problem = object.error();
+    Problem problem = parseCanonicalObject(json, maxDepth, KeyOrder::Kept, origin).error();
     problem.pointer = m_pointer + problem.pointer;
     return problem;
 }
