@@ -33,10 +33,9 @@ std::optional<ResourceSnapshot> parseSnapshot(const ResourcePath &path, const Ap
     snapshot.etag = response.etag;
     if (path.kind() == ResourcePath::Kind::Schema) // Nodes add no time to it.
         return snapshot;
-    const Result<CanonicalObject, Problem> object = parseCanonicalObject(response.body, DocumentLimits().maxDepth);
-    const JsonMember *updatedAt = object->find("updated_at");
-    if (updatedAt && path.kind() != ResourcePath::Kind::Hook)
-        snapshot.updatedAt = parseTime(updatedAt->string).value_or(0);
+    const QByteArrayView updatedAt = topLevelMember(response.body, "updated_at");
+    if (updatedAt.size() > 2 && path.kind() != ResourcePath::Kind::Hook)
+        snapshot.updatedAt = parseTime(updatedAt.sliced(1).chopped(1)).value_or(0);
     return snapshot;
 }
 
