@@ -87,7 +87,7 @@ void RequestQueue::makeBatches()
         if (!path) {
             m_pending.push_back({std::move(entry)});
         } else if (partner != batchOfApplication.cend()) {
-            m_pending.at(*partner).append(std::move(entry));
+            addToBatch(m_pending.at(*partner), std::move(entry));
         } else {
             bytes += entry.request.body.size();
             if (!open || m_pending.at(*open).size() >= maxBatchEntries || bytes > maxBatchBodyBytes
@@ -102,6 +102,18 @@ void RequestQueue::makeBatches()
         }
     }
     sendPending();
+}
+
+/// A batch may have each path once, so equal reads share their response.
+void RequestQueue::addToBatch(Batch &batch, Entry entry)
+{
+    const auto same = std::ranges::find(batch, entry.request, &Entry::request);
+    if (same == batch.end() || !entry.request.isReading())
+        return batch.append(std::move(entry));
+    same->callback = [first = same->callback, second = entry.callback](const ApiResponse &response) {
+        first(response);
+        second(response);
+    };
 }
 
 void RequestQueue::sendPending()
@@ -138,9 +150,8 @@ void RequestQueue::receive(const Batch &batch, const ApiResponse &response)
 {
     if (batch.size() == 1)
         return batch.first().callback(response);
-    // Older nodes have no batches. After such a status, nothing of the batch was done.
-    const bool isRefused = response.status >= 400 && response.status < 500;
-    m_usesBatches = m_usesBatches && !isRefused;
+    const bool isRefused = response.status >= 400 && response.status < 500; // Nothing of the batch was done.
+    m_usesBatches = m_usesBatches && response.status != 404; // Older nodes have none.
     const auto json = parseStrictJson(asStd(response.body));
     const ConfigValue *list = json ? json->find("responses") : nullptr;
     const bool isComplete = list && std::ssize(list->children) == batch.size();

@@ -47,6 +47,7 @@ private:
     using Batch = QList<Entry>;
 
     void makeBatches();
+    static void addToBatch(Batch &batch, Entry entry);
     void sendPending();
     void receive(const Batch &batch, const ApiResponse &response);
 
