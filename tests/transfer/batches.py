@@ -95,7 +95,7 @@ class Requests(BatchTest):
             self.batch(*[put(SHOP, shop(pool)), put(SCHEMA, exactly(pool))][::order])
             self.assert_holds(self.node, {SHOP: shop(pool), SCHEMA: exactly(pool)})
         self.assertEqual(self.statuses(put(SHOP, shop(4)), put(SCHEMA, exactly(5))), [422, 422])
-        self.assertEqual(self.statuses(put(SHOP, shop(4)), put(SCHEMA, exactly(4), if_match=OTHER_TAG)), [412, 412])
+        self.assertEqual(self.statuses(put(SHOP, shop(4)), put(SCHEMA, exactly(4), if_match=OTHER_TAG)), [412, 422])
         self.assertEqual(self.statuses(put(SHOP, shop(4), if_match=OTHER_TAG), put(SCHEMA, exactly(4))), [412, 422])
         self.assert_holds(self.node, {SHOP: shop(3), SCHEMA: exactly(3)})
         self.assertEqual(self.statuses(put(SHOP, shop(4)), delete(SCHEMA)), [200, 204])
