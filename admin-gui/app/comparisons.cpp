@@ -4,6 +4,7 @@
 #include "app/comparisons.h"
 
 #include "app/connector.h"
+#include "client/catalog/catalog.h"
 #include "client/transport/clusterclient.h"
 #include "editing/resource/fileexchange.h"
 #include "pages/compare/comparewithdialog.h"
@@ -12,13 +13,28 @@
 #include "shell/window/mainwindow.h"
 
 #include <QFileInfo>
+#include <QPointer>
 
 namespace nesoi
 {
 
-Comparisons::Comparisons(MainWindow &window, ClusterClient &client, QSettings &settings)
+namespace
+{
+
+/// The connection to the cluster at the right of a comparison.
+class OtherCluster : public QObject
+{
+public:
+    ClusterClient client{this};
+    Catalog catalog{client};
+};
+
+} // namespace
+
+Comparisons::Comparisons(MainWindow &window, ClusterClient &client, const Catalog &catalog, QSettings &settings)
     : m_window(window)
     , m_client(client)
+    , m_catalog(catalog)
     , m_settings(settings)
 {
     connect(&window, &MainWindow::compareRequested, this, [this] { choose(); });
@@ -28,7 +44,9 @@ void Comparisons::choose(const QString &path)
 {
     const ShownConnection &shown = m_window.connectionState();
     QList<Connection> others = savedConnections(m_settings);
-    others.removeIf([&shown](const Connection &one) { return one.addresses.contains(shown.node); });
+    others.removeIf([&shown](const Connection &one) {
+        return one.addresses.contains(shown.node) || one.members.contains(shown.node);
+    });
     auto *dialog = new CompareWithDialog(shown.title, others, &m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &CompareWithDialog::clusterChosen, this,
@@ -40,14 +58,18 @@ void Comparisons::choose(const QString &path)
 
 void Comparisons::compareWithCluster(const Connection &connection, const QString &path)
 {
-    auto *client = new ClusterClient;
-    CompareDialog &dialog = open(
-        {.shown = {.title = connection.title(), .colour = connection.colour, .isReadOnly = connection.isReadOnly},
-         .content = {.client = client},
-         .target = client},
-        path);
-    client->setParent(&dialog);
-    auto *connector = new Connector(*client, m_settings, dialog, &dialog);
+    // It outlives the dialog while a banner offers to undo a copy, but not the window.
+    auto *other = new OtherCluster;
+    const std::shared_ptr<void> owner(other, [guard = QPointer(other)](void *) {
+        if (guard)
+            guard->deleteLater();
+    });
+    const ShownConnection shown{
+        .title = connection.title(), .colour = connection.colour, .isReadOnly = connection.isReadOnly};
+    const PlanTarget target{other->client, other->catalog, m_window.banners(), shown};
+    CompareDialog &dialog = open({shown, {.client = &other->client}, target, owner}, path);
+    other->setParent(&m_window);
+    auto *connector = new Connector(other->client, m_settings, dialog, &dialog);
     connector->connectTo(connection);
 }
 
@@ -64,7 +86,9 @@ void Comparisons::compareWithFile(const QString &file, const QString &path)
 /// Opens the comparison with the other side at the right.
 CompareDialog &Comparisons::open(const CompareDialog::Side &other, const QString &path)
 {
-    const CompareDialog::Side own{m_window.connectionState(), {.client = &m_client}, &m_client};
+    const ShownConnection &shown = m_window.connectionState();
+    const CompareDialog::Side own{
+        shown, {.client = &m_client}, PlanTarget{m_client, m_catalog, m_window.banners(), shown}};
     auto *dialog = new CompareDialog({own, other}, &m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->filter(path);

@@ -13,6 +13,7 @@ class QSettings;
 namespace nesoi
 {
 
+class Catalog;
 class ClusterClient;
 class MainWindow;
 
@@ -23,7 +24,7 @@ class Comparisons : public QObject
 
 public:
     /// The arguments must outlive this object.
-    Comparisons(MainWindow &window, ClusterClient &client, QSettings &settings);
+    Comparisons(MainWindow &window, ClusterClient &client, const Catalog &catalog, QSettings &settings);
 
     /// Asks for the other cluster or the file. path: only resources whose path contains this text are shown.
     void choose(const QString &path = {});
@@ -35,6 +36,7 @@ private:
 
     MainWindow &m_window;
     ClusterClient &m_client;
+    const Catalog &m_catalog;
     QSettings &m_settings;
 };
 

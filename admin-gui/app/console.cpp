@@ -33,7 +33,7 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
     , m_commands(m_catalog, m_client, [this](const Place &place) { m_window.open(place); })
     , m_window(settings, appearance, languageSwitch)
     , m_control(m_window, m_client, settings)
-    , m_comparisons(m_window, m_client, settings)
+    , m_comparisons(m_window, m_client, m_catalog, settings)
 {
     for (CommandSource *source : m_commands.sources())
         m_window.addCommandSource(*source);

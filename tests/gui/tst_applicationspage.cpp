@@ -7,7 +7,6 @@
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/fileexchange.h"
-#include "editing/resource/importdialog.h"
 #include "editing/resource/renamedialog.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
@@ -121,7 +120,6 @@ private Q_SLOTS:
     void marksEditedResources();
     void menusContainTheEditorActions();
     void exportsAndImports();
-    void rejectsFilesThatAreNoExport();
     void groupsManyNames();
     void duplicatesFileAndValuesAsTheyAreStored();
 };
@@ -523,34 +521,13 @@ void ApplicationsPageTest::exportsAndImports()
     f.rest().put("/app/shop", applicationBody("shop", "\"changed\""));
 
     f.page->browser().files().importFrom(file);
-    ImportDialog *dialog = openDialog<ImportDialog>(f.window);
-    QVERIFY(dialog);
-    QVERIFY(waitFor([&] { return button(*dialog, u"import"_s)->isEnabled(); }));
-    QCOMPARE(dialog->job().count(ImportJob::Action::Create), 1);
-    QCOMPARE(dialog->job().count(ImportJob::Action::Replace), 1);
-    QCOMPARE(dialog->job().count(ImportJob::Action::Unchanged), 1);
-    QVERIFY(f.rest().get("/app/shop").body.contains("changed")); // The dry run has changed nothing.
-    takePicture(*dialog, u"import"_s);
-    QVERIFY(click(*dialog, u"import"_s));
-    QVERIFY(waitFor([&] { return button(*dialog, u"Close"_s) != nullptr; }));
-    takePicture(*dialog, u"import-done"_s);
-    QCOMPARE(dialog->job().count(ImportJob::Result::Done), 2);
+    const PlanReview review(f.window);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.rows().size(), 2);
+    QVERIFY(f.rest().get("/app/shop").body.contains("changed")); // The review has changed nothing.
+    QVERIFY(review.send());
     QCOMPARE(f.stored(), (QByteArrayList{"dm", "shop", "till"}));
     QVERIFY(f.rest().get("/app/shop").body.contains("blue"));
-}
-
-void ApplicationsPageTest::rejectsFilesThatAreNoExport()
-{
-    Fixture f;
-    QVERIFY(f.begin({"dm"}));
-    QTemporaryFile file;
-    QVERIFY(file.open() && file.write("[]") == 2 && file.flush());
-    f.page->browser().files().importFrom(file.fileName());
-    ImportDialog *dialog = openDialog<ImportDialog>(f.window);
-    QVERIFY(dialog);
-    QVERIFY(waitFor([&] { return button(*dialog, u"Close"_s) != nullptr; }));
-    QVERIFY(!dialog->findChild<QLabel *>(u"summary"_s)->text().isEmpty());
-    QVERIFY(!button(*dialog, u"import"_s));
 }
 
 void ApplicationsPageTest::groupsManyNames()

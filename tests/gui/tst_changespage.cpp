@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
-#include "editing/resource/importdialog.h"
 #include "editor/diffview.h"
 #include "editor/pane/codepane.h"
 #include "models/changemodel.h"
@@ -445,10 +444,8 @@ void ChangesPageTest::anEarlierTimeIsComparedWithNow()
     QCOMPARE(dialog->list().topLevelItem(0)->text(1), u"different"_s);
     QCOMPARE(dialog->diff().changeCount(), 1);
     takePicture(*dialog, u"changes-then"_s);
-    QVERIFY(click(*dialog, u"copyToRight"_s));
-    auto *review = openDialog<ImportDialog>(*dialog);
-    QVERIFY(review);
-    QVERIFY(waitFor([&] { return click(*review, u"import"_s); }));
+    QVERIFY(click(*dialog, u"Restore…"_s));
+    QVERIFY(PlanReview(*dialog).send());
     QVERIFY(waitFor([&] { return fixture.config() == "2"_ba; }));
 }
 
@@ -469,7 +466,7 @@ void ChangesPageTest::aTimeWithGapsIsNotCompared()
     QVERIFY(click(*page, u"compareTime"_s));
     auto *dialog = openDialog<CompareDialog>(*page);
     QVERIFY(dialog);
-    QVERIFY(waitFor([&] { return dialog->findChild<QLabel *>(u"summary"_s)->text().contains("/app/shop"_L1); }));
+    QVERIFY(waitFor([&] { return dialog->findChild<QLabel *>(u"problem"_s)->text().contains("/app/shop"_L1); }));
     QCOMPARE(dialog->list().topLevelItemCount(), 0); // It does not look as if the application had not existed.
 }
 

@@ -3,13 +3,17 @@
 
 #include "consolefixture.h"
 #include "editing/places.h"
-#include "editing/resource/importdialog.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editor/diffview.h"
+#include "editor/pane/codepane.h"
+#include "keyfile.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
+#include "pagewindow.h"
+#include "planreview.h"
 #include "reservedport.h"
+#include "shell/banner/bannerstack.h"
 #include "shell/connection/connectionband.h"
 
 #include <QCheckBox>
@@ -33,11 +37,12 @@ namespace
 /// A console that is connected to staging, and a node of production.
 struct Fixture : ConsoleFixture {
     NodeProcess production;
+    QStringList options; ///< Of production.
     CompareDialog *dialog = nullptr;
 
     [[nodiscard]] bool begin(bool isReadOnly = false)
     {
-        if (!startNodes(1) || !production.start())
+        if (!startNodes(1) || !production.start(options))
             return false;
         // The console saves both connections. It then stays connected to staging.
         const QString other = u"127.0.0.1:%1"_s.arg(production.port());
@@ -78,16 +83,11 @@ struct Fixture : ConsoleFixture {
     }
     [[nodiscard]] QPushButton &button(const QString &name) const { return *dialog->findChild<QPushButton *>(name); }
     /// Confirms the review of what would be written, and waits until it is written.
-    [[nodiscard]] bool confirm()
+    [[nodiscard]] bool confirm() { return PlanReview(*dialog).send() && waitForComparison(); }
+    [[nodiscard]] QString problem() const
     {
-        auto *review = dialog->findChild<ImportDialog *>();
-        auto *send = review ? review->findChild<QPushButton *>(u"import"_s) : nullptr;
-        if (!send || !waitUntil([send] { return send->isEnabled(); }))
-            return false;
-        send->click();
-        const bool isDone = waitUntil([review] { return review->job().count(ImportJob::Result::Pending) == 0; });
-        review->reject();
-        return isDone && waitForComparison();
+        const auto *label = dialog->findChild<QLabel *>(u"problem"_s);
+        return label->isVisible() ? label->text() : QString();
     }
 };
 
@@ -100,6 +100,10 @@ class CompareDialogTest : public QObject
 
 private Q_SLOTS:
     void anApplicationIsCopiedToProduction();
+    void secretsStayBehind();
+    void aFailedCopyIsNotReportedAsDone();
+    void theOtherConnectionEndsWithTheOfferToUndo();
+    void aTokenThatMayNotReadAllGetsNoComparison();
     void theMenuOfAnApplicationComparesOnlyThisOne();
     void severalResourcesAreCopiedBack();
     void differencesAreFiltered();
@@ -119,14 +123,105 @@ void CompareDialogTest::anApplicationIsCopiedToProduction()
     QVERIFY(fixture.dialog->diff().removedLines() > 0);
     QVERIFY(!fixture.button(u"copyToLeft"_s).isEnabled()); // Production has no /app/shop.
     fixture.button(u"copyToRight"_s).click();
-    auto *review = fixture.dialog->findChild<ImportDialog *>();
-    QVERIFY(review);
-    QCOMPARE(review->findChild<ConnectionBand *>()->accessibleName(), u"Production"_s);
-    QVERIFY(fixture.waitUntil([&] { return review->findChild<DiffView *>()->changeCount() == 1; }));
+    const PlanReview review(*fixture.dialog);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.dialog().findChild<ConnectionBand *>()->accessibleName(), u"Production"_s);
+    QVERIFY(review.text().contains(u"Copy to Production"_s));
     fixture.picture(u"compare-behind"_s);
     QVERIFY(fixture.confirm());
     QVERIFY(RestClient(fixture.production.port()).get("/app/shop").body.contains("EUR"));
     QVERIFY(fixture.rows().isEmpty());
+}
+
+void CompareDialogTest::secretsStayBehind()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    RestClient production(fixture.production.port());
+    QVERIFY(fixture.put("/app/new", R"({"name": "new", "config": {"pool": 5, "password": "staging-1"},
+                                        "for": {"web1": {"pool": 6}}})"));
+    QVERIFY(fixture.put("/app/file/config?format=yaml", "# Ours\r\npool: 5\r\npassword: staging-2\r\n"));
+    production.put("/app/file/config?format=yaml", "# Ours\r\npool: 1\r\npassword: real\r\n");
+    // Each cluster knows of one secret.
+    QVERIFY(fixture.put("/app/shop", applicationBody("shop", R"({"pool": 5, "a": "staging-3", "b": "staging-4"})")));
+    QVERIFY(fixture.put("/app/shop/schema", R"({"properties": {"a": {"writeOnly": true}}})"));
+    production.put("/app/shop", applicationBody("shop", R"({"pool": 1, "a": "real", "b": "real"})"));
+    production.put("/app/shop/schema", R"({"properties": {"b": {"writeOnly": true}}})");
+    QVERIFY(fixture.compare());
+    for (int row = 0; row < 3; ++row) {
+        fixture.dialog->list().setCurrentItem(fixture.dialog->list().topLevelItem(row));
+        QString shown;
+        for (const auto *pane : fixture.dialog->diff().findChildren<CodePane *>())
+            shown += pane->text();
+        QVERIFY2(shown.contains(u"pool"_s) && !shown.contains(u"staging-"_s) && !shown.contains(u"real"_s),
+                 qPrintable(shown));
+    }
+
+    fixture.dialog->list().selectAll();
+    fixture.dialog->list().topLevelItem(3)->setSelected(false); // The schema.
+    fixture.button(u"copyToRight"_s).click();
+    QVERIFY(fixture.confirm());
+    QCOMPARE(production.get("/app/file/config").body, "# Ours\r\npool: 5\r\npassword: real\r\n"_ba);
+    QCOMPARE(production.get("/app/new/config").body.simplified(), R"({ "pool": 5 })"_ba);
+    QVERIFY(!production.get("/app/new").body.contains("web1"));
+    QCOMPARE(production.get("/app/shop/config").body.simplified(), R"({ "pool": 5, "a": "real", "b": "real" })"_ba);
+}
+
+void CompareDialogTest::aFailedCopyIsNotReportedAsDone()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    QVERIFY(fixture.put("/app/shop", applicationBody("shop", "1")));
+    QVERIFY(fixture.compare());
+    fixture.button(u"copyToRight"_s).click();
+    const PlanReview review(*fixture.dialog);
+    QCOMPARE(RestClient(fixture.production.port()).put("/app/shop", applicationBody("shop", "2")).status, 201);
+    QVERIFY(review.sendAndFail());
+    QVERIFY(review.text().contains(u"Another user"_s));
+    takePicture(review.dialog(), u"copy-failed"_s);
+    review.cancel();
+    QVERIFY(fixture.waitUntil([&] { return fixture.rows() == QStringList{u"/app/shop: different"_s}; }));
+    QVERIFY(!fixture.isBannerShown(u"copied"_s));
+    QVERIFY(!fixture.dialog->findChild<QLabel *>(u"copied"_s)->isVisible());
+}
+
+void CompareDialogTest::theOtherConnectionEndsWithTheOfferToUndo()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    QVERIFY(fixture.put("/app/shop", applicationBody("shop")));
+    const auto connections = [&fixture] {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        return fixture.console().window().findChildren<ClusterClient *>().size();
+    };
+    QVERIFY(fixture.compare());
+    fixture.button(u"copyToRight"_s).click();
+    QVERIFY(fixture.confirm());
+    const QPointer dialog(fixture.dialog);
+    dialog->reject();
+    QVERIFY(fixture.waitUntil([&] { return connections() == 1 && !dialog; }));
+    QVERIFY(fixture.isBannerShown(u"copied to Production"_s));
+    fixture.console().window().banners().clear();
+    QVERIFY(fixture.waitUntil([&] { return connections() == 0; }));
+}
+
+void CompareDialogTest::aTokenThatMayNotReadAllGetsNoComparison()
+{
+    KeyFile key;
+    Fixture fixture;
+    fixture.options = key.create() ? key.options() : QStringList();
+    QVERIFY(fixture.begin());
+    QVERIFY(fixture.put("/app/shop", applicationBody("shop")));
+    const QByteArray rules = R"({"name": "anonymous", "allow": {"/": "read", "/app/shop": "none"}})";
+    const QByteArray admin = "Authorization: Bearer " + key.adminToken() + "\r\n";
+    QCOMPARE(RestClient(fixture.production.port()).put("/tokens/anonymous", rules, admin).status, 201);
+    fixture.choose()->findChild<QPushButton *>(u"compare"_s)->click();
+    fixture.dialog = fixture.console().window().findChild<CompareDialog *>();
+    QVERIFY(fixture.waitUntil([&] { return fixture.problem().startsWith(u"Production could not be read"_s); }));
+    QCOMPARE(fixture.rows(), QStringList());
+    QCOMPARE(fixture.summary(), QString());
+    QVERIFY(!fixture.dialog->diff().isVisible());
+    takePicture(*fixture.dialog, u"compare-no-right"_s);
 }
 
 void CompareDialogTest::theMenuOfAnApplicationComparesOnlyThisOne()
@@ -205,7 +300,7 @@ void CompareDialogTest::filesAreCompared()
     const QTemporaryDir folder;
     QFile file(folder.filePath(u"export.json"_s));
     QVERIFY(file.open(QFile::WriteOnly));
-    file.write(R"({"nesoi_export": 1, "resources": {"/app/shop": {"name": "shop", "config": 2}}})");
+    file.write(R"({"nesoi_export": 1, "gaps": [{}], "resources": {"/app/shop": {"name": "shop", "config": 2}}})");
     file.close();
     CompareWithDialog *choice = fixture.choose();
     QVERIFY(choice);
@@ -213,6 +308,7 @@ void CompareDialogTest::filesAreCompared()
     choice->reject();
     QVERIFY(fixture.waitForComparison());
     QCOMPARE(fixture.rows(), QStringList{u"/app/shop: different"_s});
+    QVERIFY(fixture.problem().contains(u"incomplete"_s));
     QVERIFY(!fixture.button(u"copyToRight"_s).isVisible());
     fixture.button(u"copyToLeft"_s).click();
     QVERIFY(fixture.confirm());

@@ -1,18 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "applicationfiles.h"
 #include "client/jobs/comparisonjob.h"
 #include "client/jobs/deliveries.h"
-#include "client/jobs/exportjob.h"
 #include "client/jobs/exportparser.h"
-#include "client/jobs/importjob.h"
 #include "client/jobs/resourcetexts.h"
 #include "client/transport/metricsreader.h"
 #include "config/encoding.h"
 #include "hookreceiver.h"
 #include "keyfile.h"
-#include "manyresources.h"
 #include "nodeprocess.h"
 #include "rejectingproxy.h"
 #include "resource/canonicaljson.h"
@@ -51,32 +47,9 @@ struct Cluster {
     ClusterClient client;
 };
 
-bool plan(ImportJob &job)
-{
-    const QSignalSpy planned(&job, &ImportJob::planned);
-    job.plan();
-    return waitFor([&] { return !planned.isEmpty(); });
-}
-
-bool apply(ImportJob &job)
-{
-    const QSignalSpy finished(&job, &ImportJob::finished);
-    job.apply();
-    return waitFor([&] { return !finished.isEmpty(); });
-}
-
-/// Returns null if the export failed.
-QByteArray exported(ClusterClient &client, const QList<ResourcePath> &selection)
-{
-    ExportJob job(client);
-    const QSignalSpy finished(&job, &ExportJob::finished);
-    job.start(selection);
-    return waitFor([&] { return !finished.isEmpty(); }) ? job.document().print() : QByteArray();
-}
-
 } // namespace
 
-/// Tests operations that need several requests: exports and imports.
+/// Tests operations that need several requests, such as comparisons.
 class JobsTest : public QObject
 {
     Q_OBJECT
@@ -85,20 +58,9 @@ private Q_SLOTS:
     void restoresExactTexts();
     void testsAHookAndReadsItsDeliveries();
     void parsesItsOwnFiles();
-    void rejectsInvalidFiles_data();
-    void rejectsInvalidFiles();
-    void importsAnExportIntoAnotherCluster();
-    void dryRunChangesNothing();
-    void importDoesNotOverwriteNewerVersions();
-    void importCanBeCancelledAndContinued();
-    void importStopsIfTheNodeFails();
-    void exportsThousandsOfResources();
-    void exportsAndImportsDeepResources();
-    void importsAnExportWithMuchIndentation();
     void findsDifferences();
     void measuresTheLoadOfNodes();
     void saysWhyANodeIsNotMeasured();
-    void exportAndImportKeepFilesAndOrder();
     void comparesOrderOnlyInApplications();
     void parsesFilesFromWindows();
 };
@@ -160,204 +122,6 @@ void JobsTest::parsesItsOwnFiles()
     const auto canonical = parseCanonicalObject(document.print(), 100);
     QCOMPARE(canonical->print(), document.print()); // It has the canonical format.
     QCOMPARE(*parseExportFile(ExportDocument{"", ""}.print()), (ExportDocument{"", ""}));
-}
-
-void JobsTest::rejectsInvalidFiles_data()
-{
-    QTest::addColumn<QByteArray>("file");
-
-    QTest::newRow("nothing") << QByteArray();
-    QTest::newRow("no JSON") << QByteArray("nesoi_export");
-    QTest::newRow("an application") << QByteArray("{\"name\": \"dm\", \"config\": {}}");
-    QTest::newRow("another version") << QByteArray("{\"nesoi_export\": 2, \"resources\": {}}");
-    QTest::newRow("no resources") << QByteArray("{\"nesoi_export\": 1, \"resources\": []}");
-}
-
-void JobsTest::rejectsInvalidFiles()
-{
-    QFETCH(QByteArray, file);
-    ClusterClient client;
-    ImportJob job(client, file);
-    const QSignalSpy failed(&job, &ImportJob::failed);
-    job.plan();
-    QVERIFY(waitFor([&] { return !failed.isEmpty(); }));
-    QVERIFY(!failed.first().first().toString().isEmpty());
-}
-
-void JobsTest::importsAnExportIntoAnotherCluster()
-{
-    Cluster from;
-    Cluster to;
-    QVERIFY(from.start() && to.start());
-    from.rest().put("/app/a", applicationBody("a", "{\"pi\": 3.10}"));
-    from.rest().put("/srv/web/h", hostBody("h", ", \"ttl\": 100"));
-    from.rest().put("/app/a/web-hooks/w", hookBody("w", "http://127.0.0.1:9/"));
-    const QList<ResourcePath> selection{pathOf("/app/a"), pathOf("/srv/web/h"), pathOf("/app/a/web-hooks/w"),
-                                        pathOf("/app/gone")};
-    const QByteArray file = exported(from.client, selection);
-    QVERIFY(!file.isNull());
-    ImportJob job(to.client, file);
-    QVERIFY(plan(job));
-    QCOMPARE(job.items().size(), 3);
-    QCOMPARE(job.count(ImportJob::Action::Create), 3);
-    QVERIFY(apply(job));
-    QCOMPARE(job.count(ImportJob::Result::Done), 3);
-
-    const auto content = [](const QByteArray &text) { return parseExportFile(text)->resources; };
-    QCOMPARE(content(exported(to.client, selection)), content(file));
-    ImportJob again(to.client, file);
-    QVERIFY(plan(again));
-    QCOMPARE(again.count(ImportJob::Action::Unchanged), 3);
-}
-
-void JobsTest::dryRunChangesNothing()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    cluster.rest().put("/app/same", applicationBody("same"));
-    cluster.rest().put("/app/other", applicationBody("other", "{\"a\": 1}"));
-    const QByteArray before = cluster.rest().get("/app").body;
-    ImportJob job(cluster.client, R"({"nesoi_export": 1, "resources": {
-        "/app/new": {"name": "new", "config": 1}, "/app/other": {"name": "other", "config": {"a": 2}},
-        "/app/same": {"name": "same", "config": {}, "updated_at": "2001-01-01 00:00:00.000000"},
-        "/app/bad": {"name": "bad"}, "/app/misnamed": {"name": "x", "config": 1}, "/app": {}, "elsewhere": 7,
-        "/app/a/web-hooks/h": {"name": "h", "endpoint": "http://127.0.0.1:9/", "secret": true}}})");
-    QVERIFY(plan(job));
-    QMap<QByteArray, ImportJob::Action> actions;
-    for (const ImportJob::Item &item : job.items()) {
-        actions[item.path] = item.action;
-        QCOMPARE(item.reason.isEmpty(), item.action != ImportJob::Action::Refuse);
-        QCOMPARE(item.result, ImportJob::Result::Pending);
-    }
-    using Action = ImportJob::Action;
-    const QMap<QByteArray, Action> expected{{"/app/new", Action::Create},      {"/app/other", Action::Replace},
-                                            {"/app/same", Action::Unchanged},  {"/app/bad", Action::Refuse},
-                                            {"/app/misnamed", Action::Refuse}, {"/app", Action::Refuse},
-                                            {"elsewhere", Action::Refuse},     {"/app/a/web-hooks/h", Action::Refuse}};
-    QCOMPARE(actions, expected);
-    QCOMPARE(cluster.rest().get("/app").body, before);
-
-    QVERIFY(apply(job));
-    QCOMPARE(job.count(ImportJob::Result::Done), 2);
-    QCOMPARE(namesIn(cluster.rest().get("/app")), (QByteArrayList{"new", "other", "same"}));
-    QVERIFY(cluster.rest().get("/app/other").body.contains("\"a\": 2"));
-}
-
-void JobsTest::importDoesNotOverwriteNewerVersions()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    cluster.rest().put("/app/a", applicationBody("a"));
-    cluster.rest().put("/app/b", applicationBody("b"));
-    ImportJob job(cluster.client, R"({"nesoi_export": 1, "resources": {"/app/a": {"name": "a", "config": 1},
-        "/app/b": {"name": "b", "config": 1}, "/app/c": {"name": "c", "config": 1}}})");
-    QVERIFY(plan(job));
-    cluster.rest().put("/app/a", applicationBody("a", "{\"theirs\": 1}"));
-    cluster.rest().remove("/app/b");
-    cluster.rest().put("/app/c", applicationBody("c", "{\"theirs\": 1}"));
-    QVERIFY(apply(job));
-    QCOMPARE(job.count(ImportJob::Result::Failed), 3);
-    for (const ImportJob::Item &item : job.items())
-        QVERIFY(!item.reason.isEmpty());
-    QVERIFY(cluster.rest().get("/app/a").body.contains("theirs"));
-    QCOMPARE(cluster.rest().get("/app/b").status, 404);
-    QVERIFY(cluster.rest().get("/app/c").body.contains("theirs"));
-}
-
-void JobsTest::importCanBeCancelledAndContinued()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    QByteArray resources;
-    for (int i = 0; i < 20; ++i) {
-        const QByteArray name = "a" + QByteArray::number(i);
-        resources += (i ? ", \"/app/" : "\"/app/") + name + "\": " + applicationBody(name);
-    }
-    ImportJob job(cluster.client, "{\"nesoi_export\": 1, \"resources\": {" + resources + "}}");
-    QVERIFY(plan(job));
-    const auto connection = connect(&job, &ImportJob::progressed, this, [&](qsizetype done) {
-        if (done == 5)
-            QMetaObject::invokeMethod(&job, &ImportJob::cancel, Qt::QueuedConnection);
-    });
-    QVERIFY(apply(job));
-    QVERIFY(job.count(ImportJob::Result::Done) >= 5);
-    QVERIFY(job.count(ImportJob::Result::Pending) > 0);
-    disconnect(connection);
-    QVERIFY(apply(job));
-    // The request in flight may have succeeded before. Then the resource is not written again.
-    QVERIFY(job.count(ImportJob::Result::Done) >= 19);
-    QCOMPARE(namesIn(cluster.rest().get("/app")).size(), 20);
-}
-
-void JobsTest::importStopsIfTheNodeFails()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    ImportJob job(cluster.client, R"({"nesoi_export": 1, "resources": {"/app/a": {"name": "a", "config": 1},
-        "/app/b": {"name": "b", "config": 1}}})");
-    QVERIFY(plan(job));
-    cluster.node.kill();
-    QVERIFY(apply(job));
-    QCOMPARE(job.count(ImportJob::Result::Failed), 1);
-    QCOMPARE(job.count(ImportJob::Result::Pending), 1);
-}
-
-void JobsTest::exportsThousandsOfResources()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    constexpr int applications = 3'000;
-    QVERIFY(putMany(cluster.node.port(), applications, [](int i) {
-        const QByteArray name = "a" + QByteArray::number(i);
-        return TestResource{"/app/" + name, applicationBody(name, "{\"nested\": {\"pi\": 3.10}}")};
-    }));
-    QList<ResourcePath> selection;
-    for (int i = 0; i < applications; i += 2)
-        selection.append(pathOf("/app/a" + QByteArray::number(i)));
-    selection.append(pathOf("/app/gone"));
-    const QByteArray file = exported(cluster.client, selection);
-    const auto document = parseExportFile(file);
-    QVERIFY(document);
-    QCOMPARE(std::ssize(document->resources), applications / 2);
-    QCOMPARE(document->resources.begin()->second,
-             *storedText(ResourcePath::Kind::Application, cluster.rest().get("/app/a0").body));
-    ImportJob job(cluster.client, file);
-    QVERIFY(plan(job));
-    QCOMPARE(job.count(ImportJob::Action::Unchanged), applications / 2);
-}
-
-void JobsTest::exportsAndImportsDeepResources()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start({u"--max-depth"_s, u"200"_s}));
-    const QByteArray config = QByteArray(150, '[') + QByteArray(150, ']');
-    QCOMPARE(cluster.rest().put("/app/deep", applicationBody("deep", config)).status, 201);
-    const QByteArray file = exported(cluster.client, {pathOf("/app/deep")});
-    QCOMPARE(cluster.rest().remove("/app/deep").status, 204);
-
-    ImportJob job(cluster.client, file);
-    QVERIFY(plan(job) && apply(job));
-    QCOMPARE(job.count(ImportJob::Result::Done), 1);
-    QCOMPARE(cluster.rest().get("/app/deep").body.count('['), 150);
-}
-
-void JobsTest::importsAnExportWithMuchIndentation()
-{
-    Cluster cluster;
-    QVERIFY(cluster.start());
-    const QByteArray config = QByteArray(50, '[') + QByteArray("0,").repeated(5000) + '0' + QByteArray(50, ']');
-    QList<ResourcePath> selection;
-    for (int i = 0; i < 40; ++i) {
-        const QByteArray name = "a" + QByteArray::number(i);
-        QCOMPARE(cluster.rest().put("/app/" + name, applicationBody(name, config)).status, 201);
-        selection.append(pathOf("/app/" + name));
-    }
-    const QByteArray file = exported(cluster.client, selection);
-    QVERIFY(file.size() > 20'000'000);
-
-    ImportJob job(cluster.client, file);
-    QVERIFY(plan(job));
-    QCOMPARE(job.count(ImportJob::Action::Unchanged), 40);
 }
 
 void JobsTest::findsDifferences()
@@ -439,25 +203,6 @@ void JobsTest::saysWhyANodeIsNotMeasured()
     const NodeLoad load = reader.loadOf(cluster.client.status().self);
     QVERIFY(!load.metrics);
     QVERIFY2(load.failure.contains(u"`read` on /metrics"_s), qPrintable(load.failure));
-}
-
-void JobsTest::exportAndImportKeepFilesAndOrder()
-{
-    Cluster from;
-    Cluster to;
-    QVERIFY(from.start() && to.start());
-    from.rest().put("/app/a/config?format=yaml", yamlFile());
-    from.rest().put("/app/b/config?format=text", fragileFile());
-    from.rest().put("/app/c?restore=true", mismatchBody("c"));
-    from.rest().put("/app/d", applicationBody("d", R"({"z": 1.10, "a": 1e6})"));
-    to.rest().put("/app/d", applicationBody("d", R"({"a": 1e6, "z": 1.10})"));
-    const QList paths{pathOf("/app/a"), pathOf("/app/b"), pathOf("/app/c"), pathOf("/app/d")};
-    ImportJob job(to.client, exported(from.client, paths));
-    QVERIFY(plan(job) && apply(job));
-    QCOMPARE(job.count(ImportJob::Result::Done), 4);
-    for (const ResourcePath &path : paths) {
-        QCOMPARE(to.rest().get(path.text() + "/config").body, from.rest().get(path.text() + "/config").body);
-    }
 }
 
 void JobsTest::comparesOrderOnlyInApplications()

@@ -5,10 +5,11 @@
 #include "app/credentialstore.h"
 #include "client/jobs/exportjob.h"
 #include "client/jobs/exportparser.h"
-#include "client/jobs/importjob.h"
 #include "editing/resource/fileexchange.h"
 #include "models/hostmodel.h"
 #include "nodeprocess.h"
+#include "pagewindow.h"
+#include "planreview.h"
 #include "restclient.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/language/languageswitch.h"
@@ -159,29 +160,28 @@ void ReleasesTest::exportsAreImported()
     QFETCH(QString, release);
     const auto file = readFile(folderOf(release).filePath(u"export.json"_s));
     QVERIFY(file);
-    NodeProcess node;
-    QVERIFY(node.start());
+    PageWindow window;
+    QVERIFY(window.start());
+    auto *page = new QWidget;
+    window.show(page);
     // An export has no secrets, so this web-hook must exist.
     const QByteArray hook
         = "{\"name\": \"signed\", \"endpoint\": \"http://127.0.0.1:9/\", \"secret\": \"" + QByteArray(32, 's') + "\"}";
-    QCOMPARE(RestClient(node.port()).put("/app/shop/web-hooks/signed", hook).status, 201);
-    ClusterClient client;
-    client.connectTo({{u"127.0.0.1"_s, node.port()}});
-    QVERIFY(waitFor([&] { return client.isOnline(); }));
+    QCOMPARE(window.rest().put("/app/shop/web-hooks/signed", hook).status, 201);
 
-    ImportJob job(client, *file);
-    connect(&job, &ImportJob::planned, &job, &ImportJob::apply);
-    const QSignalSpy imported(&job, &ImportJob::finished);
-    job.plan();
-    QVERIFY(waitFor([&] { return !imported.isEmpty(); }));
-    QCOMPARE(job.count(ImportJob::Result::Done), 5);
+    FileExchange files(window.context, *page);
+    files.importFrom(folderOf(release).filePath(u"export.json"_s));
+    const PlanReview review(*page);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.rows().size(), 5);
+    QVERIFY(review.send());
 
     QList<ResourcePath> paths;
-    for (const ImportJob::Item &item : job.items())
-        paths.append(*ResourcePath::parse(item.path));
-    ExportJob again(client);
+    const auto document = parseExportFile(*file);
+    for (const auto &[path, text] : document->resources)
+        paths.append(*ResourcePath::parse(path));
+    ExportJob again(window.client, paths);
     const QSignalSpy exported(&again, &ExportJob::finished);
-    again.start(paths);
     QVERIFY(waitFor([&] { return !exported.isEmpty(); }));
     const QByteArray printed = again.document().print();
     QCOMPARE(printed.sliced(printed.indexOf("nesoi_export")), file->sliced(file->indexOf("nesoi_export")));

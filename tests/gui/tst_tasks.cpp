@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "client/jobs/resourcetexts.h"
 #include "consolefixture.h"
 #include "editing/form/configeditor.h"
 #include "editing/places.h"
@@ -10,7 +11,9 @@
 #include "pages/overview/issuebutton.h"
 #include "pages/search/hitmodel.h"
 #include "pagewindow.h"
+#include "planreview.h"
 #include "runninginstance.h"
+#include "shell/connection/connectionband.h"
 #include "shell/window/sidebarbutton.h"
 #include "signin.h"
 
@@ -102,6 +105,7 @@ private Q_SLOTS:
     void replaceAHostNameEverywhereAndUndoIt();
     void findOutWhyAWebHookFails();
     void copyAnApplicationToProduction();
+    void copyTwoOfSevenChangesToProductionAndUndoThat();
     void giveAnApplicationItsToken();
     void rollOutABadChangeAndReadWhyItWasTakenBack();
     void changeTheToken();
@@ -195,11 +199,64 @@ void TasksTest::copyAnApplicationToProduction()
     QVERIFY(user.click(u"copyToRight"_s));
     QVERIFY(waitFor([&] { return QApplication::activeModalWidget() != dialog; }));
     takePictureOfDialog(u"task-copy"_s);
-    QVERIFY(user.click(u"import"_s));
+    QVERIFY(user.click(u"send"_s));
     RestClient rest(production.port());
     QVERIFY(waitFor([&] { return rest.get("/app/shop").status == 200; }));
     QCOMPARE(rest.get("/app/billing").status, 404);
     QCOMPARE(user.clicks(), 6);
+}
+
+void TasksTest::copyTwoOfSevenChangesToProductionAndUndoThat()
+{
+    ConsoleFixture fixture;
+    NodeProcess production;
+    QVERIFY(fixture.startNodes(1) && production.start());
+    QVERIFY(fixture.put("/app/shop", R"({"name": "shop", "for": {"web1": {"log": "trace"}}, "config": {
+        "database": {"host": "db.staging", "password": "test", "pool": {"max": 30}},
+        "payment": {"api_key": "sk_test", "rate": 1.10}, "log": "debug", "checkout": "new"}})"));
+    const auto shop = [](const QByteArray &pool, const QByteArray &checkout) {
+        return *storedText(ResourceKind::Application,
+                           R"({"name": "shop", "config": {
+            "database": {"host": "db.example", "password": "real", "pool": {"max": )"
+                               + pool + R"(}},
+            "payment": {"api_key": "sk_live", "rate": 1.10}, "log": "warning", "checkout": ")"
+                               + checkout + "\"}}");
+    };
+    RestClient rest(production.port());
+    const auto stored = [&rest] { return *storedText(ResourceKind::Application, rest.get("/app/shop").body); };
+    QCOMPARE(rest.put("/app/shop", shop("200", "old")).status, 201);
+    MainWindow &window = fixture.console().window();
+    window.connectTo({u"Production"_s, {u"127.0.0.1:%1"_s.arg(production.port())}, {}, Connection::Colour::Red});
+    window.connectTo({u"Staging"_s, {fixture.address(0)}, {}, Connection::Colour::Green});
+    QVERIFY(waitFor([&] { return fixture.console().catalog().progress().isComplete; }));
+    const QByteArray staging = RestClient(fixture.node(0).port()).get("/app/shop").body;
+
+    User user(window);
+    user.choose(*window.findChild<QAction *>(u"compareWith"_s));
+    QVERIFY(user.click(u"compare"_s));
+    QVERIFY(user.click(u"Copy to Production…"_s));
+    const PlanReview review(window);
+    QVERIFY(review.isOpen());
+    QCOMPARE(review.child<QAbstractItemView>("changes").model()->rowCount(), 7);
+    // The password, the key and `for` are left out already.
+    QVERIFY(review.toggleChange(u"database.host"_s) && review.toggleChange(u"log"_s));
+    review.setReason(u"new checkout"_s);
+    takePictureOfDialog(u"task-copy-two"_s);
+    QVERIFY(review.send());
+    QCOMPARE(stored(), shop("30", "new"));
+    QVERIFY(rest.get("/app/shop/history?limit=1").body.contains("new checkout"));
+
+    takePictureOfDialog(u"task-copied"_s);
+    QVERIFY(user.click(u"Close"_s));
+    QVERIFY(waitFor([&] { return !window.findChild<CompareDialog *>(); }));
+    QVERIFY(fixture.isBannerShown(u"copied to Production"_s));
+    QVERIFY(user.click(u"Undo…"_s));
+    const PlanReview undo(window);
+    QVERIFY(undo.isOpen());
+    QCOMPARE(undo.dialog().findChild<ConnectionBand *>()->accessibleName(), u"Production"_s);
+    QVERIFY(undo.send());
+    QCOMPARE(stored(), shop("200", "old"));
+    QCOMPARE(RestClient(fixture.node(0).port()).get("/app/shop").body, staging);
 }
 
 void TasksTest::giveAnApplicationItsToken()

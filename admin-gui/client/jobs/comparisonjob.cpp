@@ -3,11 +3,9 @@
 
 #include "client/jobs/comparisonjob.h"
 
+#include "client/jobs/background.h"
 #include "client/jobs/exportparser.h"
-#include "client/jobs/resourcetexts.h"
 
-#include <algorithm>
-#include <iterator>
 #include <map>
 #include <utility>
 
@@ -21,14 +19,6 @@ namespace
 
 constexpr RequestLimits limits{.timeout = 60s, .maxResponseBytes = 512 << 20};
 
-/// Returns the text without members that nodes add. A file that was edited may have them.
-QByteArray comparableText(const std::pair<const QByteArray, QByteArray> &resource)
-{
-    const auto path = ResourcePath::fromKnownRecordText(resource.first);
-    const auto text = path ? storedText(path->kind(), resource.second) : std::nullopt;
-    return text.value_or(resource.second);
-}
-
 } // namespace
 
 ComparisonJob::ComparisonJob(Sides sides, QObject *parent)
@@ -37,14 +27,10 @@ ComparisonJob::ComparisonJob(Sides sides, QObject *parent)
 {
 }
 
-ComparisonJob::~ComparisonJob()
-{
-    if (m_thread)
-        m_thread->wait();
-}
-
 void ComparisonJob::start()
 {
+    m_run = std::make_unique<QObject>();
+    m_missing = 0;
     for (size_t i = 0; i < m_sides.size(); ++i) {
         const Side &side = m_sides.at(i);
         m_files.at(i) = side.file;
@@ -52,62 +38,56 @@ void ComparisonJob::start()
             continue;
         const auto processResponse = [this, i](const ApiResponse &response) {
             if (!response.ok()) {
-                m_requests = {};
-                Q_EMIT failed(response.reason());
+                stop();
+                Q_EMIT failed(i, response.reason());
                 return;
             }
             m_files.at(i) = response.body;
             compareIfComplete();
         };
-        m_requests.at(i) = side.client->send(side.request, this, processResponse, limits);
+        ++m_missing;
+        side.client->send(side.request, m_run.get(), processResponse, limits).detach();
     }
 }
 
 void ComparisonJob::compareIfComplete()
 {
-    if (std::ranges::any_of(m_requests, &RequestHandle::isActive))
+    if (--m_missing > 0)
         return;
-    if (m_thread)
-        m_thread->wait();
-    const auto result = std::make_shared<Result>();
-    m_thread.reset(QThread::create([result, files = std::exchange(m_files, {})] { *result = compare(files); }));
-    connect(m_thread.get(), &QThread::finished, this, [this, result] {
-        m_result = std::move(*result);
+    const auto report = [this](Result result) {
+        m_result = std::move(result);
         if (m_result.error.isEmpty())
             Q_EMIT finished();
         else
-            Q_EMIT failed(m_result.error);
-    });
-    m_thread->start();
+            Q_EMIT failed(m_result.invalidSide, m_result.error);
+    };
+    runInBackground(
+        *m_run, [files = std::exchange(m_files, {})] { return compare(files); }, report);
 }
 
 ComparisonJob::Result ComparisonJob::compare(const Files &files)
 {
-    std::array<std::map<QByteArray, QByteArray>, 2> resources;
-    for (size_t i = 0; i < files.size(); ++i) {
-        auto document = parseExportFile(files.at(i));
-        if (!document)
-            return {document.error()};
-        resources.at(i) = std::move(document->resources);
-    }
-    // Both are sorted by path.
     Result result;
-    auto left = resources[0].cbegin();
-    auto right = resources[1].cbegin();
-    while (left != resources[0].cend() || right != resources[1].cend()) {
-        const bool isLeft
-            = right == resources[1].cend() || (left != resources[0].cend() && left->first <= right->first);
-        const bool isRight
-            = left == resources[0].cend() || (right != resources[1].cend() && right->first <= left->first);
-        Difference difference{
-            isLeft ? left->first : right->first,
-            {isLeft ? comparableText(*left) : QByteArray(), isRight ? comparableText(*right) : QByteArray()}};
-        if (difference.texts[0] == difference.texts[1])
+    std::map<QByteArray, std::array<QByteArray, 2>> texts;
+    for (size_t i = 0; i < files.size(); ++i) {
+        const auto document = parseExportFile(files.at(i));
+        if (!document)
+            return {document.error(), i};
+        result.hasGaps = result.hasGaps || document->hasGaps;
+        for (const auto &[path, text] : document->resources)
+            texts[path].at(i) = text;
+    }
+    for (const auto &[path, both] : texts) {
+        if (both[0] == both[1]) {
             ++result.equalCount;
-        else
-            result.differences.append(std::move(difference));
-        std::advance(left, isLeft ? 1 : 0);
-        std::advance(right, isRight ? 1 : 0);
+            continue;
+        }
+        Difference &difference = result.differences.emplace_back(Difference{path, both});
+        if (const auto found = texts.find(path + "/schema"); found != texts.end() && path.startsWith("/app/")) {
+            QByteArrayList schemas(found->second.begin(), found->second.end());
+            schemas.removeAll(QByteArray());
+            difference.schemas = '[' + schemas.join(',') + ']';
+        }
     }
     return result;
 }

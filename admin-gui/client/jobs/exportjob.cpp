@@ -4,6 +4,7 @@
 #include "client/jobs/exportjob.h"
 
 #include "client/jobs/resourcetexts.h"
+#include "client/transport/clusterclient.h"
 
 #include <QDateTime>
 
@@ -12,39 +13,39 @@ using namespace Qt::StringLiterals;
 namespace nesoi
 {
 
-ExportJob::ExportJob(ClusterClient &client, QObject *parent)
+ExportJob::ExportJob(ClusterClient &client, const QList<ResourcePath> &selection, QObject *parent)
     : QObject(parent)
-    , m_client(client)
-    , m_reader(client)
+    , m_queue(client)
+    , m_document{client.status().cluster.toUtf8(),
+                 QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd HH:mm:ss.zzz'000'"_s).toLatin1()}
 {
-    connect(&m_reader, &RecordsReader::recordRead, this, &ExportJob::addRecord);
-    connect(&m_reader, &RecordsReader::finished, this, &ExportJob::complete);
-    connect(&m_reader, &RecordsReader::failed, this, &ExportJob::failed);
+    connect(&m_queue, &RequestQueue::finished, this, &ExportJob::finished);
+    connect(&client, &ClusterClient::clusterLeft, this, [this] { // The rest would come from another cluster.
+        m_failure = tr("The connection has changed.");
+        m_queue.dropPending();
+    });
+    for (const ResourcePath &path : selection) {
+        read(path);
+        if (path.kind() == ResourceKind::Application)
+            read(path.part(ResourceKind::Schema));
+    }
 }
 
-void ExportJob::start(const QList<ResourcePath> &selection)
+void ExportJob::read(const ResourcePath &path)
 {
-    m_document = {};
-    m_reader.start(selection);
-}
-
-void ExportJob::cancel()
-{
-    m_reader.cancel();
-}
-
-void ExportJob::addRecord(const ResourcePath &path, const QByteArray &text)
-{
-    if (auto stored = text.isNull() ? std::nullopt : storedText(path.kind(), text))
-        m_document.resources.insert_or_assign(path.text(), *std::move(stored));
-    Q_EMIT progressed(m_reader.done(), m_reader.total());
-}
-
-void ExportJob::complete()
-{
-    m_document.cluster = m_client.status().cluster.toUtf8();
-    m_document.exportedAt = QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd HH:mm:ss.zzz'000'"_s).toLatin1();
-    Q_EMIT finished();
+    m_queue.add(ApiRequest::get(path), [this, path](const ApiResponse &response) {
+        const bool isSelected = path.kind() != ResourceKind::Schema;
+        if (auto text = response.ok() ? storedText(path.kind(), response.body) : std::nullopt) {
+            m_document.resources.insert_or_assign(path.text(), *std::move(text));
+        } else if (response.status == 403 || (response.status == 404 && isSelected)) {
+            m_leftOut.append(path.text());
+        } else if (response.status != 404) {
+            m_failure = response.reason();
+            m_queue.dropPending();
+        }
+        if (isSelected)
+            Q_EMIT progressed(++m_done);
+    });
 }
 
 } // namespace nesoi

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/jobs/recordsreader.h"
+#include "client/jobs/requestqueue.h"
 #include "store/exportdocument.h"
 
 #include <QObject>
@@ -11,7 +11,7 @@
 namespace nesoi
 {
 
-/// Reads selected resources into an ExportDocument.
+/// Reads selected resources into an ExportDocument, and the schemas of the applications among them.
 ///
 /// Threads: one, with Qt's event loop.
 class ExportJob : public QObject
@@ -19,27 +19,27 @@ class ExportJob : public QObject
     Q_OBJECT
 
 public:
-    explicit ExportJob(ClusterClient &client, QObject *parent = nullptr);
+    /// Starts at once. selection: applications, hosts and web-hooks; at least one, and without duplicates.
+    ExportJob(ClusterClient &client, const QList<ResourcePath> &selection, QObject *parent = nullptr);
 
-    /// selection: applications, hosts and web-hooks, without duplicates.
-    void start(const QList<ResourcePath> &selection);
-    void cancel(); ///< Stops. No signal follows.
-
-    /// Returns the result after finished(). Resources that no longer existed are left out.
     [[nodiscard]] const ExportDocument &document() const { return m_document; }
+    /// Returns the paths of the resources that no longer exist, or that the token may not read.
+    [[nodiscard]] const QByteArrayList &leftOut() const { return m_leftOut; }
+    /// Returns why there is no document, as a sentence for the user. Empty: there is one.
+    [[nodiscard]] const QString &failure() const { return m_failure; }
 
 Q_SIGNALS:
-    void progressed(qsizetype done, qsizetype total);
+    void progressed(qsizetype done); ///< Counts only the selected resources.
     void finished();
-    void failed(const QString &reason); ///< Emitted if there is no document. reason: a sentence for the user.
 
 private:
-    void addRecord(const ResourcePath &path, const QByteArray &text);
-    void complete();
+    void read(const ResourcePath &path);
 
-    ClusterClient &m_client;
-    RecordsReader m_reader;
+    RequestQueue m_queue;
     ExportDocument m_document;
+    QByteArrayList m_leftOut;
+    QString m_failure;
+    qsizetype m_done = 0;
 };
 
 } // namespace nesoi

@@ -4,7 +4,6 @@
 #include "client/jobs/exportparser.h"
 
 #include "client/jobs/resourcetexts.h"
-#include "resource/canonicaljson.h"
 #include "resource/document.h"
 
 #include <QCoreApplication>
@@ -35,14 +34,8 @@ Result<ExportDocument, QString> parseExportFile(QByteArrayView file)
         return exportErrorText(document.error());
     for (auto &[key, text] : document->resources) {
         const auto path = ResourcePath::fromKnownRecordText(key);
-        if (path && path->kind() == ResourceKind::Schema) {
-            text = storedText(path->kind(), text).value_or(text);
-            continue;
-        }
-        const auto resource
-            = parseCanonicalObject(text, maxStoredDepth, path ? path->traits().keyOrder : KeyOrder::Sorted);
         // The import reports values that are no objects, like other invalid resources.
-        text = resource ? resource->print() : text + '\n';
+        text = storedText(path ? path->kind() : ResourceKind::Application, text).value_or(text + '\n');
     }
     return *std::move(document);
 }

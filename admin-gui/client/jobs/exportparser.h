@@ -12,8 +12,8 @@
 namespace nesoi
 {
 
-/// Parses an export file, and makes its texts canonical. Paths stay as they are written, even if they are invalid. The
-/// error is a sentence for the user. May take a second for large files: do not call it in the GUI thread.
+/// Parses an export file, and converts its texts with storedText(). Paths stay as they are written, even if they are
+/// invalid. The error is a sentence for the user. May take a second for large files: do not call it in the GUI thread.
 [[nodiscard]] Result<ExportDocument, QString> parseExportFile(QByteArrayView file);
 
 } // namespace nesoi

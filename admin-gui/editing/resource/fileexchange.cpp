@@ -3,9 +3,11 @@
 
 #include "editing/resource/fileexchange.h"
 
+#include "client/jobs/background.h"
 #include "client/jobs/exportjob.h"
+#include "client/jobs/exportparser.h"
 #include "client/transport/clusterclient.h"
-#include "editing/resource/importdialog.h"
+#include "editing/resource/importplan.h"
 #include "shell/banner/bannerstack.h"
 
 #include <QDate>
@@ -13,6 +15,7 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QLocale>
+#include <QMetaMethod>
 #include <QSaveFile>
 
 namespace nesoi
@@ -26,6 +29,28 @@ namespace
 
 constexpr qint64 maxUncheckedBytes = 512LL << 20; // A larger file is only read if it begins like an export.
 constexpr qint64 exportHeadBytes = 4096;
+constexpr qint64 maxConfigurationBytes = 16 << 20;
+constexpr qsizetype exportProgressStep = 200; // A new banner for each resource would cost more than the export.
+
+/// What a file to import has turned out to be.
+struct ImportedFile {
+    std::optional<Plan> plan{};
+    QString error{}; ///< Why there is no plan.
+    QByteArray configuration{}; ///< The content, unless it is an export, a damaged one or a backup.
+};
+
+ImportedFile readImportedFile(const QString &file)
+{
+    const Result<QByteArray, QString> content = readFile(file);
+    if (!content)
+        return {.error = content.error()};
+    const auto document = parseExportFile(*content);
+    if (document)
+        return {.plan = ImportPlan::of(*document)};
+    const bool isConfiguration = content->size() <= maxConfigurationBytes && !content->startsWith("SQLite format 3")
+        && !QByteArray(*content).replace('\0', "").contains("\"nesoi_export\""); // UTF-16 has the zeros.
+    return {.error = document.error(), .configuration = isConfiguration ? *content : QByteArray()};
+}
 
 } // namespace
 
@@ -37,6 +62,15 @@ Result<QByteArray, QString> readFile(const QString &file)
     if (read.size() > maxUncheckedBytes && !read.peek(exportHeadBytes).contains("\"nesoi_export\""))
         return FileExchange::tr("It is too large to be an export of Nesoi.");
     return read.readAll();
+}
+
+std::optional<QString> writePrivateFile(const QString &file, const QByteArray &content)
+{
+    QSaveFile saved(file);
+    if (!saved.open(QIODevice::WriteOnly))
+        return saved.errorString();
+    saved.setPermissions(QFile::ReadOwner | QFile::WriteOwner); // Some file systems have none.
+    return saved.write(content) == content.size() && saved.commit() ? std::nullopt : std::optional(saved.errorString());
 }
 
 FileExchange::FileExchange(PageContext &context, QWidget &widget)
@@ -69,69 +103,77 @@ void FileExchange::askToImport()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     //: Kinds of files.
-    dialog->setNameFilters({tr("JSON (*.json)"), tr("All files (*)")});
+    dialog->setNameFilters({tr("All files (*)"), tr("JSON (*.json)")});
     connect(dialog, &QFileDialog::fileSelected, this, &FileExchange::importFrom);
     dialog->open();
 }
 
 void FileExchange::exportTo(const QString &file, const QList<ResourcePath> &paths)
 {
-    auto *job = new ExportJob(m_context.client, this);
-    connect(job, &ExportJob::progressed, this, [this, job](qsizetype done, qsizetype total) {
+    auto *job = new ExportJob(m_context.client, paths, this);
+    connect(job, &ExportJob::progressed, this, [this, job, total = paths.size()](qsizetype done) {
+        if (done % exportProgressStep != 1)
+            return;
         const QLocale locale;
-        Banner banner;
-        banner.text = tr("Exporting…");
         //: Progress: how many of how many resources.
-        banner.reason = tr("%1 of %2", "Progress").arg(locale.toString(done), locale.toString(total));
-        banner.actions = {{tr("Cancel"), [job] {
-                               job->cancel();
-                               job->deleteLater();
-                           }}};
-        banner.key = u"export"_s;
-        banner.dismissible = false;
-        m_context.banners.post(banner);
-    });
-    connect(job, &ExportJob::failed, this, [this, job](const QString &reason) {
-        job->deleteLater();
-        m_context.banners.remove(u"export"_s);
-        fail(tr("Nothing was exported"), reason);
+        const QString progress = tr("%1 of %2", "Progress").arg(locale.toString(done), locale.toString(total));
+        m_context.banners.post({.text = tr("Exporting…"),
+                                .reason = progress,
+                                .actions = {{tr("Cancel"), [job] { delete job; }}},
+                                .key = u"export"_s,
+                                .dismissible = false});
     });
     connect(job, &ExportJob::finished, this, [this, job, file] {
         job->deleteLater();
         m_context.banners.remove(u"export"_s);
-        write(file, job->document().print(), std::ssize(job->document().resources));
+        save(file, *job);
     });
-    job->start(paths);
 }
 
-void FileExchange::write(const QString &file, const QByteArray &content, qsizetype count)
+void FileExchange::save(const QString &file, const ExportJob &job)
 {
-    QSaveFile saved(file); // Replaces the file only if everything could be written.
-    if (!saved.open(QIODevice::WriteOnly) || saved.write(content) != content.size() || !saved.commit()) {
+    if (!job.failure().isEmpty())
+        return fail(tr("Nothing was exported"), job.failure());
+    if (const auto error = writePrivateFile(file, job.document().print()))
         //: %1: name of a file.
-        fail(tr("%1 could not be written").arg(file), saved.errorString());
-        return;
-    }
-    Banner banner = Banner::done(tr("%Ln resource(s) were exported", nullptr, static_cast<int>(count)), {}, 8s);
+        return fail(tr("%1 could not be written").arg(file), *error);
+    const int count = static_cast<int>(job.document().resources.size());
+    Banner banner = Banner::done(tr("%Ln resource(s) were exported", nullptr, count), {}, 8s);
     banner.reason = file;
+    if (!job.leftOut().isEmpty()) {
+        banner.severity = Banner::Severity::Warning;
+        banner.lifetime = {};
+        //: %1: name of a file. %2: a list of paths.
+        banner.reason = tr("%1 lacks what was deleted meanwhile, or what your token may not read: %2")
+                            .arg(file, ImportPlan::shortList(job.leftOut()));
+    }
     m_context.banners.post(banner);
 }
 
 void FileExchange::importFrom(const QString &file)
 {
-    const Result<QByteArray, QString> content = readFile(file);
-    if (!content) {
-        //: %1: name of a file.
-        fail(tr("%1 could not be read").arg(file), content.error());
-        return;
-    }
-    const auto title = [name = QFileInfo(file).fileName()] {
-        //: %1: name of a file.
-        return tr("Import %1").arg(name);
+    //: %1: name of a file.
+    m_context.banners.post({.text = tr("Reading %1…").arg(file), .key = u"import"_s, .dismissible = false});
+    const auto show = [this, file](ImportedFile imported) {
+        m_context.banners.remove(u"import"_s);
+        const QString name = QFileInfo(file).fileName();
+        if (imported.plan) {
+            //: %1: name of a file.
+            imported.plan->title = tr("Import %1").arg(name);
+            //: %1: name of a file.
+            imported.plan->doneText
+                = [name](int n) { return tr("%Ln resource(s) imported from %1", nullptr, n).arg(name); };
+            review(PlanTarget::of(m_context), *std::move(imported.plan), m_widget);
+        } else if (!imported.configuration.isEmpty()
+                   && isSignalConnected(QMetaMethod::fromSignal(&FileExchange::configurationChosen))) {
+            Q_EMIT configurationChosen(name, imported.configuration);
+        } else {
+            //: %1: name of a file.
+            fail(tr("%1 could not be read").arg(file), imported.error);
+        }
     };
-    auto *dialog = new ImportDialog(m_context.client, *content, title, &m_widget);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
+    runInBackground(
+        *this, [file] { return readImportedFile(file); }, show);
 }
 
 void FileExchange::fail(const QString &text, const QString &reason)

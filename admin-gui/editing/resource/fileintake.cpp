@@ -98,6 +98,7 @@ void acceptConfigurations(ResourceBrowser &applications, PageContext &context)
             create({}, data->text().toUtf8());
         return true;
     };
+    QObject::connect(&applications.files(), &FileExchange::configurationChosen, &applications, create);
     acceptDroppedFiles(applications, import);
     applications.list().installEventFilter(new IntakeFilter(paste, &applications));
 }

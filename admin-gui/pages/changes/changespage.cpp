@@ -352,7 +352,7 @@ void ChangesPage::compareWithTime()
                                    .content = {.client = &client, .request = then}};
     const CompareDialog::Side right{.shown = {.title = m_context.connectionName()},
                                     .content = {.client = &client, .request = now},
-                                    .target = &client};
+                                    .target = PlanTarget::of(m_context)};
     auto *dialog = new CompareDialog({left, right}, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->open();

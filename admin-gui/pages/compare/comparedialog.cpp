@@ -3,12 +3,12 @@
 
 #include "pages/compare/comparedialog.h"
 
-#include "editing/resource/importdialog.h"
+#include "editing/resource/importplan.h"
+#include "editing/rightsnotice.h"
 #include "editor/diffview.h"
 #include "shell/connection/connectionband.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
-#include "store/exportdocument.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -18,7 +18,6 @@
 #include <QPushButton>
 #include <QSplitter>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -36,35 +35,36 @@ constexpr int differenceRole = Qt::UserRole; ///< Index in ComparisonJob::differ
 } // namespace
 
 CompareDialog::CompareDialog(Sides sides, QWidget *parent)
-    : QDialog(parent)
+    : Dialog(parent)
     , m_sides(std::move(sides))
     , m_job(new ComparisonJob({m_sides[0].content, m_sides[1].content}, this))
-    , m_bands{new ConnectionBand(this), new ConnectionBand(this)}
     , m_kinds(new QComboBox(this))
     , m_filter(new QLineEdit(this))
     , m_hosts(new QCheckBox(this))
     , m_list(new QTreeWidget(this))
     , m_summary(new Label(Label::Rank::Hint, this))
+    , m_problem(new Label(Label::Rank::Problem, this))
+    , m_copied(new Label(Label::Rank::Body, this))
     , m_diff(new DiffView(this))
-    , m_copy{new QPushButton(this), new QPushButton(this)}
-    , m_close(new QPushButton(this))
+    , m_copy{addButton(u"copyToLeft"_s), addButton(u"copyToRight"_s)}
 {
     createLayout();
     connect(m_job, &ComparisonJob::finished, this, [this] {
         m_isRead = true;
+        m_problem->setText(tr("The file is incomplete: its member “gaps” lists what is missing."));
+        m_problem->setVisible(m_job->hasGaps());
         showRows(m_lastRow);
     });
-    connect(m_job, &ComparisonJob::failed, this, [this](const QString &reason) {
-        m_failure = reason;
-        showSummary();
-    });
+    connect(m_job, &ComparisonJob::failed, this, &CompareDialog::showFailure);
     for (const Side &side : m_sides) {
-        if (side.content.client) {
-            connect(side.content.client, &ClusterClient::stateChanged, this, [this] {
-                if (!m_isRead)
-                    read();
-            });
-        }
+        if (!side.content.client)
+            continue;
+        // What another token has read must not stay.
+        connect(side.content.client, &ClusterClient::clusterLeft, this, &CompareDialog::read);
+        connect(side.content.client, &ClusterClient::stateChanged, this, [this] {
+            if (!m_isRead)
+                read();
+        });
     }
     connect(m_kinds, &QComboBox::currentIndexChanged, this, [this] { showRows(0); });
     connect(m_filter, &QLineEdit::textChanged, this, [this] { showRows(0); });
@@ -72,7 +72,6 @@ CompareDialog::CompareDialog(Sides sides, QWidget *parent)
     connect(m_list, &QTreeWidget::itemSelectionChanged, this, &CompareDialog::showSelection);
     for (size_t i = 0; i < m_copy.size(); ++i)
         connect(m_copy.at(i), &QPushButton::clicked, this, [this, i] { copyTo(i); });
-    connect(m_close, &QPushButton::clicked, this, &QDialog::reject);
     keepTranslated(*this, [this] { retranslate(); });
     read();
 }
@@ -84,13 +83,12 @@ void CompareDialog::createLayout()
     m_hosts->setObjectName(u"hosts"_s);
     m_list->setObjectName(u"differences"_s);
     m_summary->setObjectName(u"summary"_s);
-    m_copy[0]->setObjectName(u"copyToLeft"_s);
-    m_copy[1]->setObjectName(u"copyToRight"_s);
-    m_close->setObjectName(u"close"_s);
+    m_problem->setObjectName(u"problem"_s);
+    m_copied->setObjectName(u"copied"_s);
+    m_copied->hide();
     m_kinds->addItems({{}, {}, {}, {}}); // In the order of Kind.
     m_filter->setClearButtonEnabled(true);
-    // The hosts of two clusters always differ.
-    m_hosts->setChecked(m_sides[0].content.client == m_sides[1].content.client);
+    m_hosts->setChecked(isOverTime()); // The hosts of two clusters always differ.
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setAllColumnsShowFocus(true);
@@ -100,41 +98,24 @@ void CompareDialog::createLayout()
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
 
-    auto *bands = new QHBoxLayout;
-    bands->setSpacing(8);
-    for (size_t i = 0; i < m_bands.size(); ++i) {
-        m_bands.at(i)->setState(m_sides.at(i).shown);
-        bands->addWidget(m_bands.at(i), 1);
+    QHBoxLayout *sides = boxRow(8, {});
+    for (size_t i = 0; i < m_sides.size(); ++i) {
+        const Side &side = m_sides.at(i);
+        auto *band = new ConnectionBand(this);
+        band->setState(side.shown);
+        m_rights.at(i) = side.content.client ? new RightsNotice(*side.content.client, {}, this) : nullptr;
+        QVBoxLayout *column = boxColumn(8, {band, freeSpace});
+        if (m_rights.at(i))
+            column->insertWidget(1, m_rights.at(i));
+        sides->addLayout(column, 1);
+        m_copy.at(i)->setVisible(side.target.has_value());
     }
-    auto *filters = new QHBoxLayout;
-    filters->setSpacing(8);
-    filters->addWidget(m_kinds);
-    filters->addWidget(m_filter, 1);
-    filters->addWidget(m_hosts);
     auto *splitter = new QSplitter(Qt::Vertical, this);
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_list);
     splitter->addWidget(m_diff);
-    splitter->setSizes({220, 340});
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    for (size_t i = 0; i < m_copy.size(); ++i) {
-        m_copy.at(i)->setAutoDefault(false);
-        m_copy.at(i)->setVisible(m_sides.at(i).target != nullptr);
-        buttons->addWidget(m_copy.at(i));
-    }
-    buttons->addStretch();
-    buttons->addWidget(m_close);
-    m_close->setAutoDefault(false);
-
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 18, 20, 18);
-    column->setSpacing(12);
-    column->addLayout(bands);
-    column->addLayout(filters);
-    column->addWidget(splitter, 1);
-    column->addWidget(m_summary);
-    column->addLayout(buttons);
+    splitter->setSizes({180, 380});
+    addContent({sides, boxRow(8, {m_kinds, {m_filter, 1}, m_hosts}), {splitter, 1}, m_summary, m_problem, m_copied});
     resize(1040, 720);
     setSizeGripEnabled(true);
     m_list->setFocus();
@@ -146,7 +127,12 @@ void CompareDialog::createLayout()
 void CompareDialog::read()
 {
     m_isRead = false;
-    m_failure.clear();
+    m_job->stop();
+    m_problem->hide();
+    for (RightsNotice *notice : m_rights) {
+        if (notice)
+            notice->setPath({});
+    }
     m_lastRow = std::max(0, m_list->currentIndex().row());
     m_list->clear();
     const bool isConnected = std::ranges::all_of(
@@ -155,6 +141,19 @@ void CompareDialog::read()
         m_job->start();
     showSelection();
     showSummary();
+}
+
+void CompareDialog::showFailure(size_t side, const QString &reason)
+{
+    const ClusterClient *client = m_sides.at(side).content.client;
+    const bool lacksRight = client && client->readable("/") != Readable::All && !isOverTime();
+    const QString why = lacksRight ? tr("A comparison needs a token that may read everything.") : reason;
+    //: %1: name of a cluster or a file, or a time. %2: a sentence.
+    m_problem->setText(tr("%1 could not be read. %2").arg(m_sides.at(side).shown.title, why));
+    m_problem->show();
+    m_summary->clear();
+    if (m_rights.at(side))
+        m_rights.at(side)->setPath("/");
 }
 
 // ---- Display
@@ -224,15 +223,17 @@ QList<ComparisonJob::Difference> CompareDialog::selectedFor(size_t to) const
 void CompareDialog::showSelection()
 {
     const QTreeWidgetItem *current = m_list->currentItem();
+    m_diff->setVisible(current != nullptr); // It would say that nothing has changed.
     const Difference shown = current ? differenceOf(*current) : Difference{};
-    m_diff->setTexts(shown.texts[0], shown.texts[1]);
+    m_diff->setDocuments(ResourcePath::fromKnownRecordText(shown.path).value_or(ResourcePath::applications()),
+                         shown.texts[0], shown.texts[1], shown.schemas);
     for (size_t i = 0; i < m_copy.size(); ++i) {
-        const ClusterClient *target = m_sides.at(i).target;
+        const std::optional<PlanTarget> &target = m_sides.at(i).target;
         const QList<Difference> selected = selectedFor(i);
         m_copy.at(i)->setEnabled(target && !selected.isEmpty()
-                                 && std::ranges::all_of(selected, [target](const Difference &one) {
+                                 && std::ranges::all_of(selected, [&target](const Difference &one) {
                                         const auto path = ResourcePath::fromKnownRecordText(one.path);
-                                        return !path || target->mayWrite(*path);
+                                        return !path || target->client.mayWrite(*path);
                                     }));
     }
 }
@@ -248,7 +249,7 @@ void CompareDialog::showSummary()
                                     locale.toString(m_job->equalCount())));
         return;
     }
-    QString text = m_failure.isEmpty() ? tr("Comparing…") : m_failure;
+    QString text = tr("Comparing…");
     for (const Side &side : m_sides) {
         if (!side.content.client || side.content.client->isOnline())
             continue;
@@ -283,16 +284,36 @@ void CompareDialog::copyTo(size_t to)
 {
     const Side &side = m_sides.at(to);
     ExportDocument document;
-    for (const Difference &difference : selectedFor(to))
+    QHash<ResourcePath, QByteArray> schemas;
+    for (const Difference &difference : selectedFor(to)) {
         document.resources.emplace(difference.path, difference.texts.at(1 - to));
-    const QString title = side.shown.title;
-    //: Title of a dialog. %1: name of a cluster.
-    auto *review = new ImportDialog(
-        *side.target, document.print(), [title] { return tr("Copy to %1").arg(title); }, this);
-    review->setAttribute(Qt::WA_DeleteOnClose);
-    ConnectionBand::addTo(*review, side.shown);
-    connect(review, &QDialog::finished, this, &CompareDialog::read);
-    review->open();
+        if (const auto path = ResourcePath::fromKnownRecordText(difference.path); path && !difference.schemas.isNull())
+            schemas.insert(*path, difference.schemas);
+    }
+    Plan plan = ImportPlan::of(document);
+    plan.schemas = schemas;
+    plan.leavesSecretsOut = !isOverTime();
+    const QString name = side.shown.title;
+    //: Title of a dialog. %1: name of a cluster. %2: a time.
+    plan.title = isOverTime() ? tr("Restore in %1 the State of %2").arg(name, m_sides.at(1 - to).shown.title)
+                              //: Title of a dialog. %1: name of a cluster.
+                              : tr("Copy to %1").arg(name);
+    plan.doneText = [name, isRestore = isOverTime()](int count) {
+        //: %1: name of a cluster.
+        return (isRestore ? tr("%Ln resource(s) restored in %1", nullptr, count)
+                          //: %1: name of a cluster.
+                          : tr("%Ln resource(s) copied to %1", nullptr, count))
+            .arg(name);
+    };
+    plan.changed = [owner = side.owner] {}; // The banner with "Undo" keeps it.
+    plan.finished = [this, doneText = plan.doneText](const PlanResult &result) {
+        const auto count = static_cast<int>(std::ranges::count_if(result, &PlanItem::isDone));
+        //: %1: what was done. The message with the button "Undo" is behind this dialog.
+        m_copied->setText(tr("%1. To undo it, close this window.").arg(doneText(count)));
+        m_copied->setVisible(count > 0);
+        read();
+    };
+    review(*side.target, std::move(plan), *this);
 }
 
 // ---- Language
@@ -302,7 +323,7 @@ void CompareDialog::retranslate()
     const QString left = m_sides[0].shown.title;
     const QString right = m_sides[1].shown.title;
     //: Title of a dialog. Both are names of clusters or files, or times.
-    setWindowTitle(tr("Compare %1 With %2").arg(left, right));
+    setHeading(tr("Compare %1 With %2").arg(left, right));
     m_diff->setTitles(left, right);
     for (int i = 0; i < m_kinds->count(); ++i)
         m_kinds->setItemText(i, kindText(static_cast<Kind>(i)));
@@ -315,12 +336,14 @@ void CompareDialog::retranslate()
     m_list->setAccessibleName(tr("Differences"));
     for (size_t i = 0; i < m_copy.size(); ++i) {
         const Side &side = m_sides.at(i);
-        //: Button: copies the selected resources to a cluster. %1: its name.
-        m_copy.at(i)->setText(tr("Copy to %1…").arg(QString(side.shown.title).replace(u'&', u"&&"_s)));
+        //: Button: brings back the earlier versions of the selected resources.
+        m_copy.at(i)->setText(isOverTime() ? tr("&Restore…")
+                                           //: Button: copies the selected resources to a cluster. %1: its name.
+                                           : tr("Copy to %1…").arg(QString(side.shown.title).replace(u'&', u"&&"_s)));
         m_copy.at(i)->setToolTip(side.shown.isReadOnly ? tr("This connection is read-only")
                                                        : tr("Shows the difference before anything is sent"));
     }
-    m_close->setText(tr("&Close"));
+    cancelButton().setText(tr("&Close"));
     showRows(std::max(0, m_list->currentIndex().row()));
     showSummary();
 }

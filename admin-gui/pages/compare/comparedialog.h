@@ -4,11 +4,12 @@
 #pragma once
 
 #include "client/jobs/comparisonjob.h"
-#include "shell/connection/connection.h"
-
-#include <QDialog>
+#include "editing/plan/plan.h"
+#include "shell/look/dialog.h"
 
 #include <array>
+#include <memory>
+#include <optional>
 
 class QCheckBox;
 class QComboBox;
@@ -20,13 +21,13 @@ class QTreeWidgetItem;
 namespace nesoi
 {
 
-class ConnectionBand;
 class DiffView;
 class Label;
+class RightsNotice;
 
 /// Lists the resources that differ between two clusters, or between a cluster and an exported file or an earlier time.
 /// Shows the difference of the selected one, and copies resources from one side to the other.
-class CompareDialog : public QDialog
+class CompareDialog : public Dialog
 {
     Q_OBJECT
 
@@ -34,7 +35,8 @@ public:
     struct Side {
         ShownConnection shown{}; ///< Its title, its colour and whether it is read-only.
         ComparisonJob::Side content{};
-        ClusterClient *target = nullptr; ///< The cluster to which resources can be copied. Null: none.
+        std::optional<PlanTarget> target{}; ///< The cluster to which resources can be copied.
+        std::shared_ptr<void> owner{}; ///< Of the client, if it has to be kept for as long as a copy can be undone.
     };
     using Sides = std::array<Side, 2>;
 
@@ -57,7 +59,10 @@ private:
     void showRows(int current);
     void showSelection();
     void showSummary();
+    void showFailure(size_t side, const QString &reason);
     void copyTo(size_t to);
+    /// Returns whether both sides are the same cluster, at different times.
+    [[nodiscard]] bool isOverTime() const { return m_sides[0].content.client == m_sides[1].content.client; }
     [[nodiscard]] static Kind kindOf(const Difference &difference);
     [[nodiscard]] bool isShown(const Difference &difference) const;
     [[nodiscard]] QString kindText(Kind kind) const;
@@ -68,17 +73,17 @@ private:
     const Sides m_sides;
     ComparisonJob *m_job;
     bool m_isRead = false;
-    QString m_failure{}; ///< Why the last comparison failed.
     int m_lastRow = 0; ///< The current row before the last comparison.
-    std::array<ConnectionBand *, 2> m_bands;
+    std::array<RightsNotice *, 2> m_rights{}; ///< Null for a file.
     QComboBox *m_kinds;
     QLineEdit *m_filter;
     QCheckBox *m_hosts;
     QTreeWidget *m_list;
     Label *m_summary;
+    Label *m_problem; ///< Why the comparison has failed, or is incomplete.
+    Label *m_copied;
     DiffView *m_diff;
     std::array<QPushButton *, 2> m_copy; ///< Each copies to the side with the same index.
-    QPushButton *m_close;
 };
 
 } // namespace nesoi

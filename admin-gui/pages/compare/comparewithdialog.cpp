@@ -11,7 +11,6 @@
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -21,54 +20,29 @@ namespace nesoi
 using namespace Qt::StringLiterals;
 
 CompareWithDialog::CompareWithDialog(QString cluster, const QList<Connection> &saved, QWidget *parent)
-    : QDialog(parent)
+    : Dialog(parent)
     , m_cluster(std::move(cluster))
     , m_saved(saved)
-    , m_title(new Label(Label::Rank::Title, this))
     , m_label(new Label(Label::Rank::Body, this))
     , m_other(new QComboBox(this))
     , m_problem(new Label(Label::Rank::Problem, this))
-    , m_file(new QPushButton(this))
-    , m_cancel(new QPushButton(this))
-    , m_compare(new QPushButton(this))
+    , m_file(addButton(u"file"_s))
+    , m_compare(addButton(u"compare"_s))
 {
     m_other->setObjectName(u"other"_s);
-    m_file->setObjectName(u"file"_s);
-    m_cancel->setObjectName(u"cancel"_s);
-    m_compare->setObjectName(u"compare"_s);
     m_other->setEditable(true);
     m_other->setInsertPolicy(QComboBox::NoInsert);
     m_label->setBuddy(m_other);
     for (const Connection &connection : saved)
         m_other->addItem(connection.title());
     m_compare->setDefault(true);
-    m_cancel->setAutoDefault(false);
-    m_file->setAutoDefault(false);
-
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addWidget(m_file);
-    buttons->addStretch();
-    buttons->addWidget(m_cancel);
-    buttons->addWidget(m_compare);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 18, 20, 18);
-    column->setSpacing(8);
-    column->addWidget(m_title);
-    column->addSpacing(8);
-    column->addWidget(m_label);
-    column->addWidget(m_other);
-    column->addWidget(m_problem);
-    column->addStretch();
-    column->addSpacing(12);
-    column->addLayout(buttons);
+    addContent({m_label, m_other, m_problem, freeSpace});
     setMinimumWidth(520);
 
     connect(m_other, &QComboBox::editTextChanged, this, &CompareWithDialog::check);
     // Editable boxes do not pass Enter on to the dialog.
     connect(m_other->lineEdit(), &QLineEdit::returnPressed, m_compare, &QPushButton::click);
     connect(m_file, &QPushButton::clicked, this, &CompareWithDialog::askForFile);
-    connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_compare, &QPushButton::clicked, this, &CompareWithDialog::choose);
     m_other->setFocus();
     keepTranslated(*this, [this] { retranslate(); });
@@ -122,13 +96,12 @@ void CompareWithDialog::askForFile()
 
 void CompareWithDialog::retranslate()
 {
-    setWindowTitle(tr("Compare"));
     //: Title of a dialog. %1: name of a cluster. The user then chooses another one.
-    m_title->setText(tr("Compare %1 With").arg(m_cluster));
+    setHeading(tr("Compare %1 With").arg(m_cluster));
     m_label->setText(tr("&Saved connection, or address of a node"));
     //: Button: compares the cluster with an exported file.
     m_file->setText(tr("&File…"));
-    m_cancel->setText(tr("Cancel"));
+    cancelButton().setText(tr("Cancel"));
     m_compare->setText(tr("&Compare"));
     check();
 }

@@ -4,8 +4,7 @@
 #pragma once
 
 #include "shell/connection/connection.h"
-
-#include <QDialog>
+#include "shell/look/dialog.h"
 
 #include <optional>
 
@@ -18,7 +17,7 @@ namespace nesoi
 class Label;
 
 /// Asks for another cluster or an exported file with which the user wants to compare a cluster.
-class CompareWithDialog : public QDialog
+class CompareWithDialog : public Dialog
 {
     Q_OBJECT
 
@@ -40,12 +39,10 @@ private:
 
     const QString m_cluster;
     const QList<Connection> m_saved;
-    Label *m_title;
     Label *m_label;
     QComboBox *m_other;
     Label *m_problem;
     QPushButton *m_file;
-    QPushButton *m_cancel;
     QPushButton *m_compare;
 };
 

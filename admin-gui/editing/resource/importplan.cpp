@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/resource/importplan.h"
+
+#include "client/jobs/resourcetexts.h"
+#include "editor/errortext.h"
+#include "resource/document.h"
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns the text to import, or why nodes would refuse it.
+Result<QByteArray, Problem> importedText(const ResourcePath &path, const QByteArray &text)
+{
+    const auto document = parseDocument(path, text, storedLimits, {.currentSecret = "?"});
+    if (!document)
+        return document.error();
+    // A user who edits the text of a file removes `config`. The review must show the values that replace it.
+    const bool hasFile = path.kind() == ResourceKind::Application && text.contains("nesoi_file");
+    return hasFile ? storedText(path.kind(), document->text).value_or(text) : text;
+}
+
+} // namespace
+
+Plan ImportPlan::of(const ExportDocument &document)
+{
+    Plan plan;
+    QList<Result<QByteArray, Problem>> texts;
+    QByteArrayList unknown;
+    for (const auto &[key, text] : document.resources) {
+        if (const auto path = ResourcePath::fromKnownRecordText(key); path && path->traits().isExported) {
+            plan.paths.append(*path);
+            texts.append(importedText(*path, text));
+        } else {
+            unknown.append(key);
+        }
+    }
+    plan.decide = [texts](const PlanStep &step) {
+        if (const auto &text = texts.at(step.index()))
+            step.write(*text);
+        else
+            step.refuse(problemText(text.error()));
+    };
+    if (!unknown.isEmpty()) {
+        //: %1: a list of paths.
+        plan.notes << tr("Left out, because they are no applications, schemas, hosts or web-hooks: %1")
+                          .arg(shortList(unknown));
+    }
+    if (document.hasGaps)
+        plan.notes << tr("The file is incomplete: its member “gaps” lists what is missing.");
+    return plan;
+}
+
+QString ImportPlan::shortList(const QByteArrayList &paths)
+{
+    constexpr qsizetype maxNamed = 5;
+    constexpr qsizetype maxLength = 1000;
+    const QString named = QString::fromUtf8(paths.mid(0, maxNamed).join(", ")).left(maxLength);
+    //: %1: a list of paths.
+    return paths.size() > maxNamed ? tr("%1 and %Ln more", nullptr, int(paths.size() - maxNamed)).arg(named) : named;
+}
+
+} // namespace nesoi
