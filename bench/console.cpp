@@ -8,10 +8,14 @@
 
 #include "app/console.h"
 #include "editing/places.h"
+#include "editing/resource/fileexchange.h"
+#include "editing/resource/resourcebrowser.h"
 #include "loopwatch.h"
 #include "manyresources.h"
 #include "nodeprocess.h"
+#include "pages/applications/applicationspage.h"
 #include "pages/search/searchpage.h"
+#include "pagewindow.h"
 #include "paintwatch.h"
 #include "residentmemory.h"
 #include "restclient.h"
@@ -35,6 +39,7 @@
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <ctime>
 #include <map>
 #include <memory>
 #include <vector>
@@ -70,6 +75,14 @@ const std::vector<Row> table{
     {"rss-end", "resident memory at the end, MiB", ""},
 };
 
+const std::vector<Row> importTable{
+    {"import", "import with its review, processor time of the console, ms", "3600"},
+    {"import-wall", "the same until the list is up to date, ms", ""},
+    {"undo", "its Undo with its review, processor time of the console, ms", "3600"},
+    {"peer", "`POST /import` of the same file, without review, conditions and Undo, ms", ""},
+};
+constexpr int importedApplications = 10'000;
+
 using Numbers = std::map<QByteArray, double>;
 
 double nowMs() // Of all processes alike.
@@ -88,6 +101,17 @@ double wallMs(const std::optional<PaintWatch::Times> &times)
     if (!times)
         give("Nothing was painted in time.");
     return times->wallMs;
+}
+
+QByteArray exportWithReplicas(int replicas)
+{
+    QByteArrayList resources;
+    const QByteArray config = R"({"replicas": )" + QByteArray::number(replicas) + R"(, "zone": ["a", "b"]})";
+    for (int i = 0; i < importedApplications; ++i) {
+        const QByteArray name = "app-" + QByteArray::number(i);
+        resources << "\"/app/" + name + "\": " + applicationBody(name, config);
+    }
+    return R"({"nesoi_export": 1, "resources": {)" + resources.join(",\n") + "}}";
 }
 
 // ---- A console that is measured
@@ -119,8 +143,51 @@ public:
         search();
     }
 
+    void runImport()
+    {
+        const QString file = m_folder.filePath(u"export.json"_s);
+        if (writePrivateFile(file, exportWithReplicas(4)))
+            give("The file to import could not be written.");
+        waitUntil([this] { return m_console.catalog().progress().isComplete && m_console.client().followsEvents(); });
+        const double began = nowMs();
+        FileExchange &files = m_console.window().findChild<ApplicationsPage *>()->browser().files();
+        report("import", processorMsOfPlan([&] { files.importFrom(file); }));
+        report("import-wall", nowMs() - began);
+        report("undo",
+               processorMsOfPlan([this] { waitUntil([this] { return click(m_console.window(), u"Undo…"_s); }); }));
+    }
+
 private:
     static void report(const char *key, double number) { std::printf("%s %.3f\n", key, number); }
+
+    /// Runs the event loop as the console does. QTest::qWaitFor() would slow it down, because it sleeps.
+    static void waitUntil(const std::function<bool()> &condition)
+    {
+        QEventLoop waiting;
+        QTimer looking;
+        QObject::connect(&looking, &QTimer::timeout, &waiting, [&] {
+            if (condition())
+                waiting.quit();
+        });
+        QTimer::singleShot(100'000, &waiting, [] { give("The console has not finished in time."); });
+        looking.start(20);
+        waiting.exec();
+    }
+
+    /// Returns the time of all threads from opening a review until the catalog has followed all its changes.
+    double processorMsOfPlan(const std::function<void()> &openReview)
+    {
+        int changes = 0;
+        const QObject counting;
+        QObject::connect(&m_console.catalog(), &Catalog::changed, &counting, [&changes] { ++changes; });
+        const std::clock_t began = std::clock();
+        openReview();
+        waitUntil(
+            [] { return QApplication::activeModalWidget() && click(*QApplication::activeModalWidget(), u"send"_s); });
+        waitUntil([&changes] { return !QApplication::activeModalWidget() && changes == importedApplications; });
+        m_console.window().repaint();
+        return 1000.0 * static_cast<double>(std::clock() - began) / CLOCKS_PER_SEC;
+    }
 
     void start(int applications, int all)
     {
@@ -268,13 +335,12 @@ void fill(NodeProcess &node, const Mix &mix)
         give("The node could not be filled.");
 }
 
-Numbers measure(const NodeProcess &node, const Mix &mix)
+/// Starts this program again, and returns what it reports.
+Numbers measure(const QStringList &arguments)
 {
     QProcess process;
     process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    process.start(QCoreApplication::applicationFilePath(),
-                  {u"--measure"_s, QString::number(node.port()), QString::number(nowMs(), 'f', 3),
-                   QString::number(mix.applications), QString::number(mix.all())});
+    process.start(QCoreApplication::applicationFilePath(), arguments);
     if (!process.waitForFinished(120'000) || process.exitCode() != 0)
         give("A console could not be measured.");
     Numbers numbers;
@@ -282,6 +348,22 @@ Numbers measure(const NodeProcess &node, const Mix &mix)
         if (const QByteArrayList words = line.split(' '); words.size() == 2)
             numbers[words[0]] = words[1].toDouble();
     }
+    return numbers;
+}
+
+/// replaces: the node has all applications of the file, with other values.
+Numbers measureImport(bool replaces)
+{
+    NodeProcess node;
+    if (!node.start() || (replaces && RestClient(node.port()).post("/import", exportWithReplicas(3)).status != 200))
+        give("The node could not be filled.");
+    Numbers numbers = measure({u"--import"_s, QString::number(node.port())});
+    const QByteArray file = exportWithReplicas(4);
+    const double began = nowMs();
+    const QByteArray changes = RestClient(node.port()).post("/import", file).body;
+    numbers["peer"] = nowMs() - began;
+    if (changes.count(replaces ? "replaced" : "created") != importedApplications)
+        give("Undo has not brought everything back.");
     return numbers;
 }
 
@@ -299,6 +381,45 @@ Numbers medians(const std::vector<Numbers> &rounds)
     return result;
 }
 
+/// Runs some rounds, and returns their medians.
+Numbers measureRounds(int rounds, const std::function<Numbers()> &measureOne)
+{
+    std::vector<Numbers> measured(static_cast<size_t>(rounds));
+    std::ranges::generate(measured, measureOne);
+    return medians(measured);
+}
+
+using Column = std::pair<const char *, Numbers>;
+
+/// Returns whether all limits are met.
+bool printTable(const std::vector<Row> &rows, const std::array<Column, 2> &columns)
+{
+    std::printf("| | at most | %s | %s |\n|---|---|---|---|\n", columns[0].first, columns[1].first);
+    bool isMet = true;
+    for (const Row &row : rows) {
+        std::printf("| %s | %s |", row.title, row.bound);
+        for (const Column &column : columns) {
+            const double number = column.second.at(row.key);
+            const bool isMissed = *row.bound != '\0' && number > std::atof(row.bound);
+            std::printf(" %.*f%s |", number < 100 ? 1 : 0, number, isMissed ? " (missed)" : "");
+            isMet = isMet && !isMissed;
+        }
+        std::printf("\n");
+    }
+    std::printf("\n");
+    return isMet;
+}
+
+Column measureMix(const Mix &mix, int rounds)
+{
+    NodeProcess node;
+    fill(node, mix);
+    return {mix.title, measureRounds(rounds, [&] {
+                return measure({u"--measure"_s, QString::number(node.port()), QString::number(nowMs(), 'f', 3),
+                                QString::number(mix.applications), QString::number(mix.all())});
+            })};
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -309,31 +430,14 @@ int main(int argc, char **argv)
             .run(std::atoi(argv[4]), std::atoi(argv[5]));
         return 0;
     }
+    if (argc == 3 && qstrcmp(argv[1], "--import") == 0) {
+        Measurement(static_cast<quint16>(std::atoi(argv[2])), nowMs()).runImport();
+        return 0;
+    }
     const int rounds = argc > 1 ? std::max(1, std::atoi(argv[1])) : 3;
-    std::array<Numbers, mixes.size()> columns;
-    for (size_t i = 0; i < mixes.size(); ++i) {
-        std::vector<Numbers> measured;
-        NodeProcess node;
-        fill(node, mixes.at(i));
-        for (int round = 0; round < rounds; ++round)
-            measured.push_back(measure(node, mixes.at(i)));
-        columns.at(i) = medians(measured);
-    }
-    std::printf("| | at most |");
-    for (const Mix &mix : mixes)
-        std::printf(" %s |", mix.title);
-    std::printf("\n|---|---|---|---|\n");
-    int exitCode = 0;
-    for (const Row &row : table) {
-        std::printf("| %s | %s |", row.title, row.bound);
-        for (const Numbers &column : columns) {
-            const double number = column.at(row.key);
-            const bool isMissed = *row.bound != '\0' && number > std::atof(row.bound);
-            std::printf(" %.*f%s |", number < 100 ? 1 : 0, number, isMissed ? " (missed)" : "");
-            if (isMissed)
-                exitCode = 1;
-        }
-        std::printf("\n");
-    }
-    return exitCode;
+    const bool isOnlyImport = argc > 2 && qstrcmp(argv[2], "import") == 0;
+    const bool isFast = isOnlyImport || printTable(table, {measureMix(mixes[0], rounds), measureMix(mixes[1], rounds)});
+    const Column created{"10,000 new applications", measureRounds(rounds, [] { return measureImport(false); })};
+    const Column replaced{"10,000 replaced", measureRounds(rounds, [] { return measureImport(true); })};
+    return printTable(importTable, {created, replaced}) && isFast ? 0 : 1;
 }
