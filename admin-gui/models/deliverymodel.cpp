@@ -52,8 +52,7 @@ DeliveryModel::DeliveryModel(QObject *parent)
                                      : tr("change");
                }});
     setRole(PathRole, &Row::id);
-    setRole(StateRole,
-            [](const Row &row) { return static_cast<int>(row.isReceived() ? State::Received : State::NotReceived); });
+    setRole(StateRole, &Row::isReceived);
 }
 
 void DeliveryModel::setAttempts(const QList<DeliveryAttempt> &attempts, const ClusterStatus &cluster)

@@ -20,14 +20,13 @@ struct DeliveryRow : DeliveryAttempt {
 };
 
 /// The latest attempts to deliver notifications to a web-hook, newest first. PathRole returns the id of the
-/// notification.
+/// notification, StateRole whether it was received.
 class DeliveryModel : public RowModel<DeliveryRow>
 {
     Q_OBJECT
 
 public:
     enum Column : quint8 { Time, Outcome, Status, Duration, Cause, ColumnCount };
-    enum class State : quint8 { Received, NotReceived };
 
     explicit DeliveryModel(QObject *parent = nullptr);
 

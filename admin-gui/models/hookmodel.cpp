@@ -10,30 +10,15 @@
 namespace nesoi
 {
 
-namespace
-{
-
-constexpr QByteArrayView middle("/web-hooks/");
-
-QByteArray subject(const HookRow &row)
-{
-    return row.path.first(row.path.lastIndexOf(middle));
-}
-
-QByteArray name(const HookRow &row)
-{
-    return row.path.sliced(row.path.lastIndexOf('/') + 1);
-}
-
-} // namespace
-
 HookModel::HookModel(const SortedTable<HookRow> &table, QObject *parent)
     : RowModel(table, parent)
 {
+    const auto subject = [](const HookRow &row) { return row.path.first(row.path.lastIndexOf("/web-hooks/")); };
+    const auto name = [](const HookRow &row) { return row.path.sliced(row.path.lastIndexOf('/') + 1); };
     //: Title of a column: the resource that a web-hook watches, "/app/shop".
-    addColumn({QT_TR_NOOP("Watches"), [](const HookRow &row) { return QString::fromLatin1(subject(row)); }});
+    addColumn({QT_TR_NOOP("Watches"), [=](const HookRow &row) { return QString::fromLatin1(subject(row)); }});
     //: Title of a column: the name of a web-hook.
-    addColumn({QT_TR_NOOP("Web-hook"), [](const HookRow &row) { return QString::fromLatin1(name(row)); }});
+    addColumn({QT_TR_NOOP("Web-hook"), [=](const HookRow &row) { return QString::fromLatin1(name(row)); }});
     //: Title of a column: the URL to which a web-hook's notifications are sent.
     addColumn({QT_TR_NOOP("Endpoint"), [this](const HookRow &row) { return endpointText(row); }});
     //: Title of a column: the delivery state of a web-hook, such as "healthy" or "retrying".
@@ -63,11 +48,6 @@ QString HookModel::endpointText(const HookRow &row) const
 {
     const std::string endpoint = row.endpoint.toStdString();
     return QString::fromStdString(m_showsSecrets ? endpoint : maskSecretsInText(endpoint));
-}
-
-QByteArray HookModel::subjectOf(int row) const
-{
-    return subject(at(row));
 }
 
 HookModel::State HookModel::stateOf(const HookRow &row)

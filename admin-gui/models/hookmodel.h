@@ -9,7 +9,7 @@
 namespace nesoi
 {
 
-/// The web-hooks of all resources. For those of one resource, use a FilterModel with a condition on subjectOf().
+/// The web-hooks of all resources.
 class HookModel : public RowModel<HookRow>
 {
     Q_OBJECT
@@ -28,8 +28,6 @@ public:
     explicit HookModel(const SortedTable<HookRow> &table, QObject *parent = nullptr);
 
     void setShowsSecrets(bool showsSecrets); ///< By default, passwords in endpoints are masked.
-    /// Returns the path of the resource that the web-hook watches, such as "/app/dm".
-    [[nodiscard]] QByteArray subjectOf(int row) const;
     [[nodiscard]] static State stateOf(const HookRow &row);
 
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;

@@ -101,6 +101,7 @@ private Q_SLOTS:
     void anOldVersionIsRestored();
     void aDeletedResourceIsRestored();
     void severalChangesAreUndone();
+    void undoSaysThatItSkipsAnOlderChange();
     void changesAreFiltered();
     void aPausedListStaysAsItIs();
     void manyChangesAtOnceAreAllListed();
@@ -201,6 +202,22 @@ void ChangesPageTest::severalChangesAreUndone()
     QCOMPARE(fixture.config(), "3"_ba);
     QCOMPARE(fixture.rest().get("/app/mail").status, 200);
     QCOMPARE(fixture.rest().get("/app/news").status, 404);
+}
+
+void ChangesPageTest::undoSaysThatItSkipsAnOlderChange()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/shop", applicationBody("shop", "3"));
+    QVERIFY(fixture.waitForRows(3));
+    fixture.select(0);
+    fixture.select(2, QItemSelectionModel::Select);
+    QVERIFY(click(*fixture.page, u"undoChanges"_s));
+    const PlanReview review(fixture.window);
+    QVERIFY(review.isOpen());
+    QVERIFY(review.text().contains("are not undone"_L1));
+    QVERIFY(review.send());
+    QCOMPARE(fixture.config(), "2"_ba);
 }
 
 void ChangesPageTest::changesAreFiltered()

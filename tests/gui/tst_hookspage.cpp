@@ -16,7 +16,6 @@
 #include "models/hookmodel.h"
 #include "pages/hooks/deliveriespane.h"
 #include "pages/hooks/hookdelegate.h"
-#include "pages/hooks/hookdeliveries.h"
 #include "pages/hooks/hooklist.h"
 #include "pages/hooks/hookspage.h"
 #include "pages/hooks/hooktexts.h"
@@ -489,7 +488,7 @@ void HooksPageTest::showsOnlyDeliveriesOfTheSelectedHook()
     // The list never shows attempts of another web-hook. Late responses are ignored.
     int wrong = 0;
     connect(&f.deliveries(), &QAbstractItemModel::rowsInserted, &f.window, [&] { ++wrong; });
-    f.page->deliveries().deliveries().readNow();
+    Q_EMIT f.client.reloadNeeded(); // The pane reads them again.
     f.clickRow(1);
     QCOMPARE(f.deliveries().rowCount(), 0);
     QVERIFY(f.waitForShown("/app/dm/web-hooks/b"));

@@ -323,7 +323,7 @@ void ModelsTest::hookModelShowsStates()
     HookModel model(table);
     const QAbstractItemModelTester tester(&model, fatal);
     table.put({.path = "/srv/web-hooks/web-hooks/h", .endpoint = "http://Receiver/"});
-    QCOMPARE(model.subjectOf(0), QByteArray("/srv/web-hooks"));
+    QCOMPARE(model.index(0, HookModel::Subject).data().toString(), u"/srv/web-hooks"_s);
     QCOMPARE(model.index(0, HookModel::Name).data().toString(), u"h"_s);
     QVERIFY(model.matches(0, "receiver") && model.matches(0, "srv/web") && !model.matches(0, "other"));
 }

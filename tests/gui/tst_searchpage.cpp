@@ -352,7 +352,7 @@ void SearchPageTest::refusesInvalidResults()
     const PlanReview review(fixture.window);
     QVERIFY(review.isOpen());
     QCOMPARE(review.rows().size(), 3);
-    QCOMPARE(review.rows().filter(u"/srv/db/db1.example"_s).filter(u"ttl"_s).size(), 1);
+    QCOMPARE(review.rows().filter(u"/srv/db/db1.example"_s).filter(u"time must be"_s).size(), 1);
     review.cancel();
 
     QVERIFY(fixture.search(u"cache\":"_s, 2));

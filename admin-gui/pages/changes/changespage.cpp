@@ -13,6 +13,7 @@
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
@@ -95,22 +96,22 @@ ChangesPage::ChangesPage(PageContext context, QWidget *parent)
     , m_context(std::move(context))
     , m_title(new Label(Label::Rank::Title, this))
     , m_hint(new Label(Label::Rank::Hint, this))
-    , m_pause(new QPushButton(this))
-    , m_export(new QPushButton(this))
-    , m_path(new QLineEdit(this))
-    , m_filter(new QLineEdit(this))
-    , m_time(new QDateTimeEdit(QDateTime::currentDateTime().addDays(-1), this))
-    , m_compareTime(new QPushButton(this))
+    , m_pause(named("pause", new QPushButton(this)))
+    , m_export(named("export", new QPushButton(this)))
+    , m_path(named("path", new QLineEdit(this)))
+    , m_filter(named("filter", new QLineEdit(this)))
+    , m_time(named("time", new QDateTimeEdit(QDateTime::currentDateTime().addDays(-1), this)))
+    , m_compareTime(named("compareTime", new QPushButton(this)))
     , m_rights(new RightsNotice(m_context.client, "/", this))
-    , m_summary(new Label(Label::Rank::Hint, this))
-    , m_loadAll(new QPushButton(this))
-    , m_hosts(new QCheckBox(this))
+    , m_summary(named("summary", new Label(Label::Rank::Hint, this)))
+    , m_loadAll(named("loadAll", new QPushButton(this)))
+    , m_hosts(named("showHosts", new QCheckBox(this)))
     , m_versions(new VersionList(m_context.client, this))
-    , m_other(new QComboBox(this))
-    , m_merge(new QPushButton(this))
-    , m_restore(new QPushButton(this))
-    , m_undo(new QPushButton(this))
-    , m_problem(new Label(Label::Rank::Warning, this))
+    , m_other(named("other", new QComboBox(this)))
+    , m_merge(named("merge", new QPushButton(this)))
+    , m_restore(named("restore", new QPushButton(this)))
+    , m_undo(named("undoChanges", new QPushButton(this)))
+    , m_problem(named("problem", new Label(Label::Rank::Warning, this)))
     , m_diff(new DiffView(this))
 {
     createLayout();
@@ -121,20 +122,6 @@ ChangesPage::ChangesPage(PageContext context, QWidget *parent)
 
 void ChangesPage::createLayout()
 {
-    m_pause->setObjectName(u"pause"_s);
-    m_export->setObjectName(u"export"_s);
-    m_path->setObjectName(u"path"_s);
-    m_filter->setObjectName(u"filter"_s);
-    m_time->setObjectName(u"time"_s);
-    m_compareTime->setObjectName(u"compareTime"_s);
-    m_summary->setObjectName(u"summary"_s);
-    m_loadAll->setObjectName(u"loadAll"_s);
-    m_hosts->setObjectName(u"showHosts"_s);
-    m_problem->setObjectName(u"problem"_s);
-    m_other->setObjectName(u"other"_s);
-    m_merge->setObjectName(u"merge"_s);
-    m_restore->setObjectName(u"restore"_s);
-    m_undo->setObjectName(u"undoChanges"_s);
     m_path->setLayoutDirection(Qt::LeftToRight);
     m_path->setClearButtonEnabled(true);
     m_filter->setClearButtonEnabled(true);
@@ -149,8 +136,7 @@ void ChangesPage::createLayout()
     boxColumn(4, {boxRow(12, {{m_summary, 1}, m_loadAll, m_hosts}), {m_versions, 1}}, list);
     auto *detail = new QWidget(this);
     boxColumn(8, {boxRow(6, {m_other, freeSpace, m_merge, m_restore, m_undo}), {m_problem, 1}, {m_diff, 1}}, detail);
-    auto *splitter = new QSplitter(Qt::Vertical, this);
-    splitter->setObjectName(u"changes"_s);
+    auto *splitter = named("changes", new QSplitter(Qt::Vertical, this));
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(list);
     splitter->addWidget(detail);
@@ -295,29 +281,26 @@ void ChangesPage::readTexts(const ResourcePath &path, const QByteArrayList &vers
 /// Undoes the selected changes. If several of them changed the same resource one after the other, undoes them together.
 void ChangesPage::undo()
 {
-    struct Oldest {
-        qsizetype index; ///< In changes.
-        QByteArray replaces;
-    };
-    QHash<QByteArray, Oldest> oldest; // Keys are paths.
+    QHash<ResourcePath, qsizetype> indexes; // In changes.
     QList<UndoableChange> changes;
+    QStringList notes;
     const QList<ShownVersion> versions = m_versions->selectedVersions(); // The newest first.
     for (const ShownVersion &version : versions) {
-        UndoableChange change{version.path};
-        change.etag = version.kind == ShownVersion::Kind::Deleted ? QByteArray() : version.etag;
-        change.existed = version.kind != ShownVersion::Kind::Created;
-        change.before = version.replaces;
-        const auto newer = oldest.find(version.path.text());
-        if (newer != oldest.end() && newer->replaces == version.etag) {
-            changes[newer->index].existed = change.existed;
-            changes[newer->index].before = change.before;
-            newer->replaces = version.replaces;
-        } else {
-            oldest.insert(version.path.text(), {changes.size(), version.replaces});
-            changes << change;
+        const qsizetype index = indexes.value(version.path, changes.size());
+        indexes.insert(version.path, index);
+        if (index == changes.size()) {
+            changes.append({version.path, version.kind == ShownVersion::Kind::Deleted ? QByteArray() : version.etag});
+        } else if (changes[index].before != version.etag) {
+            notes = {
+                tr("Some selected changes are not undone, because later ones of the same resource are not selected.")};
+            continue;
         }
+        changes[index].existed = version.kind != ShownVersion::Kind::Created;
+        changes[index].before = version.replaces;
     }
-    review(PlanTarget::of(m_context), undoPlan(changes), *this);
+    Plan plan = undoPlan(changes);
+    plan.notes << notes;
+    review(PlanTarget::of(m_context), std::move(plan), *this);
 }
 
 /// Merges an overwritten change with the current version.

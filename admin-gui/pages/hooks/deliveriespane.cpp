@@ -8,16 +8,16 @@
 #include "editor/text/masking.h"
 #include "models/agetext.h"
 #include "models/deliverymodel.h"
-#include "pages/hooks/hookdeliveries.h"
 #include "pages/hooks/hooktexts.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
 #include <QAction>
-#include <QEvent>
 #include <QFontDatabase>
 #include <QHeaderView>
 #include <QPlainTextEdit>
@@ -38,6 +38,8 @@ namespace
 {
 
 constexpr int maxDeliveries = 50; // Of GET …/deliveries.
+constexpr auto deliveriesInterval = 3s;
+constexpr auto testTimeout = 150s; // Nodes wait at most two minutes for a receiver.
 constexpr int responseLines = 4;
 constexpr int minHeight = 96; // Minimum height of the table: a few rows.
 // Initial height of the pane. It can be large, because the JSON of a web-hook above it is short.
@@ -56,49 +58,64 @@ protected:
         QStyledItemDelegate::initStyleOption(option, index);
         if (index.column() != DeliveryModel::Outcome)
             return;
-        const bool isReceived = index.data(TableModel::StateRole) == static_cast<int>(DeliveryModel::State::Received);
-        option->icon = HookTexts::outcomeIcon(isReceived);
+        const bool isReceived = index.data(TableModel::StateRole).toBool();
+        option->icon = HookTexts::icon(isReceived ? HookModel::State::Healthy : HookModel::State::Failing);
         option->features |= QStyleOptionViewItem::HasDecoration;
         option->decorationSize = QSize(16, 16);
     }
 };
+
+Banner bannerOfTest(const DeliveryAttempt &attempt)
+{
+    const QString duration = DeliveryModel::durationText(attempt.durationMs);
+    Banner banner;
+    if (attempt.isReceived()) {
+        banner.severity = Banner::Severity::Good;
+        //: Result of testing a web-hook.
+        banner.text = DeliveriesPane::tr("The test was received");
+        //: Response to a web-hook. %1 is an HTTP status, such as 200, %2 a duration, such as "3 ms".
+        banner.reason = DeliveriesPane::tr("Status %1 after %2.").arg(QString::number(attempt.status), duration);
+    } else {
+        banner.severity = Banner::Severity::Error;
+        //: Result of testing a web-hook. %1: "refused", "timeout", …
+        banner.text
+            = DeliveriesPane::tr("The test was not received: %1").arg(DeliveryModel::outcomeText(attempt.outcome));
+        //: Duration of a delivery. %1: such as "3 ms".
+        banner.reason = DeliveryModel::reasonText(attempt) + u' ' + DeliveriesPane::tr("It took %1.").arg(duration);
+    }
+    QString response = attempt.response.simplified();
+    if (response.size() > maxResponseCharacters)
+        response = response.first(maxResponseCharacters) + u'…';
+    if (!response.isEmpty())
+        //: %1: the beginning of the response to a web-hook.
+        banner.reason += u' ' + DeliveriesPane::tr("The answer: “%1”").arg(response);
+    return banner;
+}
 
 } // namespace
 
 DeliveriesPane::DeliveriesPane(PageContext &context, QWidget *parent)
     : QWidget(parent)
     , m_context(context)
-    , m_deliveries(new HookDeliveries(context.client, this))
-    , m_testAction(new QAction(this))
+    , m_testAction(named("webhooks.test", new QAction(this)))
     , m_icon(new QLabel(this))
-    , m_title(new Label(Label::Rank::Heading, this))
-    , m_state(new Label(Label::Rank::Body, this))
-    , m_advice(new Label(Label::Rank::Body, this))
-    , m_test(new QPushButton(this))
-    , m_result(new BannerStack(this))
+    , m_title(named("deliveriesTitle", new Label(Label::Rank::Heading, this)))
+    , m_state(named("deliveriesState", new Label(Label::Rank::Body, this)))
+    , m_advice(named("deliveriesAdvice", new Label(Label::Rank::Body, this)))
+    , m_test(named("deliveriesTest", new QPushButton(this)))
+    , m_result(named("deliveriesResult", new BannerStack(this)))
     , m_stack(new QStackedWidget(this))
     , m_model(new DeliveryModel(this))
-    , m_table(new QTreeView(this))
-    , m_empty(new Label(Label::Rank::Hint, this))
-    , m_reason(new Label(Label::Rank::Body, this))
-    , m_responseView(new QPlainTextEdit(this))
+    , m_table(named("deliveriesTable", new QTreeView(this)))
+    , m_empty(named("deliveriesEmpty", new Label(Label::Rank::Hint, this)))
+    , m_reason(named("deliveriesReason", new Label(Label::Rank::Body, this)))
+    , m_responseView(named("deliveriesResponse", new QPlainTextEdit(this)))
 {
-    m_testAction->setObjectName(u"webhooks.test"_s);
     m_testAction->setIcon(symbol(u"webhooks"_s));
     m_testAction->setShortcut(Qt::CTRL | Qt::Key_T);
-    m_title->setObjectName(u"deliveriesTitle"_s);
-    m_state->setObjectName(u"deliveriesState"_s);
-    m_advice->setObjectName(u"deliveriesAdvice"_s);
-    m_test->setObjectName(u"deliveriesTest"_s);
-    m_result->setObjectName(u"deliveriesResult"_s);
-    m_table->setObjectName(u"deliveriesTable"_s);
-    m_empty->setObjectName(u"deliveriesEmpty"_s);
-    m_reason->setObjectName(u"deliveriesReason"_s);
-    m_responseView->setObjectName(u"deliveriesResponse"_s);
     createLayout();
     connectSignals();
-    retranslate();
-    follow(std::nullopt);
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void DeliveriesPane::createLayout()
@@ -125,7 +142,7 @@ void DeliveriesPane::createLayout()
     m_stack->addWidget(m_table);
     m_stack->addWidget(m_empty);
     m_stack->setMinimumHeight(minHeight);
-    m_stack->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    m_table->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     // A splitter ignores the height of wrapped texts. So they would overlap the table in a small window.
     auto *area = new QScrollArea(this);
     area->setWidget(new QWidget);
@@ -142,24 +159,6 @@ void DeliveriesPane::connectSignals()
     connect(m_testAction, &QAction::triggered, this, &DeliveriesPane::test);
     connect(m_test, &QPushButton::clicked, m_testAction, &QAction::trigger);
     connect(m_result, &BannerStack::focusLost, m_test, qOverload<>(&QWidget::setFocus));
-    connect(m_deliveries, &HookDeliveries::read, this, [this](const QList<DeliveryAttempt> &attempts) {
-        m_isGone = false;
-        m_isRead = true;
-        m_failure.clear();
-        m_attempts = attempts;
-        showAttempts();
-    });
-    connect(m_deliveries, &HookDeliveries::notFound, this, [this] {
-        m_isGone = true;
-        showState();
-    });
-    connect(m_deliveries, &HookDeliveries::failed, this, [this](const QString &reason) {
-        m_failure = reason;
-        showState();
-    });
-    connect(m_deliveries, &HookDeliveries::tested, this,
-            [this](const DeliveryAttempt &attempt) { showTested(masked(attempt)); });
-    connect(m_deliveries, &HookDeliveries::testFailed, this, &DeliveriesPane::showTestFailed);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &DeliveriesPane::showResponse);
     connect(&m_context.client, &ClusterClient::stateChanged, this, &DeliveriesPane::showState);
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &DeliveriesPane::showState);
@@ -167,21 +166,30 @@ void DeliveriesPane::connectSignals()
     connect(&hooks, &TableSignals::inserted, this, &DeliveriesPane::updateRow);
     connect(&hooks, &TableSignals::removed, this, &DeliveriesPane::updateRow);
     connect(&hooks, &TableSignals::changed, this, &DeliveriesPane::updateRow);
-    m_tick.setInterval(1s);
-    connect(&m_tick, &QTimer::timeout, this, &DeliveriesPane::showState);
+    connect(&m_context.client, &ClusterClient::reloadNeeded, this, &DeliveriesPane::read);
+    m_nextRead.setSingleShot(true);
+    connect(&m_nextRead, &QTimer::timeout, this, &DeliveriesPane::read);
+    connect(&m_tick, &QTimer::timeout, this, [this] { isVisible() ? showState() : m_tick.stop(); });
+    onEvents(*this, {QEvent::PaletteChange}, [this] { showState(); });
+    onEvents(*this, {QEvent::Show}, [this] {
+        m_tick.start(1s);
+        m_nextRead.start(0s);
+    });
 }
 
 void DeliveriesPane::follow(const std::optional<ResourcePath> &hook)
 {
-    m_isGone = false;
-    m_isRead = false;
-    m_failure.clear();
-    m_attempts.clear();
-    m_result->remove(u"test"_s);
-    m_deliveries->follow(hook);
+    m_hook = hook;
     m_row.reset();
-    updateRow();
+    m_attempts.reset();
+    m_isGone = false;
+    m_failure.clear();
+    m_reading.cancel();
+    m_testing.cancel();
+    m_result->remove(u"test"_s);
+    m_nextRead.start(0s);
     showAttempts();
+    updateRow();
 }
 
 void DeliveriesPane::setShowsSecrets(bool showsSecrets)
@@ -204,24 +212,38 @@ DeliveryAttempt DeliveriesPane::masked(DeliveryAttempt attempt) const
 /// Called after each change of the catalog's web-hooks. It may concern another web-hook.
 void DeliveriesPane::updateRow()
 {
-    const auto &hook = m_deliveries->hook();
     const SortedTable<HookRow> &hooks = m_context.catalog.hooks();
-    const qsizetype at = hook ? hooks.find(hook->text()) : -1;
-    std::optional<HookRow> row;
-    if (at >= 0)
-        row = hooks.at(at);
+    const qsizetype at = m_hook ? hooks.find(m_hook->text()) : -1;
+    const std::optional<HookRow> row = at >= 0 ? std::optional(hooks.at(at)) : std::nullopt;
     if (row == m_row)
         return;
     m_row = row;
     m_isGone = false;
     showState();
-    m_deliveries->readNow();
+    m_nextRead.start(0s);
+}
+
+void DeliveriesPane::read()
+{
+    if (!m_hook || !isVisible() || !m_context.client.isOnline())
+        return;
+    m_reading = m_context.client.send(ApiRequest::deliveries(*m_hook), this, [this](const ApiResponse &response) {
+        const auto attempts = response.ok() ? parseDeliveries(response.body) : std::nullopt;
+        m_isGone = response.status == 404;
+        m_failure.clear();
+        if (attempts)
+            m_attempts = attempts;
+        else
+            m_failure = response.ok() ? tr("The node's answer is no list of deliveries.") : response.reason();
+        m_nextRead.start(deliveriesInterval);
+        showAttempts();
+    });
 }
 
 void DeliveriesPane::showAttempts()
 {
     QList<DeliveryAttempt> attempts;
-    for (const DeliveryAttempt &attempt : std::as_const(m_attempts))
+    for (const DeliveryAttempt &attempt : m_attempts.value_or(QList<DeliveryAttempt>()))
         attempts << masked(attempt);
     m_model->setAttempts(attempts, m_context.client.status());
     showState();
@@ -238,59 +260,35 @@ QSize DeliveriesPane::sizeHint() const
 void DeliveriesPane::test()
 {
     m_result->remove(u"test"_s);
-    m_deliveries->test();
+    m_testing = m_context.client.send(ApiRequest::testHook(*m_hook), this,
+                                      [this](const ApiResponse &response) { showTested(response); },
+                                      {.timeout = testTimeout});
     showState();
 }
 
-void DeliveriesPane::showTested(const DeliveryAttempt &attempt)
+void DeliveriesPane::showTested(const ApiResponse &response)
 {
-    const QString duration = DeliveryModel::durationText(attempt.durationMs);
-    QStringList reason;
-    Banner banner;
-    if (attempt.isReceived()) {
-        banner.severity = Banner::Severity::Good;
-        //: Result of testing a web-hook.
-        banner.text = tr("The test was received");
-        //: Response to a web-hook. %1 is an HTTP status, such as 200, %2 a duration, such as "3 ms".
-        reason << tr("Status %1 after %2.").arg(QString::number(attempt.status), duration);
-    } else {
-        banner.severity = Banner::Severity::Error;
-        //: Result of testing a web-hook. %1: "refused", "timeout", …
-        banner.text = tr("The test was not received: %1").arg(DeliveryModel::outcomeText(attempt.outcome));
-        //: Duration of a delivery. %1: such as "3 ms".
-        reason << DeliveryModel::reasonText(attempt) << tr("It took %1.").arg(duration);
-    }
-    const QString response = attempt.response.simplified();
-    if (!response.isEmpty())
-        //: %1: the beginning of the response to a web-hook.
-        reason << tr("The answer: “%1”")
-                      .arg(response.size() > maxResponseCharacters ? response.first(maxResponseCharacters) + u'…'
-                                                                   : response);
-    banner.reason = reason.join(u' ');
+    Banner banner = Banner::failed(tr("The test may not have been sent"),
+                                   response.ok() ? tr("The node's answer is no delivery.") : response.reason());
+    if (const auto attempt = response.ok() ? parseDelivery(response.body) : std::nullopt)
+        banner = bannerOfTest(masked(*attempt));
     banner.key = u"test"_s;
     m_result->post(banner);
     showState();
-}
-
-void DeliveriesPane::showTestFailed(const QString &reason)
-{
-    Banner banner = Banner::failed(tr("The test may not have been sent"), reason);
-    banner.key = u"test"_s;
-    m_result->post(banner);
-    showState();
+    read();
 }
 
 // ---- Display
 
 void DeliveriesPane::showState()
 {
-    const bool isThere = m_deliveries->hook() && !m_isGone;
+    const bool isThere = m_hook && !m_isGone;
     setVisible(isThere);
     m_testAction->setEnabled(isThere && m_context.client.isOnline() && !m_context.client.isReadOnly()
-                             && !m_deliveries->isTesting());
+                             && !m_testing.isActive());
     m_test->setEnabled(m_testAction->isEnabled());
     //: Button while a test is being sent to a web-hook.
-    m_test->setText(m_deliveries->isTesting() ? tr("Sending…") : tr("Send a &Test"));
+    m_test->setText(m_testing.isActive() ? tr("Sending…") : tr("Send a &Test"));
     const HookModel::State state = m_row ? HookModel::stateOf(*m_row) : HookModel::State::Unknown;
     QString description = m_row ? HookTexts::description(*m_row, nowMicroseconds()) : QString();
     if (m_model->rowCount() > 0 && !m_failure.isEmpty())
@@ -313,34 +311,21 @@ QString DeliveriesPane::emptyText() const
 {
     if (!m_failure.isEmpty())
         return tr("The last deliveries could not be read. %1").arg(m_failure);
-    if (!m_isRead)
+    if (!m_attempts)
         return tr("Reading the last deliveries…");
     return tr("Nothing was sent lately. Send a test to see whether the receiver answers.");
 }
 
-/// Returns the selected attempt. If none is selected, returns the last one if it failed. Otherwise returns null.
-const DeliveryAttempt *DeliveriesPane::shownAttempt() const
-{
-    const QModelIndexList selected = m_table->selectionModel()->selectedRows();
-    if (!selected.isEmpty())
-        return &m_model->at(selected.first().row());
-    const bool hasFailed = m_model->rowCount() > 0 && !m_model->at(0).isReceived();
-    return hasFailed ? &m_model->at(0) : nullptr;
-}
-
+/// Explains the selected attempt. If none is selected, explains the last one if it has failed.
 void DeliveriesPane::showResponse()
 {
-    const DeliveryAttempt *shown = shownAttempt();
-    if (!shown) {
-        m_reason->hide();
-        m_responseView->hide();
-        return;
-    }
-    const DeliveryAttempt &attempt = *shown;
+    const QModelIndexList selected = m_table->selectionModel()->selectedRows();
+    const bool isAny = !selected.isEmpty() || (m_model->rowCount() > 0 && !m_model->at(0).isReceived());
+    const DeliveryRow attempt = isAny ? m_model->at(selected.isEmpty() ? 0 : selected.first().row()) : DeliveryRow();
     QString reason = DeliveryModel::reasonText(attempt);
-    if (attempt.response.isEmpty())
+    if (isAny && attempt.response.isEmpty())
         //: The response to a web-hook has no content.
-        reason += (reason.isEmpty() ? QString() : u" "_s) + tr("There is no answer to be shown.");
+        reason = QString(reason + u' ' + tr("There is no answer to be shown.")).trimmed();
     m_reason->setText(reason);
     m_reason->setVisible(!reason.isEmpty());
     if (m_responseView->toPlainText() != attempt.response) // Otherwise, the selected text stays.
@@ -359,29 +344,6 @@ void DeliveriesPane::retranslate()
     m_model->retranslate();
     showState();
     showResponse();
-}
-
-void DeliveriesPane::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
-    else if (event->type() == QEvent::PaletteChange)
-        showState();
-}
-
-void DeliveriesPane::showEvent(QShowEvent *event)
-{
-    QWidget::showEvent(event);
-    m_deliveries->setWatched(true);
-    m_tick.start();
-}
-
-void DeliveriesPane::hideEvent(QHideEvent *event)
-{
-    QWidget::hideEvent(event);
-    m_deliveries->setWatched(false);
-    m_tick.stop();
 }
 
 } // namespace nesoi

@@ -5,6 +5,7 @@
 
 #include "client/catalog/catalogrows.h"
 #include "client/jobs/deliveries.h"
+#include "client/transport/httpclient.h"
 #include "editing/pagecontext.h"
 
 #include <QTimer>
@@ -23,11 +24,10 @@ namespace nesoi
 {
 
 class DeliveryModel;
-class HookDeliveries;
 class Label;
 
 /// Describes the state of one web-hook, lists the last attempts to deliver to it, and sends tests. The pane is hidden
-/// if there is no web-hook.
+/// if there is no web-hook. While it is shown, it reads the attempts every few seconds.
 class DeliveriesPane : public QWidget
 {
     Q_OBJECT
@@ -42,36 +42,31 @@ public:
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QAction *testAction() const { return m_testAction; }
     [[nodiscard]] QTreeView &table() const { return *m_table; }
-    [[nodiscard]] HookDeliveries &deliveries() const { return *m_deliveries; }
-
-protected:
-    void changeEvent(QEvent *event) override;
-    void showEvent(QShowEvent *event) override;
-    void hideEvent(QHideEvent *event) override;
 
 private:
     void createLayout();
     void connectSignals();
     void retranslate();
     void updateRow();
+    void read();
     void showAttempts();
     [[nodiscard]] DeliveryAttempt masked(DeliveryAttempt attempt) const;
     void test();
-    void showTested(const DeliveryAttempt &attempt);
-    void showTestFailed(const QString &reason);
+    void showTested(const ApiResponse &response);
     void showState();
     void showResponse();
-    [[nodiscard]] const DeliveryAttempt *shownAttempt() const;
     [[nodiscard]] QString emptyText() const;
 
     PageContext &m_context;
-    HookDeliveries *m_deliveries;
+    std::optional<ResourcePath> m_hook;
     std::optional<HookRow> m_row; ///< The web-hook's row in the catalog.
-    QList<DeliveryAttempt> m_attempts; ///< With their secrets.
+    std::optional<QList<DeliveryAttempt>> m_attempts; ///< With their secrets. Nothing: not read yet.
     bool m_showsSecrets = false;
-    bool m_isGone = false;
-    bool m_isRead = false;
+    bool m_isGone = false; ///< The web-hook does not exist, or an old node does not know deliveries.
     QString m_failure; ///< Why the deliveries could not be read.
+    RequestHandle m_reading;
+    RequestHandle m_testing;
+    QTimer m_nextRead;
     QTimer m_tick; ///< Updates the texts about elapsed and remaining times.
 
     QAction *m_testAction;
@@ -85,7 +80,7 @@ private:
     DeliveryModel *m_model;
     QTreeView *m_table;
     Label *m_empty;
-    Label *m_reason; ///< Explains the result of shownAttempt().
+    Label *m_reason; ///< Explains the result of an attempt.
     QPlainTextEdit *m_responseView;
 };
 

@@ -11,16 +11,14 @@
 #include "pages/hooks/hookdelegate.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/symbol.h"
 
-#include <QButtonGroup>
 #include <QCheckBox>
 #include <QHeaderView>
 #include <QLocale>
 #include <QToolButton>
 #include <QTreeView>
-
-#include <algorithm>
 
 namespace nesoi
 {
@@ -35,11 +33,11 @@ QString shown(const ResourcePath &subject)
     return MemberTexts::isolated(QString::fromLatin1(subject.text()));
 }
 
-QToolButton *choice(const QString &name, QWidget *parent)
+QToolButton *choice(const char *name, QWidget *parent)
 {
-    auto *button = new QToolButton(parent);
-    button->setObjectName(name);
+    auto *button = named(name, new QToolButton(parent));
     button->setCheckable(true);
+    button->setAutoExclusive(true);
     button->setFocusPolicy(Qt::StrongFocus);
     return button;
 }
@@ -55,10 +53,10 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     : ResourceList(client, catalog, *model, symbol(u"webhooks"_s), u"hook"_s, parent)
     , m_catalog(catalog)
     , m_hooks(*model)
-    , m_all(choice(u"hookAll"_s, this))
-    , m_failing(choice(u"hookFailing"_s, this))
-    , m_subjectButton(new QToolButton(this))
-    , m_secrets(new QCheckBox(this))
+    , m_all(choice("hookAll", this))
+    , m_failing(choice("hookFailing", this))
+    , m_subjectButton(named("hookSubject", new QToolButton(this)))
+    , m_secrets(named("hookSecrets", new QCheckBox(this)))
 {
     view().setItemDelegate(new HookDelegate(drafts, view()));
     QHeaderView &header = *view().header();
@@ -71,11 +69,9 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     header.resizeSection(HookModel::Name, 88);
     createFilterButtons();
 
-    auto *choices = new QButtonGroup(this);
-    for (QToolButton *button : {m_all, m_failing})
-        choices->addButton(button);
     m_all->setChecked(true);
-    connect(choices, &QButtonGroup::buttonToggled, this, &HookList::setCondition);
+    for (QToolButton *button : {m_all, m_failing})
+        connect(button, &QToolButton::toggled, this, &HookList::setCondition);
     connect(m_subjectButton, &QToolButton::clicked, this, &HookList::removeSubject);
     connect(&catalog, &Catalog::countsChanged, this, &HookList::showCounts);
     connect(m_secrets, &QCheckBox::toggled, model, &HookModel::setShowsSecrets);
@@ -87,12 +83,10 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
 
 void HookList::createFilterButtons()
 {
-    m_subjectButton->setObjectName(u"hookSubject"_s);
     m_subjectButton->setIcon(symbol(u"close"_s));
     m_subjectButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_subjectButton->setFocusPolicy(Qt::StrongFocus);
     m_subjectButton->hide();
-    m_secrets->setObjectName(u"hookSecrets"_s);
 
     auto *above = new QWidget(this);
     boxRow(4, {m_all, m_failing, m_subjectButton, freeSpace, m_secrets}, above);
@@ -199,15 +193,13 @@ void HookList::retranslateFilterButtons()
     showCounts();
     if (!m_subject)
         return;
-    constexpr int maxCharacters = 28; // Maximum number of characters.
-    QString path = QString::fromLatin1(m_subject->text());
+    const QString path = QString::fromLatin1(m_subject->text());
     m_subjectButton->setToolTip(tr("Show the web-hooks of all applications and services"));
     //: Filter: only web-hooks that watch %1 ("/app/shop").
     m_subjectButton->setAccessibleName(tr("Only of %1").arg(path));
     m_subjectButton->setAccessibleDescription(m_subjectButton->toolTip());
-    if (path.size() > maxCharacters)
-        path = path.first(maxCharacters / 2) + u'…' + path.last(maxCharacters / 2);
-    m_subjectButton->setText(tr("Only of %1").arg(MemberTexts::isolated(path)));
+    const QString elided = fontMetrics().elidedText(path, Qt::ElideMiddle, 28 * fontMetrics().averageCharWidth());
+    m_subjectButton->setText(tr("Only of %1").arg(MemberTexts::isolated(elided)));
 }
 
 } // namespace nesoi

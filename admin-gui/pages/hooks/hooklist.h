@@ -14,8 +14,7 @@ namespace nesoi
 class Drafts;
 class HookModel;
 
-/// Lists the web-hooks of all resources, or of one, with their states. It can be limited to those that are retrying, or
-/// to those that are failing.
+/// Lists the web-hooks of all resources, or of one, with their states. It can be limited to those that are failing.
 class HookList : public ResourceList
 {
     Q_OBJECT

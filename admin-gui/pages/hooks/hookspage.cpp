@@ -13,12 +13,12 @@
 #include "pages/hooks/hookform.h"
 #include "pages/hooks/hooklist.h"
 #include "pages/hooks/subjectfield.h"
+#include "shell/look/boxes.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
 #include <QSplitter>
 #include <QTreeView>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -53,9 +53,7 @@ HooksPage::HooksPage(PageContext context, QWidget *parent)
     m_browser->addBelow(m_deliveries);
     m_browser->splitter().setSizes({580, 400});
     m_list->view().addAction(m_deliveries->testAction());
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 14, 16, 12);
-    column->addWidget(m_browser);
+    boxColumn(0, {m_browser}, this)->setContentsMargins(16, 14, 16, 12);
     new FocusForwarder(*this, *m_browser);
     connect(m_browser, &ResourceBrowser::createRequested, this, &HooksPage::create);
     ResourceEditor &editor = m_browser->editor();
@@ -91,15 +89,10 @@ void HooksPage::select(const QString &selection)
     }
 }
 
-std::optional<ResourcePath> HooksPage::shownSubject() const
-{
-    const auto &shown = m_browser->editor().path();
-    return shown ? std::optional(shown->subject()) : m_list->subject();
-}
-
 void HooksPage::create()
 {
-    const std::optional<ResourcePath> subject = shownSubject();
+    const auto &shown = m_browser->editor().path(); // The new web-hook will probably watch the same.
+    const std::optional<ResourcePath> subject = shown ? std::optional(shown->subject()) : m_list->subject();
     // If there is no subject yet, begins with any application. The user enters the subject in the SubjectField.
     const ResourcePath collection = subject.value_or(*ResourcePath::applications().member("name")).hooks();
     CreateDialog &dialog = m_browser->operations().create(collection, R"({"endpoint": ""})");
@@ -124,15 +117,13 @@ QList<ConsolePage::Entry> HooksPage::entries() const
     return entries;
 }
 
-void HooksPage::showEvent(QShowEvent *event)
+void HooksPage::showEvent(QShowEvent * /*event*/)
 {
-    QWidget::showEvent(event);
     m_context.catalog.followHooks(true);
 }
 
-void HooksPage::hideEvent(QHideEvent *event)
+void HooksPage::hideEvent(QHideEvent * /*event*/)
 {
-    QWidget::hideEvent(event);
     m_context.catalog.followHooks(false);
 }
 

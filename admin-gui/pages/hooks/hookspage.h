@@ -5,11 +5,8 @@
 
 #include "editing/consolepage.h"
 #include "editing/pagecontext.h"
-#include "resource/resourcepath.h"
 
 #include <QWidget>
-
-#include <optional>
 
 namespace nesoi
 {
@@ -44,9 +41,6 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    /// The resource that a new web-hook will probably watch.
-    [[nodiscard]] std::optional<ResourcePath> shownSubject() const;
-
     PageContext m_context;
     HookList *m_list;
     ResourceBrowser *m_browser;

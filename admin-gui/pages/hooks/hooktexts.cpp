@@ -8,35 +8,38 @@
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
+#include <array>
 #include <cmath>
 
 namespace nesoi
 {
-
-using namespace Qt::StringLiterals;
 
 using State = HookModel::State;
 
 namespace
 {
 
-QString symbolOf(State state)
-{
-    switch (state) {
-    case State::Healthy:
-        return u"good"_s;
-    case State::LastFailed:
-        return u"warning"_s;
-    case State::Retrying:
-        return u"retry"_s;
-    case State::Failing:
-        return u"error"_s;
-    case State::Unknown:
-    case State::Idle:
-        break;
-    }
-    return u"idle"_s;
-}
+struct HookLook {
+    const char *symbol;
+    QColor Theme::*colour;
+    const char *title;
+};
+
+/// In the order of State.
+constexpr std::array<HookLook, 6> hookLooks{{
+    //: Title if the state of a web-hook is unknown.
+    {"idle", &Theme::mutedText, QT_TRANSLATE_NOOP("HookTexts", "Deliveries")},
+    //: State of a web-hook, as a title: nothing has been delivered to it yet.
+    {"idle", &Theme::mutedText, QT_TRANSLATE_NOOP("HookTexts", "Idle")},
+    //: State of a web-hook, as a title.
+    {"good", &Theme::good, QT_TRANSLATE_NOOP("HookTexts", "Healthy")},
+    //: State of a web-hook, as a title: a test was not received, and there is nothing else to send.
+    {"warning", &Theme::warning, QT_TRANSLATE_NOOP("HookTexts", "Last Attempt Failed")},
+    //: State of a web-hook, as a title: the last delivery failed and will be repeated.
+    {"retry", &Theme::warning, QT_TRANSLATE_NOOP("HookTexts", "Retrying")},
+    //: State of a web-hook, as a title: deliveries have failed, and nothing is sent until there is a new change.
+    {"error", &Theme::bad, QT_TRANSLATE_NOOP("HookTexts", "Failing")},
+}};
 
 /// Returns a sentence about the last attempt.
 QString lastAttempt(const QByteArray &status)
@@ -82,55 +85,17 @@ QString nextTry(qint64 time, qint64 now)
 
 QIcon HookTexts::icon(State state)
 {
-    return symbol(symbolOf(state), colour(state));
+    return symbol(QString::fromLatin1(hookLooks.at(static_cast<size_t>(state)).symbol), colour(state));
 }
 
 QColor HookTexts::colour(State state)
 {
-    const Theme theme = Theme::current();
-    switch (state) {
-    case State::Healthy:
-        return theme.good;
-    case State::LastFailed:
-    case State::Retrying:
-        return theme.warning;
-    case State::Failing:
-        return theme.bad;
-    case State::Unknown:
-    case State::Idle:
-        break;
-    }
-    return theme.mutedText;
-}
-
-QIcon HookTexts::outcomeIcon(bool isReceived)
-{
-    return icon(isReceived ? State::Healthy : State::Failing);
+    return Theme::current().*hookLooks.at(static_cast<size_t>(state)).colour;
 }
 
 QString HookTexts::title(State state)
 {
-    switch (state) {
-    case State::Unknown:
-        break;
-    case State::Idle:
-        //: State of a web-hook, as a title: nothing has been delivered to it yet.
-        return tr("Idle");
-    case State::Healthy:
-        //: State of a web-hook, as a title.
-        return tr("Healthy");
-    case State::LastFailed:
-        //: State of a web-hook, as a title: a test was not received, and there is nothing else to send.
-        return tr("Last Attempt Failed");
-    case State::Retrying:
-        //: State of a web-hook, as a title: the last delivery failed and will be repeated.
-        return tr("Retrying");
-    case State::Failing:
-        //: State of a web-hook, as a title: deliveries have failed, and nothing is sent until there is a new change.
-        return tr("Failing");
-    }
-    //: Title if the state of a web-hook is unknown.
-    return tr("Deliveries");
+    return tr(hookLooks.at(static_cast<size_t>(state)).title);
 }
 
 QString HookTexts::description(const HookRow &row, qint64 now)

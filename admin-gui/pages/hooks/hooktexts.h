@@ -21,7 +21,6 @@ class HookTexts
 public:
     [[nodiscard]] static QIcon icon(HookModel::State state);
     [[nodiscard]] static QColor colour(HookModel::State state); ///< A colour of the current theme.
-    [[nodiscard]] static QIcon outcomeIcon(bool isReceived);
 
     [[nodiscard]] static QString title(HookModel::State state); ///< Such as "Retrying".
     /// Returns a text such as "3 attempts in a row have failed. The last answer had the status 503. Next try in 8 s."

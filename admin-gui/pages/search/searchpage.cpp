@@ -13,6 +13,7 @@
 #include "pages/search/searchjob.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
@@ -20,7 +21,6 @@
 #include <QAction>
 #include <QCheckBox>
 #include <QComboBox>
-#include <QFocusEvent>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -69,22 +69,22 @@ SearchPage::SearchPage(PageContext context, QWidget *parent)
     , m_context(std::move(context))
     , m_job(new SearchJob(m_context.client, this))
     , m_hits(new HitModel(this))
-    , m_open(new QAction(this))
+    , m_open(named("searchContents", new QAction(this)))
     , m_title(new Label(Label::Rank::Title, this))
-    , m_text(new QLineEdit(this))
-    , m_scope(new QComboBox(this))
-    , m_matchCase(new QCheckBox(this))
-    , m_wholeWord(new QCheckBox(this))
-    , m_search(new QPushButton(this))
-    , m_replacement(new QLineEdit(this))
-    , m_replace(new QPushButton(this))
+    , m_text(named("text", new QLineEdit(this)))
+    , m_scope(named("scope", new QComboBox(this)))
+    , m_matchCase(named("matchCase", new QCheckBox(this)))
+    , m_wholeWord(named("wholeWord", new QCheckBox(this)))
+    , m_search(named("search", new QPushButton(this)))
+    , m_replacement(named("replacement", new QLineEdit(this)))
+    , m_replace(named("replace", new QPushButton(this)))
     , m_rights(new RightsNotice(m_context.client, "/", this))
-    , m_all(new QCheckBox(this))
-    , m_state(new Label(Label::Rank::Hint, this))
-    , m_resume(new QPushButton(this))
-    , m_secrets(new QCheckBox(this))
+    , m_all(named("allHits", new QCheckBox(this)))
+    , m_state(named("state", new Label(Label::Rank::Hint, this)))
+    , m_resume(named("resume", new QPushButton(this)))
+    , m_secrets(named("showSecrets", new QCheckBox(this)))
     , m_stack(new QStackedWidget(this))
-    , m_list(new QListView(this))
+    , m_list(named("matches", new QListView(this)))
     , m_nothing(new EmptyState(symbol(pageId::search), this))
 {
     createLayout();
@@ -94,25 +94,12 @@ SearchPage::SearchPage(PageContext context, QWidget *parent)
 
 void SearchPage::createLayout()
 {
-    m_open->setObjectName(u"searchContents"_s);
     m_open->setShortcut(QKeySequence(u"Ctrl+Shift+F"_s));
     m_open->setIcon(symbol(pageId::search));
-    m_text->setObjectName(u"text"_s);
     m_text->setClearButtonEnabled(true);
     m_text->setMaxLength(TextQuery::maxSize);
-    m_scope->setObjectName(u"scope"_s);
     for (const char *path : {"", "/app", "/srv", "/web-hooks", "/tokens"}) // In the order of the texts.
         m_scope->addItem(QString(), QByteArray(path));
-    m_matchCase->setObjectName(u"matchCase"_s);
-    m_wholeWord->setObjectName(u"wholeWord"_s);
-    m_all->setObjectName(u"allHits"_s);
-    m_state->setObjectName(u"state"_s);
-    m_resume->setObjectName(u"resume"_s);
-    m_secrets->setObjectName(u"showSecrets"_s);
-    m_search->setObjectName(u"search"_s);
-    m_replacement->setObjectName(u"replacement"_s);
-    m_replace->setObjectName(u"replace"_s);
-    m_list->setObjectName(u"matches"_s);
     m_list->setModel(m_hits);
     m_list->setItemDelegate(new HitDelegate(m_list));
     m_list->setUniformItemSizes(true);
