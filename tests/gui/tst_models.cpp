@@ -384,7 +384,7 @@ void ModelsTest::versionModelSaysWhatIsMissingBetweenPages()
     QCOMPARE(model.addPage("00000031", versions(30, 15), true), ""_ba);
     QCOMPARE(model.rowCount(), 50);
     for (int row = 0; row < 50; ++row)
-        QCOMPARE(model.version(row).updatedAt, 50 - row);
+        QCOMPARE(model.at(row).updatedAt, 50 - row);
 }
 
 void ModelsTest::versionModelRemovesOldVersions()
@@ -394,7 +394,7 @@ void ModelsTest::versionModelRemovesOldVersions()
     model.addPage({}, versions(max, 1), false);
     model.addPage({}, versions(max + 10, max - 10), true);
     QCOMPARE(model.rowCount(), max);
-    QCOMPARE(model.version(max - 1).updatedAt, 11);
+    QCOMPARE(model.at(max - 1).updatedAt, 11);
 
     // Nothing is read to fill a large gap.
     const int newest = 3 * max;

@@ -5,6 +5,7 @@
 
 #include "editing/places.h"
 #include "editing/plan/plan.h"
+#include "editing/resource/fileexchange.h"
 #include "editing/resource/mergedialog.h"
 #include "editing/rightsnotice.h"
 #include "editor/diffview.h"
@@ -27,7 +28,6 @@
 #include <QJsonObject>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QSaveFile>
 #include <QSplitter>
 
 #include <algorithm>
@@ -366,19 +366,14 @@ void ChangesPage::exportTo(const QString &file)
 
 void ChangesPage::writeFile(const QString &file)
 {
-    if (!m_versions->isComplete()) {
-        m_context.banners.post(Banner::failed(tr("%1 could not be written").arg(file), m_versions->summary()));
-        return;
-    }
     const auto toLine = file.endsWith(u".jsonl"_s) ? toJsonLine : toTextLine;
     const int count = m_versions->rows().rowCount();
-    QSaveFile saved(file); // Replaces the file only if everything could be written.
-    bool isWritten = saved.open(QIODevice::WriteOnly) && saved.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-    for (int row = count - 1; row >= 0 && isWritten; --row)
-        isWritten = saved.write(toLine(m_versions->version(row)) + '\n') > 0;
-    if (!isWritten || !saved.commit()) {
+    QByteArray content;
+    for (int row = count - 1; row >= 0; --row)
+        content += toLine(m_versions->version(row)) + '\n';
+    if (const auto error = m_versions->isComplete() ? writePrivateFile(file, content) : m_versions->summary()) {
         //: %1: name of a file.
-        m_context.banners.post(Banner::failed(tr("%1 could not be written").arg(file), saved.errorString()));
+        m_context.banners.post(Banner::failed(tr("%1 could not be written").arg(file), *error));
         return;
     }
     QStringList caveats = m_versions->caveats()
