@@ -13,6 +13,7 @@
 #include "pages/applications/rolloutview.h"
 #include "pagewindow.h"
 #include "planreview.h"
+#include "rejectingproxy.h"
 #include "runninginstance.h"
 #include "signin.h"
 
@@ -95,6 +96,7 @@ private Q_SLOTS:
     void doesNotEndALaterRollout();
     void refusesWhatARolloutCannotDo();
     void saysWhatTheTokenMayNotRead();
+    void saysThatANodeIsTooOld();
     void proposesSavesAndDeletesASchema();
 };
 
@@ -230,6 +232,22 @@ void RolloutsTest::saysWhatTheTokenMayNotRead()
     QVERIFY(f.waitForText(u"No rollout yet"_s));
     QVERIFY(f.waitForText(u"may not read services"_s));
     takePicture(f.window, u"rollout-no-right"_s);
+}
+
+void RolloutsTest::saysThatANodeIsTooOld()
+{
+    Fixture f;
+    QVERIFY(f.start());
+    f.rest().put("/app/shop", applicationBody("shop", "1234"));
+    const RejectingProxy old(f.node.port(), {"GET /app/shop/rollout", "GET /app/shop/schema"});
+    f.client.connectTo({{u"127.0.0.1"_s, old.port()}});
+    QVERIFY(f.open());
+    f.edit("1234", "5");
+    f.showRollout();
+    QVERIFY(f.waitForText(u"too old for rollouts and schemas"_s));
+    const DocumentEditor &tabs = f.editor().views();
+    QVERIFY(!tabs.isTabVisible(tabs.indexOf(f.page->findChild<DocumentEditor *>(u"schema"_s)->parentWidget())));
+    QVERIFY(button(*f.page, u"save"_s)->isEnabled() && !button(*f.page, u"rollOut"_s)->isEnabled());
 }
 
 void RolloutsTest::proposesSavesAndDeletesASchema()

@@ -175,7 +175,7 @@ Plan RolloutPlans::abort(const Rollout &rollout, const QByteArray &candidate, co
     Plan plan = endRolloutPlan(rollout, "abort", now.text, {candidate, now.etag});
     plan.title = tr("Abort the rollout of %1").arg(QString::fromLatin1(rollout.candidate.path.name()));
     plan.button = tr("Abort Rollout");
-    plan.notes << tr("Only the instances that try the change are affected. The application stays as it is.");
+    plan.notes << tr("Only instances that try the change go back. The application stays as it is.");
     return plan;
 }
 

@@ -7,23 +7,27 @@
 #include "client/jobs/applicationfile.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
+#include "editing/plan/planeffects.h"
 #include "editing/resource/resourceeditor.h"
+#include "editing/rightsnotice.h"
 #include "editor/diffview.h"
-#include "pages/applications/rolloutplans.h"
-#include "pages/applications/rollouttexts.h"
+#include "models/agetext.h"
 #include "pages/services/hostlist.h"
 #include "resource/application.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "store/entitytag.h"
 
 #include <QAction>
+#include <QLocale>
 #include <QPushButton>
 #include <QSplitter>
 #include <QTreeView>
 
+#include <map>
 #include <utility>
 
 namespace nesoi
@@ -31,18 +35,129 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
+namespace
+{
+
+constexpr qsizetype maxNamedHosts = 6;
+
+struct RolloutTexts {
+    QString state; ///< A heading, such as "Promoted".
+    QString failure{}; ///< Why it was taken back, or could not be read.
+    QStringList details{}; ///< What happens, who has started it and why, and the skipped hosts.
+};
+
+/// Converts "/srv/shop/web1" to "shop/web1".
+QString nameOfHostPath(const QByteArray &path)
+{
+    return QString::fromUtf8(path).section(u'/', 2);
+}
+
+QStringList skippedHostTexts(const Rollout &rollout)
+{
+    //: %1: names of hosts.
+    const QHash<QByteArray, QString> texts{{"dead", RolloutView::tr("Skipped because not alive: %1")},
+                                           {"old-client", RolloutView::tr("Skipped because nesoi is too old: %1")},
+                                           {"no-reload", RolloutView::tr("Skipped because it does not reload: %1")}};
+    std::map<QByteArray, QStringList> namesByCause;
+    for (const RolloutHost &host : rollout.skipped)
+        namesByCause[host.cause] << nameOfHostPath(host.path);
+    QStringList lines;
+    for (const auto &[cause, names] : namesByCause)
+        lines << texts.value(cause, RolloutView::tr("Skipped: %1")).arg(joinFirst(names, u", "_s, maxNamedHosts));
+    return lines;
+}
+
+QString takeBackText(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+{
+    RolloutHost failure = rollout.failure.value_or(RolloutHost());
+    // The leader may have seen only that the host was gone. The host knows why.
+    const QByteArrayList parts = failure.path.split('/');
+    const qsizetype row = hosts.find({parts.value(2), parts.value(3)});
+    const ApplicationUse *use = row < 0 ? nullptr : hosts.at(row).useOf(rollout.candidate.path.name());
+    if (use && use->refusedVersion == rollout.startedAt)
+        failure = {failure.path, use->cause, use->detail};
+    //: %1: name of a host; %2: a sentence about it, such as "Its check fails since the change."
+    return RolloutView::tr("%1 has failed. %2")
+        .arg(nameOfHostPath(failure.path), instanceFailureText(failure.cause, failure.detail));
+}
+
+RolloutTexts rolloutStateTexts(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+{
+    const QString step = QLocale().toString(rollout.step);
+    const QString steps = QLocale().toString(qsizetype(rollout.steps.size()));
+    const QString unchanged = RolloutView::tr("The rollout has not changed the application.");
+    QStringList names;
+    for (const ResourcePath &host : rollout.steps.at(size_t(rollout.step - 1)))
+        names << nameOfHostPath(host.text());
+    switch (rollout.state) {
+    case RolloutState::Running:
+        return {.state = RolloutView::tr("Rollout in step %1 of %2").arg(step, steps),
+                //: %1: names of hosts; %2: a duration, such as "30 s".
+                .details
+                = {RolloutView::tr("In this step: %1. Bake time: %2.")
+                       .arg(joinFirst(names, u", "_s, maxNamedHosts), durationText(double(rollout.bake) / 1e6))}};
+    case RolloutState::Promoting:
+        //: State of a rollout: its change is about to be stored for all instances.
+        return {RolloutView::tr("Being promoted")};
+    case RolloutState::Promoted:
+        //: State of a rollout: its change was stored for all instances.
+        return {.state = RolloutView::tr("Promoted"), .details = {RolloutView::tr("The change was stored.")}};
+    case RolloutState::TakenBack:
+        //: State of a rollout: an instance has failed, so the change was withdrawn.
+        return {
+            RolloutView::tr("Taken back in step %1 of %2").arg(step, steps), takeBackText(rollout, hosts), {unchanged}};
+    case RolloutState::Aborted:
+        return {.state = RolloutView::tr("Aborted in step %1 of %2").arg(step, steps), .details = {unchanged}};
+    case RolloutState::Superseded:
+        break;
+    }
+    return {.state = RolloutView::tr("Superseded in step %1 of %2").arg(step, steps),
+            .details = {RolloutView::tr("Another change of the application has ended the rollout.")}};
+}
+
+RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTable<HostRow> &hosts)
+{
+    using enum RolloutWatch::Status;
+    if (reading.status == Unread)
+        return {RolloutView::tr("Reading the rollout…")};
+    if (reading.status == Unsupported)
+        return {.state = RolloutView::tr("This node is too old for rollouts and schemas"),
+                .details = {RolloutView::tr("Upgrade all members to use them.")}};
+    if (reading.status != Read)
+        return {RolloutView::tr("The rollout cannot be read"),
+                reading.status == Failed ? reading.failure : RolloutView::tr("Your token may not read it.")};
+    if (!reading.rollout)
+        return {.state = RolloutView::tr("No rollout yet"),
+                .details
+                = {RolloutView::tr("To try a change on a few instances first, edit the configuration and choose "
+                                   "“Roll Out…” instead of “Save…”.")}};
+    const Rollout &rollout = *reading.rollout;
+    RolloutTexts texts = rolloutStateTexts(rollout, hosts);
+    //: About a rollout. %1: name of a token, or an address; %2: date and time.
+    texts.details
+        << RolloutView::tr("Started by %1, %2.").arg(QString::fromUtf8(rollout.client), timeText(rollout.startedAt));
+    if (!rollout.reason.isEmpty())
+        texts.details << RolloutView::tr("Reason: %1").arg(QString::fromUtf8(rollout.reason));
+    texts.details << skippedHostTexts(rollout);
+    return texts;
+}
+
+} // namespace
+
 RolloutView::RolloutView(PageContext &context, ResourceEditor &editor)
     : m_context(context)
     , m_editor(editor)
     , m_watch(context.client)
-    , m_start(new QAction(this))
-    , m_state(new Label(Label::Rank::Heading, this))
-    , m_promote(addButton(u"promote"_s, &RolloutView::promote))
-    , m_abort(addButton(u"abort"_s, &RolloutView::abort))
-    , m_undo(addButton(u"undoRollout"_s, &RolloutView::undo))
-    , m_edit(addButton(u"editCandidate"_s, &RolloutView::editCandidate))
-    , m_failure(new Label(Label::Rank::Problem, this))
-    , m_details(new Label(Label::Rank::Body, this))
+    , m_start(named("applications.rollOut", new QAction(this)))
+    , m_startButton(addButton("rollOut", [this] { start(); }))
+    , m_state(named("rolloutState", new Label(Label::Rank::Heading, this)))
+    , m_promote(addButton("promote", [this] { end(RolloutPlans::promote); }))
+    , m_abort(addButton("abort", [this] { end(RolloutPlans::abort); }))
+    , m_undo(addButton("undoRollout", [this] { undo(); }))
+    , m_edit(addButton("editCandidate", [this] { editCandidate(); }))
+    , m_signIn(addButton("signInForRollout", [this] { m_context.client.requestSignIn(); }))
+    , m_failure(named("rolloutFailure", new Label(Label::Rank::Problem, this)))
+    , m_details(named("rolloutDetails", new Label(Label::Rank::Body, this)))
     , m_instances(new HostList(context.client, context.catalog, context.drafts, u"instance"_s, this))
     , m_change(new DiffView(this))
 {
@@ -51,36 +166,23 @@ RolloutView::RolloutView(PageContext &context, ResourceEditor &editor)
     keepTranslated(*this, [this] { retranslate(); });
 }
 
-QPushButton *RolloutView::addButton(const QString &name, void (RolloutView::*does)())
+QPushButton *RolloutView::addButton(const char *name, const std::function<void()> &does)
 {
-    auto *button = new QPushButton(this);
-    button->setObjectName(name);
+    auto *button = named(name, new QPushButton(this));
     connect(button, &QPushButton::clicked, this, does);
     return button;
 }
 
 void RolloutView::createLayout()
 {
-    m_start->setObjectName(u"applications.rollOut"_s);
-    m_state->setObjectName(u"rolloutState"_s);
-    m_failure->setObjectName(u"rolloutFailure"_s);
-    m_details->setObjectName(u"rolloutDetails"_s);
     m_state->setWordWrap(true);
     auto *splitter = new QSplitter(Qt::Vertical, this);
     splitter->addWidget(m_instances);
     splitter->addWidget(m_change);
     splitter->setSizes({1000, 1000});
-    QLayout *top = boxRow(8, {{m_state, 1}, m_promote, m_abort, m_undo, m_edit});
+    QLayout *top = boxRow(8, {{m_state, 1}, m_promote, m_abort, m_undo, m_edit, m_signIn});
     boxColumn(8, {top, m_failure, m_details, {splitter, 1}}, this)->setContentsMargins(0, 10, 0, 0);
-
-    auto *start = new QPushButton(this);
-    start->setObjectName(u"rollOut"_s);
-    connect(start, &QPushButton::clicked, m_start, &QAction::trigger);
-    connect(m_start, &QAction::changed, start, [this, start] {
-        start->setText(m_start->iconText() + u'…');
-        start->setEnabled(m_start->isEnabled());
-    });
-    m_editor.addButton(start);
+    m_editor.addButton(m_startButton);
     //: Title of a tab: giving a change to the instances of an application, step by step.
     m_editor.addTab(this, [this] { return tr("Rollout") + (m_watch.reading().isRunning() ? u" ●"_s : QString()); });
 }
@@ -112,7 +214,9 @@ void RolloutView::connectSignals()
 void RolloutView::retranslate()
 {
     //: Gives the edited configuration to the instances, step by step.
-    m_start->setText(tr("Roll &Out…"));
+    m_start->setText(tr("Roll Out…"));
+    m_startButton->setText(m_start->text());
+    m_startButton->setToolTip(tr("Gives your edits to a few instances first, if no other rollout is running"));
     //: Ends a rollout early and gives its change to all instances.
     m_promote->setText(tr("Promote…"));
     m_abort->setText(tr("Abort…"));
@@ -139,7 +243,7 @@ void RolloutView::showApplication()
 
 void RolloutView::showState()
 {
-    const RolloutTexts texts = RolloutTexts::of(m_watch.reading(), m_context.catalog.hosts());
+    const RolloutTexts texts = rolloutTexts(m_watch.reading(), m_context.catalog.hosts());
     m_state->setText(texts.state);
     m_failure->setText(texts.failure);
     m_failure->setVisible(!texts.failure.isEmpty());
@@ -183,8 +287,10 @@ void RolloutView::enableActions()
     const bool mayWrite = path && m_editor.base() && m_context.client.mayWrite(*path);
     const bool mayRollOut = mayWrite && m_context.client.mayWrite(path->part(ResourceKind::Rollout));
     const bool isPromoted = reading.rollout && reading.rollout->state == RolloutState::Promoted;
-    m_start->setEnabled(mayRollOut && m_editor.isEdited() && !reading.isRunning()
-                        && reading.status != RolloutWatch::Status::Unsupported);
+    const bool canStart = mayRollOut && m_editor.isEdited() && !reading.isRunning()
+        && reading.status != RolloutWatch::Status::Unsupported;
+    m_start->setEnabled(canStart);
+    m_startButton->setEnabled(canStart);
     for (QPushButton *button : {m_promote, m_abort}) {
         button->setVisible(reading.isRunning());
         button->setEnabled(mayRollOut && !m_now.text.isNull());
@@ -194,6 +300,8 @@ void RolloutView::enableActions()
     m_edit->setVisible(reading.rollout && reading.rollout->hasEnded() && !isPromoted);
     m_edit->setEnabled(mayWrite && !m_editor.isEdited());
     m_edit->setToolTip(m_editor.isEdited() ? tr("Save or discard your edits first.") : QString());
+    m_signIn->setVisible(reading.status == RolloutWatch::Status::Forbidden);
+    m_signIn->setText(RightsNotice::buttonText(m_context.client));
 }
 
 void RolloutView::start()
@@ -213,16 +321,10 @@ void RolloutView::start()
     review(PlanTarget::of(m_context), std::move(plan), *this);
 }
 
-void RolloutView::promote()
+void RolloutView::end(decltype(RolloutPlans::abort) makePlan)
 {
     const RolloutWatch::Reading &reading = m_watch.reading();
-    review(PlanTarget::of(m_context), RolloutPlans::promote(*reading.rollout, reading.candidate, m_now), *this);
-}
-
-void RolloutView::abort()
-{
-    const RolloutWatch::Reading &reading = m_watch.reading();
-    review(PlanTarget::of(m_context), RolloutPlans::abort(*reading.rollout, reading.candidate, m_now), *this);
+    review(PlanTarget::of(m_context), makePlan(*reading.rollout, reading.candidate, m_now), *this);
 }
 
 void RolloutView::undo()

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "editing/resource/snapshot.h"
+#include "pages/applications/rolloutplans.h"
 #include "pages/applications/rolloutwatch.h"
 
 #include <QByteArrayList>
@@ -18,7 +18,6 @@ class DiffView;
 class HostList;
 class Label;
 class ResourceEditor;
-struct PageContext;
 
 /// The tab "Rollout" of the application in an editor: its instances, and the state and the change of its last rollout.
 /// The user can start, promote, abort and undo a rollout. The view adds itself and a button to the editor.
@@ -39,7 +38,7 @@ protected:
 private:
     void createLayout();
     void connectSignals();
-    [[nodiscard]] QPushButton *addButton(const QString &name, void (RolloutView::*does)());
+    [[nodiscard]] QPushButton *addButton(const char *name, const std::function<void()> &does);
     void retranslate();
     void showApplication();
     void showState();
@@ -48,8 +47,7 @@ private:
     void enableActions();
 
     void start();
-    void promote();
-    void abort();
+    void end(decltype(RolloutPlans::abort) makePlan);
     void undo();
     void editCandidate();
 
@@ -60,12 +58,13 @@ private:
     QByteArrayList m_shownChange; ///< The texts in m_change. Setting them again would lose the user's place.
     QString m_hintedState; ///< What the banner above the other tabs says. Empty: there is none.
     QAction *m_start;
+    QPushButton *m_startButton;
     Label *m_state;
-    // In tab order
     QPushButton *m_promote;
     QPushButton *m_abort;
     QPushButton *m_undo;
     QPushButton *m_edit;
+    QPushButton *m_signIn;
     Label *m_failure;
     Label *m_details;
     HostList *m_instances;
