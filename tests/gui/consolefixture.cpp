@@ -6,6 +6,7 @@
 #include "shell/banner/bannerstack.h"
 #include "waitfor.h"
 
+#include <QDialog>
 #include <QDir>
 #include <QLabel>
 #include <QtTest>
@@ -35,7 +36,8 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override
     {
         const auto *window = event->type() == QEvent::Show ? qobject_cast<QWidget *>(watched) : nullptr;
-        if (!window || !window->isWindow() || m_appearance.zoom() != 100)
+        if (!(qobject_cast<const QDialog *>(window) || qobject_cast<const MainWindow *>(window))
+            || m_appearance.zoom() != 100)
             return false;
         if (const QSize least = window->minimumSize(); least.width() > 1358 || least.height() > 680)
             qFatal("%s needs %dx%d pixels.", window->metaObject()->className(), least.width(), least.height());

@@ -42,10 +42,10 @@ bool ScreenFit::eventFilter(QObject *watched, QEvent *event)
     const QRect room = window->screen()->availableGeometry().marginsRemoved(frame);
     if (window->width() > room.width() || window->height() > room.height())
         window->resize(window->size().boundedTo(room.size()));
-    if (window->testAttribute(Qt::WA_Moved)) { // Otherwise the window manager places it.
-        const QPoint last = room.bottomRight() - window->rect().bottomRight() - QPoint(frame.left(), frame.top());
+    const QPoint last = room.bottomRight() - window->rect().bottomRight() - QPoint(frame.left(), frame.top());
+    // The window manager places a window that was never moved.
+    if (window->testAttribute(Qt::WA_Moved) && (window->x() > last.x() || window->y() > last.y()))
         window->move(std::min(window->x(), last.x()), std::min(window->y(), last.y()));
-    }
     return false;
 }
 
