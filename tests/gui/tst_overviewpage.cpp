@@ -99,7 +99,6 @@ private Q_SLOTS:
     void issuesOpenTheirPages();
     void issuesShowTheHostsThatTheyAreAbout();
     void warnsOfFailingBackups();
-    void beginsWithTheHistory();
     void saysWhatTheTokenMayNotRead();
     void fitsIntoTheWindow();
 };
@@ -167,27 +166,27 @@ void OverviewPageTest::changesOpenTheirResources()
     QCOMPARE(rest.put("/app/old", applicationBody("old")).status, 201);
     Shown shown(node.port());
     QVERIFY(shown.isReady());
-    QVERIFY(!shown.table().isVisible());
-    QVERIFY(shown.part<QLabel>(u"noChanges"_s).isVisible());
-
-    QCOMPARE(rest.put("/app/shop", applicationBody("shop")).status, 201);
-    QTRY_COMPARE(shown.table().model()->rowCount(), 1);
+    const auto rows = [&] { return shown.table().model()->rowCount(); };
+    QTRY_COMPARE(rows(), 1); // From the history.
     QVERIFY(shown.table().isVisible());
     QVERIFY(!shown.part<QLabel>(u"noChanges"_s).isVisible());
+
     QCOMPARE(rest.put("/srv/tills/web1", hostBody("web1")).status, 201);
-    QTRY_COMPARE(shown.table().model()->rowCount(), 2);
+    QTRY_COMPARE(rows(), 2);
+    QCOMPARE(rest.put("/app/shop", applicationBody("shop")).status, 201);
+    QTRY_COMPARE(rows(), 3);
     QCOMPARE(rest.remove("/srv/tills/web1").status, 204);
-    QTRY_COMPARE(shown.table().model()->rowCount(), 3);
+    QTRY_COMPARE(rows(), 4);
     QCOMPARE(rest.remove("/app/old").status, 204);
-    QTRY_COMPARE(shown.table().model()->rowCount(), 4);
+    QTRY_COMPARE(rows(), 5);
 
     for (int row = 0; row < 4; ++row)
         shown.clickChange(row);
     QCOMPARE(shown.opened(),
              (QList<Place>{{pageId::applications},
                            {pageId::services, u"/srv/tills"_s},
-                           {pageId::services, u"/srv/tills/web1"_s},
-                           {pageId::applications, u"/app/shop"_s}}));
+                           {pageId::applications, u"/app/shop"_s},
+                           {pageId::services, u"/srv/tills/web1"_s}}));
     QTest::keyClick(&shown.table(), Qt::Key_Return);
     QCOMPARE(shown.opened().size(), 5);
     QCOMPARE(shown.opened().last(), (Place{pageId::applications, u"/app/shop"_s}));
@@ -266,16 +265,6 @@ void OverviewPageTest::warnsOfFailingBackups()
     const auto &warning = shown.part<IssueButton>();
     QVERIFY2(warning.issue().text.contains(u"backup"_s), qPrintable(warning.issue().text));
     QCOMPARE(shown.page().nextInFocusChain(), &warning);
-}
-
-void OverviewPageTest::beginsWithTheHistory()
-{
-    ConsoleFixture fixture;
-    QVERIFY(fixture.startNodes(1));
-    QVERIFY(fixture.put("/app/shop", applicationBody("shop")));
-    Shown shown(fixture.node(0).port());
-    QTRY_COMPARE(shown.table().model()->rowCount(), 1);
-    QTRY_VERIFY(shown.table().isVisible());
 }
 
 void OverviewPageTest::saysWhatTheTokenMayNotRead()
