@@ -6,6 +6,7 @@
 #include "editing/form/configeditor.h"
 #include "editing/places.h"
 #include "editor/jsoneditor.h"
+#include "filedrop.h"
 #include "keyfile.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/overview/issuebutton.h"
@@ -103,6 +104,7 @@ class TasksTest : public QObject
 
 private Q_SLOTS:
     void replaceAHostNameEverywhereAndUndoIt();
+    void makeAnApplicationFromAYamlFile();
     void findOutWhyAWebHookFails();
     void copyAnApplicationToProduction();
     void copyTwoOfSevenChangesToProductionAndUndoThat();
@@ -145,6 +147,26 @@ void TasksTest::replaceAHostNameEverywhereAndUndoIt()
     QVERIFY(undoing.click(u"send"_s));
     QVERIFY(waitFor([&] { return count("db1.example") == 3; }));
     QCOMPARE(undoing.clicks(), 2);
+}
+
+void TasksTest::makeAnApplicationFromAYamlFile()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.connect());
+    MainWindow &window = fixture.console().window();
+    const QByteArray yaml = "# The shop\r\ndatabase:\r\n  pool: {max: 30}  # enough\r\n  url: 'pg://db1'";
+
+    const DroppedFile file(u"shop.yaml"_s, yaml);
+    QVERIFY(file.dropOn(window));
+    QVERIFY(openDialog<QDialog>(window));
+    takePictureOfDialog(u"task-create"_s);
+    User user(window);
+    QVERIFY(user.click(u"create"_s));
+    QVERIFY(waitFor([&] { return fixture.isBannerShown(u"was created"_s); }));
+    QCOMPARE(user.clicks(), 1);
+    RestClient rest(fixture.node(0).port());
+    QCOMPARE(rest.get("/app/shop/config").body, yaml);
+    QCOMPARE(jsonOf(rest.get("/app/shop"))[u"config"][u"database"][u"url"].toString(), u"pg://db1"_s);
 }
 
 void TasksTest::findOutWhyAWebHookFails()

@@ -10,6 +10,7 @@
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourcelist.h"
 #include "editing/resource/resourceoperations.h"
+#include "shell/look/controls.h"
 
 #include <QAction>
 #include <QApplication>
@@ -33,47 +34,46 @@ QString singleFileOf(const QMimeData &data)
     return urls.size() == 1 ? urls.first().toLocalFile() : QString();
 }
 
-/// Calls a function with the events that it watches. They go no further if it returns true.
-class IntakeFilter : public QObject
+/// Takes the events from the window, because an editor below the pointer would insert the name of the file.
+class DropFilter : public QObject
 {
 public:
-    using Handler = std::function<bool(QObject *watched, QEvent *event)>;
-
-    IntakeFilter(Handler handler, QObject *parent)
-        : QObject(parent)
-        , m_handler(std::move(handler))
+    DropFilter(QWidget &widget, std::function<void(const QString &)> dropped)
+        : QObject(&widget)
+        , m_widget(widget)
+        , m_dropped(std::move(dropped))
     {
     }
 
 protected:
-    bool eventFilter(QObject *watched, QEvent *event) override { return m_handler(watched, event); }
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        const QEvent::Type type = event->type();
+        if ((type != QEvent::DragEnter && type != QEvent::DragMove && type != QEvent::Drop)
+            || watched != m_widget.window()->windowHandle())
+            return false;
+        auto &drop = dynamic_cast<QDropEvent &>(*event);
+        const QString file = singleFileOf(*drop.mimeData());
+        const QWidget *modal = QApplication::activeModalWidget();
+        if (file.isEmpty() || (modal && modal != m_widget.window()))
+            return false;
+        drop.setDropAction(Qt::CopyAction); // After a move, the file manager would delete the file.
+        drop.accept();
+        if (type == QEvent::Drop)
+            m_dropped(file);
+        return true;
+    }
 
 private:
-    const Handler m_handler;
+    QWidget &m_widget;
+    const std::function<void(const QString &)> m_dropped;
 };
 
 } // namespace
 
 void acceptDroppedFiles(QWidget &widget, std::function<void(const QString &file)> dropped)
 {
-    // The events are taken from the window, because an editor below the pointer would insert the name of the file.
-    const auto handle = [&widget, dropped = std::move(dropped)](QObject *watched, QEvent *event) {
-        const QEvent::Type type = event->type();
-        if ((type != QEvent::DragEnter && type != QEvent::DragMove && type != QEvent::Drop)
-            || watched != widget.window()->windowHandle())
-            return false;
-        auto &drop = dynamic_cast<QDropEvent &>(*event);
-        const QString file = singleFileOf(*drop.mimeData());
-        const QWidget *modal = QApplication::activeModalWidget();
-        if (file.isEmpty() || (modal && modal != widget.window()))
-            return false;
-        drop.setDropAction(Qt::CopyAction); // After a move, the file manager would delete the file.
-        drop.accept();
-        if (type == QEvent::Drop)
-            dropped(file);
-        return true;
-    };
-    qApp->installEventFilter(new IntakeFilter(handle, &widget));
+    qApp->installEventFilter(new DropFilter(widget, std::move(dropped)));
 }
 
 void acceptConfigurations(ResourceBrowser &applications, PageContext &context)
@@ -87,8 +87,8 @@ void acceptConfigurations(ResourceBrowser &applications, PageContext &context)
         context.open({pageId::applications});
         applications.files().importFrom(file);
     };
-    const auto paste = [&applications, create, import](QObject * /*watched*/, QEvent *event) {
-        if (event->type() != QEvent::KeyPress || !dynamic_cast<QKeyEvent &>(*event).matches(QKeySequence::Paste)
+    const auto paste = [&applications, create, import](QEvent &event) {
+        if (!dynamic_cast<QKeyEvent &>(event).matches(QKeySequence::Paste)
             || !applications.action(ResourceBrowser::Action::New)->isEnabled())
             return false;
         const QMimeData *data = QApplication::clipboard()->mimeData();
@@ -100,7 +100,7 @@ void acceptConfigurations(ResourceBrowser &applications, PageContext &context)
     };
     QObject::connect(&applications.files(), &FileExchange::configurationChosen, &applications, create);
     acceptDroppedFiles(applications, import);
-    applications.list().installEventFilter(new IntakeFilter(paste, &applications));
+    filterEvents(applications.list(), {QEvent::KeyPress}, paste);
 }
 
 } // namespace nesoi
