@@ -3,6 +3,7 @@
 
 #include "editor/text/jsontext.h"
 
+#include "config/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 #include "resource/resourcepath.h"
@@ -11,7 +12,7 @@
 #include <QJsonDocument>
 
 #include <algorithm>
-#include <vector>
+#include <utility>
 
 namespace nesoi
 {
@@ -113,94 +114,6 @@ TextEdit shortened(QByteArrayView json, const TextEdit &edit)
             edit.text.sliced(same, after.size() - same - sameAtEnd)};
 }
 
-void appendLineBreak(QByteArray &out, qsizetype depth)
-{
-    out.append('\n').append(2 * depth, ' ');
-}
-
-/// Finds the place to which a JSON Pointer refers.
-class PointerResolver
-{
-public:
-    PointerResolver(QByteArrayView json, QByteArrayView pointer)
-        : m_tokenizer(json)
-        , m_steps(stepsOf(pointer))
-    {
-    }
-
-    std::optional<TextRange> find();
-
-private:
-    /// An object or array that is not closed yet.
-    struct Frame {
-        bool isOnPath; ///< The pointer leads through this container.
-        bool isArray;
-        qsizetype elements = 0;
-    };
-
-    void beginValue(bool isArray, bool opens);
-    [[nodiscard]] bool isNextStep(const Frame &frame) const;
-    [[nodiscard]] QByteArray step() const { return m_steps.value(static_cast<qsizetype>(m_frames.size()) - 1); }
-
-    JsonTokenizer m_tokenizer;
-    QList<QByteArray> m_steps;
-    std::vector<Frame> m_frames;
-    std::optional<qsizetype> m_name; ///< Offset of the next value's name, if the pointer leads to this value.
-    qsizetype m_bestDepth = -1; ///< Number of steps to the best place so far.
-    std::optional<TextRange> m_place;
-};
-
-std::optional<TextRange> PointerResolver::find()
-{
-    for (;;) {
-        switch (m_tokenizer.next()) {
-        case Token::Name:
-            m_name.reset();
-            if (m_frames.back().isOnPath && decoded(m_tokenizer.text()) == step())
-                m_name = m_tokenizer.begin();
-            break;
-        case Token::Scalar:
-            beginValue(false, false);
-            break;
-        case Token::Open:
-            beginValue(m_tokenizer.text() == "[", true);
-            break;
-        case Token::Close:
-            m_frames.pop_back();
-            break;
-        case Token::Comma:
-            ++m_frames.back().elements;
-            break;
-        case Token::Colon:
-            break;
-        case Token::End:
-        case Token::Error:
-            return m_place;
-        }
-    }
-}
-
-bool PointerResolver::isNextStep(const Frame &frame) const
-{
-    if (!frame.isOnPath)
-        return false;
-    return frame.isArray ? step() == QByteArray::number(frame.elements) : m_name.has_value();
-}
-
-void PointerResolver::beginValue(bool isArray, bool opens)
-{
-    const auto depth = static_cast<qsizetype>(m_frames.size());
-    const bool isMatch = m_frames.empty() || isNextStep(m_frames.back());
-    if (isMatch && depth >= m_bestDepth) {
-        const qsizetype begin = m_name.value_or(m_tokenizer.begin());
-        m_place = TextRange{begin, m_tokenizer.end() - begin};
-        m_bestDepth = depth;
-    }
-    m_name.reset();
-    if (opens)
-        m_frames.push_back({isMatch && depth < m_steps.size(), isArray});
-}
-
 } // namespace
 
 std::optional<JsonError> findJsonError(QByteArrayView json)
@@ -217,32 +130,43 @@ std::optional<JsonError> findJsonError(QByteArrayView json)
 
 QByteArray formatJson(QByteArrayView json)
 {
-    QByteArray out;
-    out.reserve(2 * json.size());
+    std::string compact;
     JsonTokenizer tokenizer(json);
-    bool isEmpty = false; // The last token opened a container, which may be empty.
-    for (;;) {
-        const Token token = tokenizer.next();
+    for (Token token = tokenizer.next(); token != Token::End; token = tokenizer.next()) {
         if (token == Token::Error)
             return {};
-        if (token == Token::End)
-            return out.append('\n');
-        if (isEmpty && token != Token::Close)
-            appendLineBreak(out, tokenizer.depth() - (token == Token::Open ? 1 : 0));
-        if (!isEmpty && token == Token::Close)
-            appendLineBreak(out, tokenizer.depth());
-        out.append(tokenizer.text());
-        if (token == Token::Comma)
-            appendLineBreak(out, tokenizer.depth());
-        if (token == Token::Colon)
-            out.append(' ');
-        isEmpty = token == Token::Open;
+        compact.append(tokenizer.text().begin(), tokenizer.text().end());
     }
+    return QByteArray::fromStdString(indentJson(compact, 0) + '\n');
 }
 
 std::optional<TextRange> locateInJson(QByteArrayView json, QByteArrayView pointer)
 {
-    return PointerResolver(json, pointer).find();
+    const QList<QByteArray> wanted = stepsOf(pointer);
+    QList<QByteArray> steps; // The steps to the current token.
+    std::optional<qsizetype> name; // Offset of the next value's name.
+    std::optional<TextRange> place;
+    qsizetype placeDepth = 0;
+    JsonTokenizer tokenizer(json);
+    for (Token token = tokenizer.next(); token != Token::End && token != Token::Error; token = tokenizer.next()) {
+        if (token == Token::Name) {
+            steps.last() = decoded(tokenizer.text());
+            name = tokenizer.begin();
+        } else if (token == Token::Comma) { // In an object, the next name replaces this number.
+            steps.last() = QByteArray::number(steps.last().toUInt() + 1);
+        } else if (token == Token::Close) {
+            steps.removeLast();
+        } else if (token != Token::Colon) {
+            const qsizetype begin = std::exchange(name, std::nullopt).value_or(tokenizer.begin());
+            if (steps.size() >= placeDepth && std::ranges::mismatch(steps, wanted).in1 == steps.end()) {
+                place = TextRange{begin, tokenizer.end() - begin};
+                placeDepth = steps.size();
+            }
+            if (token == Token::Open)
+                steps << "0";
+        }
+    }
+    return place;
 }
 
 std::optional<QList<PlacedMember>> findMembers(QByteArrayView json)

@@ -6,6 +6,7 @@
 #include "config/jsonscanner.h"
 
 #include <algorithm>
+#include <cctype>
 
 namespace nesoi
 {
@@ -18,11 +19,6 @@ using Kind = JsonError::Kind;
 bool isSpace(char c)
 {
     return c == ' ' || c == '\n' || c == '\r' || c == '\t';
-}
-
-bool isHexDigit(char c)
-{
-    return JsonScanner::isDigit(c) || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
 }
 
 /// Returns whether the text is a number as defined by RFC 8259.
@@ -141,11 +137,15 @@ JsonTokenizer::Token JsonTokenizer::value()
         const qsizetype comma = m_json.first(m_begin).lastIndexOf(',');
         return fail(Kind::TrailingComma, comma, comma + 1);
     }
-    if (JsonScanner::isDigit(c) || c == '-' || c == '+' || c == '.')
-        return number();
-    if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'))
-        return word();
-    return unexpected(Kind::ValueExpected);
+    const bool looksLikeNumber = JsonScanner::isDigit(c) || c == '-' || c == '+' || c == '.';
+    const bool looksLikeWord = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    if (!looksLikeNumber && !looksLikeWord)
+        return unexpected(Kind::ValueExpected);
+    m_end = endOfWord(m_begin);
+    if (!isNumber(text()) && text() != "true" && text() != "false" && text() != "null")
+        return fail(looksLikeNumber ? Kind::BadNumber : Kind::BadLiteral, m_begin, m_end);
+    m_expected = afterValue();
+    return Token::Scalar;
 }
 
 JsonTokenizer::Token JsonTokenizer::text(Token token, Expected after)
@@ -165,7 +165,9 @@ JsonTokenizer::Token JsonTokenizer::text(Token token, Expected after)
             continue;
         const char escaped = i + 1 < m_json.size() ? m_json[i + 1] : '\n';
         const QByteArrayView hex = m_json.sliced(i).first(std::min<qsizetype>(6, m_json.size() - i));
-        if (escaped == 'u' && (hex.size() < 6 || !std::all_of(hex.begin() + 2, hex.end(), isHexDigit)))
+        if (escaped == 'u' && (hex.size() < 6 || !std::all_of(hex.begin() + 2, hex.end(), [](uchar digit) {
+                                   return std::isxdigit(digit) != 0;
+                               })))
             return fail(Kind::BadEscape, i, i + 2);
         if (!QByteArrayView("\"\\/bfnrtu").contains(escaped))
             return escaped == '\n' || escaped == '\r' ? fail(Kind::UnclosedString, m_begin, i + 1)
@@ -173,24 +175,6 @@ JsonTokenizer::Token JsonTokenizer::text(Token token, Expected after)
         ++i;
     }
     return fail(Kind::UnclosedString, m_begin, m_json.size());
-}
-
-JsonTokenizer::Token JsonTokenizer::number()
-{
-    m_end = endOfWord(m_begin);
-    if (!isNumber(text()))
-        return fail(Kind::BadNumber, m_begin, m_end);
-    m_expected = afterValue();
-    return Token::Scalar;
-}
-
-JsonTokenizer::Token JsonTokenizer::word()
-{
-    m_end = endOfWord(m_begin);
-    if (text() != "true" && text() != "false" && text() != "null")
-        return fail(Kind::BadLiteral, m_begin, m_end);
-    m_expected = afterValue();
-    return Token::Scalar;
 }
 
 qsizetype JsonTokenizer::endOfWord(qsizetype from) const

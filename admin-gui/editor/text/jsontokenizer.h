@@ -77,8 +77,6 @@ private:
     Token name();
     Token value();
     Token text(Token token, Expected after);
-    Token number();
-    Token word();
     [[nodiscard]] Expected afterValue() const { return m_open.empty() ? Expected::Nothing : Expected::CommaOrClose; }
     [[nodiscard]] qsizetype endOfWord(qsizetype from) const;
 
