@@ -136,17 +136,11 @@ void FilterModel::replaceEntries(int place, int end, const std::vector<int> &ent
         while (kept < end && (next == entries.end() || isBefore(*at(kept), *next)))
             ++kept;
         if (const int count = static_cast<int>(next - fresh); count > 0) {
-            beginInsertRows({}, place, place + count - 1);
-            m_rows.insert(at(place), fresh, next);
-            invalidateProxyRows();
-            endInsertRows();
+            insertEntries(place, {fresh, next});
             place += count;
             end += count;
         } else if (kept > place) {
-            beginRemoveRows({}, place, kept - 1);
-            m_rows.erase(at(place), at(kept));
-            invalidateProxyRows();
-            endRemoveRows();
+            removeEntries(place, kept);
             end -= kept - place;
         } else { // The same entry.
             ++place;
@@ -306,7 +300,7 @@ void FilterModel::sort(int column, Qt::SortOrder order)
     }
     std::vector<int> rows = m_rows;
     sortRows(rows);
-    setRows(std::move(rows));
+    setRows(rows);
 }
 
 void FilterModel::sourceInserted(const QModelIndex & /*parent*/, int first, int last)
@@ -330,18 +324,14 @@ void FilterModel::sourceInserted(const QModelIndex & /*parent*/, int first, int 
         std::vector<int> rows = m_rows;
         rows.insert(rows.end(), accepted.begin(), accepted.end());
         sortRows(rows);
-        setRows(std::move(rows));
+        setRows(rows);
     } else if (!isInSourceOrder()) {
         for (const int row : accepted)
             insertOne(row);
     } else { // In source order, new neighbours are also neighbours in this model.
         if (m_sortOrder == Qt::DescendingOrder)
             std::ranges::reverse(accepted);
-        const int place = insertionRow(accepted.front());
-        beginInsertRows({}, place, place + static_cast<int>(accepted.size()) - 1);
-        m_rows.insert(m_rows.begin() + place, accepted.begin(), accepted.end());
-        invalidateProxyRows();
-        endInsertRows();
+        insertEntries(insertionRow(accepted.front()), accepted);
     }
 }
 
@@ -351,19 +341,15 @@ void FilterModel::sourceAboutToRemove(const QModelIndex & /*parent*/, int first,
     if (last - first >= maxSingleMoves && !isInSourceOrder()) {
         std::vector<int> rows = m_rows;
         std::erase_if(rows, isRemoved);
-        setRows(std::move(rows));
+        setRows(rows);
         return;
     }
-    for (auto at = std::ssize(m_rows) - 1; at >= 0; --at) { // Removes adjacent rows together.
-        const auto end = at;
+    for (int at = rowCount() - 1; at >= 0; --at) { // Removes adjacent rows together.
+        const int end = at;
         while (at >= 0 && isRemoved(m_rows[static_cast<size_t>(at)]))
             --at;
-        if (at == end)
-            continue;
-        beginRemoveRows({}, static_cast<int>(at) + 1, static_cast<int>(end));
-        m_rows.erase(m_rows.begin() + at + 1, m_rows.begin() + end + 1);
-        invalidateProxyRows();
-        endRemoveRows();
+        if (at < end)
+            removeEntries(at + 1, end + 1);
     }
 }
 
@@ -453,19 +439,18 @@ int FilterModel::proxyRow(int entry) const
     return slotOf(entry) < m_proxyRows.size() ? m_proxyRows[slotOf(entry)] : -1;
 }
 
-void FilterModel::insertOne(int sourceRow)
+void FilterModel::insertEntries(int place, std::span<const int> entries)
 {
-    const int place = insertionRow(sourceRow);
-    beginInsertRows({}, place, place);
-    m_rows.insert(m_rows.begin() + place, sourceRow);
+    beginInsertRows({}, place, place + static_cast<int>(entries.size()) - 1);
+    m_rows.insert(m_rows.begin() + place, entries.begin(), entries.end());
     invalidateProxyRows();
     endInsertRows();
 }
 
-void FilterModel::removeOne(int proxyRow)
+void FilterModel::removeEntries(int place, int end)
 {
-    beginRemoveRows({}, proxyRow, proxyRow);
-    m_rows.erase(m_rows.begin() + proxyRow);
+    beginRemoveRows({}, place, end - 1);
+    m_rows.erase(m_rows.begin() + place, m_rows.begin() + end);
     invalidateProxyRows();
     endRemoveRows();
 }
@@ -476,7 +461,7 @@ void FilterModel::changeOne(int sourceRow)
     const int place = proxyRow(sourceRow);
     const bool accepted = isAccepted(sourceRow);
     if (accepted != (place >= 0)) {
-        accepted ? insertOne(sourceRow) : removeOne(place);
+        accepted ? insertOne(sourceRow) : removeEntries(place, place + 1);
         return;
     }
     if (place < 0 || isInSourceOrder())
@@ -560,10 +545,10 @@ void FilterModel::rebuild(bool narrowing)
     }
     std::vector<int> rows = m_rows; // The remaining rows are already sorted.
     std::erase_if(rows, [this](int row) { return !isAccepted(row); });
-    setRows(std::move(rows));
+    setRows(rows);
 }
 
-void FilterModel::setRows(std::vector<int> rows)
+void FilterModel::setRows(const std::vector<int> &rows)
 {
     std::vector<bool> isKept(slotCount());
     std::vector<int> fresh;
@@ -577,19 +562,11 @@ void FilterModel::setRows(std::vector<int> rows)
     const int gone = static_cast<int>(ordered.size());
     ordered.insert(ordered.end(), rows.begin(), rows.end());
 
-    if (!fresh.empty()) {
-        beginInsertRows({}, rowCount(), rowCount() + static_cast<int>(fresh.size()) - 1);
-        m_rows.insert(m_rows.end(), fresh.begin(), fresh.end());
-        invalidateProxyRows();
-        endInsertRows();
-    }
+    if (!fresh.empty())
+        insertEntries(rowCount(), fresh);
     reorder(std::move(ordered));
-    if (gone > 0) {
-        beginRemoveRows({}, 0, gone - 1);
-        m_rows = std::move(rows);
-        invalidateProxyRows();
-        endRemoveRows();
-    }
+    if (gone > 0)
+        removeEntries(0, gone);
 }
 
 void FilterModel::reorder(std::vector<int> rows)

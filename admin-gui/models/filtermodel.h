@@ -11,6 +11,7 @@
 
 #include <functional>
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace nesoi
@@ -65,7 +66,6 @@ public:
     void setAccessibleText(std::function<QVariant(const QModelIndex &index)> accessibleText);
 
     [[nodiscard]] int sortColumn() const { return m_sortColumn; }
-    [[nodiscard]] Qt::SortOrder sortOrder() const { return m_sortOrder; }
 
     [[nodiscard]] QModelIndex mapToSource(const QModelIndex &index) const override;
     [[nodiscard]] QModelIndex mapFromSource(const QModelIndex &sourceIndex) const override;
@@ -103,14 +103,16 @@ private:
     /// Returns the position of an entry in m_proxyRows. Groups follow the source rows.
     [[nodiscard]] size_t slotOf(int entry) const;
     [[nodiscard]] size_t slotCount() const;
-    void insertOne(int sourceRow);
-    void removeOne(int proxyRow);
+    void insertOne(int sourceRow) { insertEntries(insertionRow(sourceRow), {&sourceRow, 1}); }
+    void insertEntries(int place, std::span<const int> entries);
+    void removeEntries(int place, int end); ///< end: not included.
     void changeOne(int sourceRow);
     void invalidateProxyRows() { m_hasProxyRows = false; }
     void sortRows(std::vector<int> &rows) const;
     [[nodiscard]] std::vector<int> acceptedRows();
     void rebuild(bool narrowing = false);
-    void setRows(std::vector<int> rows); ///< Inserts, moves and removes rows, so that persistent indexes stay valid.
+    /// Inserts, moves and removes rows, so that persistent indexes stay valid.
+    void setRows(const std::vector<int> &rows);
     void reorder(std::vector<int> rows); ///< rows: the same rows in a new order.
 
     TableModel &m_source;
