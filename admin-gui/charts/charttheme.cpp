@@ -79,6 +79,23 @@ double difference(const QColor &first, const QColor &second)
     return distance(toOkLab(first), toOkLab(second));
 }
 
+QFont statusFont(const QFont &font)
+{
+    QFont status = font;
+    if (font.pointSizeF() > 0)
+        status.setPointSizeF(font.pointSizeF() * 0.9);
+    else
+        status.setPixelSize(std::max(9, font.pixelSize() * 9 / 10));
+    return status;
+}
+
+QFont nameFont(const QFont &font)
+{
+    QFont name = font;
+    name.setWeight(QFont::DemiBold);
+    return name;
+}
+
 ChartTheme ChartTheme::of(const QPalette &palette)
 {
     ChartTheme theme;

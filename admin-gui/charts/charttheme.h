@@ -6,6 +6,7 @@
 #include "shell/look/contrast.h"
 
 #include <QColor>
+#include <QFont>
 #include <QPalette>
 
 namespace nesoi
@@ -43,6 +44,9 @@ struct ChartTheme {
     /// and Ito 2008). The next ones are variations of them.
     [[nodiscard]] QColor series(int index) const;
 };
+
+[[nodiscard]] QFont statusFont(const QFont &font); ///< Returns the smaller font of numbers and remarks.
+[[nodiscard]] QFont nameFont(const QFont &font); ///< Returns the bold font of names and titles.
 
 /// Mixes two colours. share: 0 returns first, 1 returns second.
 [[nodiscard]] QColor mixed(const QColor &first, const QColor &second, double share);

@@ -41,6 +41,16 @@ QString MemberTexts::entry()
     return tr("connected here");
 }
 
+QStringList MemberTexts::roles(const MemberStatus &member, const ClusterStatus &cluster)
+{
+    QStringList words;
+    if (member.id == cluster.leader)
+        words << leader();
+    if (member.id == cluster.self)
+        words << entry();
+    return words;
+}
+
 QString MemberTexts::freshness(const MemberStatus &member, const ClusterStatus &cluster, const QLocale &locale)
 {
     switch (cluster.comparisonOf(member)) {
@@ -113,11 +123,7 @@ QString MemberTexts::isolated(const QString &address)
 
 QString MemberTexts::sentence(const MemberStatus &member, const ClusterStatus &cluster, const QLocale &locale)
 {
-    QStringList words{state(member.state)};
-    if (member.id == cluster.leader)
-        words << leader();
-    if (member.id == cluster.self)
-        words << entry();
+    QStringList words = QStringList{state(member.state)} + roles(member, cluster);
     //: Of a member of the cluster; %1 is a number
     words << tr("phi %1").arg(phi(member.phi, locale));
     if (cluster.mayLag(member))

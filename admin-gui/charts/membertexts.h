@@ -7,6 +7,7 @@
 
 #include <QCoreApplication>
 #include <QLocale>
+#include <QStringList>
 
 #include <chrono>
 
@@ -24,6 +25,8 @@ public:
     [[nodiscard]] static QString leader(); ///< Returns "leader".
     /// Returns "connected here", the mark of the member to which the console is connected.
     [[nodiscard]] static QString entry();
+    /// Returns those of leader() and entry() that apply to a member.
+    [[nodiscard]] static QStringList roles(const MemberStatus &member, const ClusterStatus &cluster);
     /// Returns whether the member has all data: "up to date", "lags by 75 s" or "lag unknown". Returns nothing for a
     /// member that is dead or has left.
     [[nodiscard]] static QString freshness(const MemberStatus &member, const ClusterStatus &cluster,

@@ -8,6 +8,8 @@
 #include "charts/map/mappainter.h"
 #include "charts/map/membercard.h"
 #include "charts/membertexts.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/controls.h"
 
 #include <QAccessible>
 #include <QKeyEvent>
@@ -55,10 +57,12 @@ ClusterMap::ClusterMap(QWidget *parent)
     connect(m_zoomIn, &QToolButton::clicked, this, [this] { setZoom(m_zoom * 1.5); });
     connect(m_zoomOut, &QToolButton::clicked, this, [this] { setZoom(m_zoom / 1.5); });
     connect(m_fit, &QToolButton::clicked, this, [this] { setZoom(1); });
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
+    onEvents(*this,
+             {QEvent::Resize, QEvent::LanguageChange, QEvent::LocaleChange, QEvent::LayoutDirectionChange,
+              QEvent::FontChange, QEvent::PaletteChange, QEvent::StyleChange},
+             [this] { refresh(); });
 }
-
-ClusterMap::~ClusterMap() = default;
 
 void ClusterMap::retranslate()
 {
@@ -97,9 +101,7 @@ void ClusterMap::clear()
     m_pan = {};
     m_hovered.clear();
     setCurrent({});
-    updatePicture(Transition::Immediate);
-    showCard();
-    placeButtons();
+    refresh();
 }
 
 void ClusterMap::setAge(std::optional<std::chrono::seconds> age)
@@ -149,9 +151,7 @@ void ClusterMap::zoomAround(QPointF place, double zoom)
     const QPointF fromMiddle = place - sea().center();
     m_pan = wanted == 1 ? QPointF() : fromMiddle - (fromMiddle - m_pan) * wanted / m_zoom;
     m_zoom = wanted;
-    updatePicture(Transition::Immediate);
-    showCard();
-    placeButtons();
+    refresh();
 }
 
 void ClusterMap::scrollToMember(int index)
@@ -169,8 +169,7 @@ QString ClusterMap::summary() const
     if (!m_cluster)
         return tr("No cluster is known yet.");
     const auto count = [&](MemberStatus::State state) {
-        return std::count_if(m_cluster->members.begin(), m_cluster->members.end(),
-                             [&](const MemberStatus &member) { return member.state == state; });
+        return std::ranges::count(m_cluster->members, state, &MemberStatus::state);
     };
     QStringList states;
     using State = MemberStatus::State;
@@ -192,8 +191,7 @@ int ClusterMap::indexOf(const QByteArray &id) const
 {
     if (!m_cluster || id.isEmpty())
         return -1;
-    const auto member = std::find_if(m_cluster->members.begin(), m_cluster->members.end(),
-                                     [&](const MemberStatus &candidate) { return candidate.id == id; });
+    const auto member = std::ranges::find(m_cluster->members, id, &MemberStatus::id);
     return member == m_cluster->members.end() ? -1 : static_cast<int>(member - m_cluster->members.begin());
 }
 
@@ -293,27 +291,6 @@ bool ClusterMap::event(QEvent *event)
         }
     }
     return QWidget::event(event);
-}
-
-void ClusterMap::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    switch (event->type()) {
-    case QEvent::LanguageChange:
-        retranslate();
-        [[fallthrough]];
-    case QEvent::FontChange:
-    case QEvent::LayoutDirectionChange:
-    case QEvent::LocaleChange:
-    case QEvent::PaletteChange:
-    case QEvent::StyleChange:
-        updatePicture(Transition::Immediate);
-        showCard();
-        placeButtons();
-        break;
-    default:
-        break;
-    }
 }
 
 void ClusterMap::focusInEvent(QFocusEvent *event)
@@ -462,12 +439,12 @@ void ClusterMap::wheelEvent(QWheelEvent *event)
     event->accept();
 }
 
-void ClusterMap::resizeEvent(QResizeEvent *event)
+/// Shows the present state at once.
+void ClusterMap::refresh()
 {
-    QWidget::resizeEvent(event);
     updatePicture(Transition::Immediate);
-    placeButtons();
     showCard();
+    placeButtons();
 }
 
 /// Places the buttons at the end of the legend.
@@ -527,8 +504,7 @@ void ClusterMap::paintNothing(QPainter &painter, const MapFrame &frame) const
     painter.setRenderHint(QPainter::Antialiasing);
     painter.save();
     painter.translate(middle - QPointF(0, 46));
-    painter.setPen(QPen(frame.theme.link, 1.6, Qt::CustomDashLine, Qt::RoundCap));
-    QPen dashes = painter.pen();
+    QPen dashes(frame.theme.link, 1.6, Qt::CustomDashLine, Qt::RoundCap);
     dashes.setDashPattern({3, 3});
     painter.setPen(dashes);
     painter.setBrush(Qt::NoBrush);

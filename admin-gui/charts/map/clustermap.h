@@ -30,7 +30,6 @@ class ClusterMap : public QWidget
 
 public:
     explicit ClusterMap(QWidget *parent = nullptr);
-    ~ClusterMap() override;
 
     /// Shows this status.
     void setCluster(const ClusterStatus &cluster);
@@ -72,7 +71,6 @@ Q_SIGNALS:
 
 protected:
     bool event(QEvent *event) override;
-    void changeEvent(QEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
     void focusOutEvent(QFocusEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
@@ -82,7 +80,6 @@ protected:
     void mousePressEvent(QMouseEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
     void wheelEvent(QWheelEvent *event) override;
 
 private:
@@ -95,6 +92,7 @@ private:
     [[nodiscard]] int indexOf(const QByteArray &id) const;
     [[nodiscard]] int nextTowards(QPointF direction) const;
     void updatePicture(Transition transition);
+    void refresh();
     void retranslate();
     void placeButtons();
     void zoomAround(QPointF place, double zoom);

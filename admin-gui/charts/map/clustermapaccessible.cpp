@@ -171,11 +171,7 @@ QAccessibleInterface *makeInterface(const QString &, QObject *object)
 
 void installMapAccessibility()
 {
-    static const bool installed = [] {
-        QAccessible::installFactory(makeInterface);
-        return true;
-    }();
-    Q_UNUSED(installed)
+    QAccessible::installFactory(makeInterface); // Qt ignores repeated calls with the same function.
 }
 
 } // namespace nesoi

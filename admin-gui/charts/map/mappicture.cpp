@@ -170,10 +170,7 @@ private:
         QStringList status;
         if (member.state != MemberStatus::State::Alive)
             status << MemberTexts::state(member.state);
-        if (member.id == m_cluster.leader)
-            status << MemberTexts::leader();
-        if (member.id == m_cluster.self)
-            status << MemberTexts::entry();
+        status << MemberTexts::roles(member, m_cluster);
         if (withLag && m_cluster.mayLag(member))
             status << MemberTexts::freshness(member, m_cluster, m_frame.locale);
         return status.join(u" · "_s);
@@ -380,23 +377,6 @@ bool differsNoticeably(const MapPicture &first, const MapPicture &second)
     return !std::equal(first.islands.begin(), first.islands.end(), second.islands.begin(), second.islands.end(),
                        sameIsland)
         || !std::equal(first.links.begin(), first.links.end(), second.links.begin(), second.links.end(), sameLink);
-}
-
-QFont statusFont(const QFont &font)
-{
-    QFont status = font;
-    if (font.pointSizeF() > 0)
-        status.setPointSizeF(font.pointSizeF() * 0.9);
-    else
-        status.setPixelSize(std::max(9, font.pixelSize() * 9 / 10));
-    return status;
-}
-
-QFont nameFont(const QFont &font)
-{
-    QFont name = font;
-    name.setWeight(QFont::DemiBold);
-    return name;
 }
 
 } // namespace nesoi

@@ -89,9 +89,4 @@ struct MapFrame {
 /// Returns whether the pictures differ enough for an animation. A slightly higher phi does not.
 [[nodiscard]] bool differsNoticeably(const MapPicture &first, const MapPicture &second);
 
-/// Returns the font of the text below a member's name.
-[[nodiscard]] QFont statusFont(const QFont &font);
-/// Returns the font of a member's name.
-[[nodiscard]] QFont nameFont(const QFont &font);
-
 } // namespace nesoi

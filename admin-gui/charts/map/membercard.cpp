@@ -5,12 +5,12 @@
 
 #include "charts/charttheme.h"
 #include "charts/membertexts.h"
+#include "shell/look/boxes.h"
 
 #include <QFormLayout>
 #include <QGraphicsDropShadowEffect>
 #include <QLabel>
 #include <QLocale>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <limits>
@@ -29,23 +29,14 @@ MemberCard::MemberCard(QWidget *parent)
     hide();
     setAttribute(Qt::WA_TransparentForMouseEvents);
     setObjectName(u"memberCard"_s);
-    QFont bold = font();
-    bold.setWeight(QFont::DemiBold);
-    m_title->setFont(bold);
+    m_title->setFont(nameFont(font()));
     m_title->setTextFormat(Qt::PlainText);
     m_words->setTextFormat(Qt::PlainText);
     m_rows->setHorizontalSpacing(16);
     m_rows->setVerticalSpacing(4);
     m_rows->setLabelAlignment(Qt::AlignLeading);
 
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(14, 12, 14, 12);
-    layout->setSpacing(2);
-    layout->addWidget(m_title);
-    layout->addWidget(m_words);
-    layout->addSpacing(8);
-    layout->addLayout(m_rows);
-
+    boxColumn(10, {boxColumn(2, {m_title, m_words}), m_rows}, this)->setContentsMargins(14, 12, 14, 12);
     auto *shadow = new QGraphicsDropShadowEffect(this);
     shadow->setBlurRadius(18);
     shadow->setOffset(0, 3);
@@ -63,12 +54,8 @@ void MemberCard::show(const MemberStatus &member, const ClusterStatus &cluster)
     m_title->setAlignment(leading());
     m_words->setAlignment(leading());
     m_title->setText(MemberTexts::isolated(member.address));
-    QStringList words{MemberTexts::state(member.state)};
-    if (member.id == cluster.leader)
-        words << MemberTexts::leader();
-    if (member.id == cluster.self)
-        words << MemberTexts::entry();
-    m_words->setText(words.join(u" · "_s));
+    m_words->setText(
+        (QStringList{MemberTexts::state(member.state)} + MemberTexts::roles(member, cluster)).join(u" · "_s));
     QPalette muted = palette();
     muted.setColor(QPalette::WindowText, theme.mutedText);
     m_words->setPalette(muted);

@@ -4,6 +4,7 @@
 #include "charts/plots/nodeplots.h"
 
 #include "charts/plots/timeplot.h"
+#include "shell/language/keeptranslated.h"
 
 #include <QEvent>
 #include <QGridLayout>
@@ -24,12 +25,9 @@ NodePlots::NodePlots(QWidget *parent)
         auto *plot = new TimePlot(this);
         m_plots.at(static_cast<size_t>(i)) = plot;
         grid->addWidget(plot, i / 2, i % 2);
-        connect(plot, &TimePlot::crosshairMoved, this, [this](std::optional<qint64> atMs) {
-            for (TimePlot *other : m_plots)
-                other->setCrosshair(atMs);
-        });
     }
-    retranslate();
+    linkPlots(*this);
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void NodePlots::retranslate()
@@ -61,25 +59,7 @@ void NodePlots::setSamples(const LoadSamples &samples, qint64 nowMs)
     content.series = {{"requests", tr("all"), samples.requests}, {"errors", tr("failed (5xx)"), samples.errors}};
     content.colors = {0, 1};
     m_plots[Requests]->setContent(content);
-    alignNumbers();
-}
-
-void NodePlots::alignNumbers()
-{
-    int width = 0;
-    for (const TimePlot *plot : m_plots)
-        width = std::max(width, plot->numbersWidth());
-    for (TimePlot *plot : m_plots)
-        plot->setNumbersWidth(width);
-}
-
-void NodePlots::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
-    else if (event->type() == QEvent::FontChange)
-        alignNumbers();
+    alignPlots(*this);
 }
 
 } // namespace nesoi

@@ -29,12 +29,8 @@ public:
     enum Plot : quint8 { Memory, File, Requests, Replication, PlotCount };
     [[nodiscard]] TimePlot *plot(Plot plot) const { return m_plots.at(plot); }
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
-    void alignNumbers();
 
     std::array<TimePlot *, PlotCount> m_plots{};
 };

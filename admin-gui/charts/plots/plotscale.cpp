@@ -3,6 +3,9 @@
 
 #include "plotscale.h"
 
+#include <QPainter>
+#include <QPainterPath>
+
 #include <algorithm>
 #include <cmath>
 
@@ -51,7 +54,7 @@ qint64 PlotScale::timeAt(double x) const
     return fromMs + std::llround((x - area.left()) / area.width() * static_cast<double>(toMs - fromMs));
 }
 
-QList<QPolygonF> PlotScale::lines(const QList<Sample> &samples) const
+QList<QPolygonF> PlotScale::lines(const QList<Sample> &samples, qint64 maxGapMs) const
 {
     QList<QPolygonF> lines;
     qint64 lastMs = 0;
@@ -62,7 +65,7 @@ QList<QPolygonF> PlotScale::lines(const QList<Sample> &samples) const
             continue;
         }
         const QPointF point(x(sample.atMs), y(sample.value));
-        if (!open || sample.atMs - lastMs > maxSampleGapMs)
+        if (!open || sample.atMs - lastMs > maxGapMs)
             lines << QPolygonF();
         open = true;
         lastMs = sample.atMs;
@@ -74,6 +77,14 @@ QList<QPolygonF> PlotScale::lines(const QList<Sample> &samples) const
             line << point;
     }
     return lines;
+}
+
+void PlotScale::fillBelow(QPainter &painter, const QPolygonF &line, QColor color) const
+{
+    color.setAlphaF(0.14F);
+    QPainterPath below;
+    below.addPolygon(line + QPolygonF{{line.last().x(), area.bottom()}, {line.first().x(), area.bottom()}});
+    painter.fillPath(below, color);
 }
 
 } // namespace nesoi

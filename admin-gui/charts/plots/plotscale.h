@@ -5,9 +5,12 @@
 
 #include "charts/plots/sample.h"
 
+#include <QColor>
 #include <QPointF>
 #include <QPolygonF>
 #include <QRectF>
+
+class QPainter;
 
 namespace nesoi
 {
@@ -31,7 +34,9 @@ struct PlotScale {
 
     /// Returns the lines of a series. A new line begins after each gap. If a value stays constant, only its first and
     /// last point are included. A line may consist of a single point.
-    [[nodiscard]] QList<QPolygonF> lines(const QList<Sample> &samples) const;
+    [[nodiscard]] QList<QPolygonF> lines(const QList<Sample> &samples, qint64 maxGapMs = maxSampleGapMs) const;
+    void fillBelow(QPainter &painter, const QPolygonF &line,
+                   QColor color) const; ///< Paints in a pale form of the colour.
 
     bool operator==(const PlotScale &) const = default;
 };

@@ -5,6 +5,8 @@
 
 #include "charts/charttheme.h"
 #include "charts/plots/flowlayout.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/controls.h"
 
 #include <QCheckBox>
 #include <QEvent>
@@ -26,7 +28,12 @@ SeriesLegend::SeriesLegend(QWidget *parent)
     QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Minimum);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
-    retranslate();
+    onEvents(*this, {QEvent::PaletteChange}, [this] { paintSwatches(); });
+    keepTranslated(*this, [this] {
+        //: Button next to a plot, if some of its lines are hidden
+        m_showAll->setText(tr("Show all"));
+        setAccessibleName(tr("Lines of the plots"));
+    });
 }
 
 void SeriesLegend::setEntries(const QList<Entry> &entries)
@@ -101,22 +108,6 @@ bool SeriesLegend::eventFilter(QObject *watched, QEvent *event)
         }
     }
     return QWidget::eventFilter(watched, event);
-}
-
-void SeriesLegend::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
-    else if (event->type() == QEvent::PaletteChange)
-        paintSwatches();
-}
-
-void SeriesLegend::retranslate()
-{
-    //: Button next to a plot, if some of its lines are hidden
-    m_showAll->setText(tr("Show all"));
-    setAccessibleName(tr("Lines of the plots"));
 }
 
 void SeriesLegend::paintSwatches()

@@ -39,13 +39,11 @@ Q_SIGNALS:
     void highlightedChanged();
 
 protected:
-    void changeEvent(QEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void addBox(const Entry &entry);
     void showAll();
-    void retranslate();
     void paintSwatches();
 
     QList<Entry> m_entries;

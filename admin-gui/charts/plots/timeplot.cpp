@@ -4,13 +4,13 @@
 #include "timeplot.h"
 
 #include "charts/membertexts.h"
+#include "shell/look/controls.h"
 
 #include <QDateTime>
 #include <QKeyEvent>
 #include <QLocale>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QPainterPath>
 
 #include <algorithm>
 #include <array>
@@ -25,14 +25,6 @@ namespace
 {
 
 constexpr qsizetype maxRows = 6; // Maximum number of values next to the crosshair.
-
-QFont smallFont(const QFont &font)
-{
-    QFont smaller = font;
-    if (font.pointSizeF() > 0)
-        smaller.setPointSizeF(font.pointSizeF() * 0.9);
-    return smaller;
-}
 
 /// Draws each segment as a line of its own. QPainter is up to a hundred times slower with a path, because it first
 /// computes its outline. The square ends of the lines close the corners.
@@ -55,6 +47,12 @@ TimePlot::TimePlot(QWidget *parent)
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    filterEvents(*this, {QEvent::FocusIn}, [this](const QEvent &event) {
+        const Qt::FocusReason reason = dynamic_cast<const QFocusEvent &>(event).reason();
+        m_focusByKeyboard
+            = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason || reason == Qt::ShortcutFocusReason;
+        return false;
+    });
 }
 
 void TimePlot::setStyle(const Style &style)
@@ -113,7 +111,7 @@ double TimePlot::highest() const
 
 PlotScale TimePlot::scale() const
 {
-    const QFontMetricsF metrics(smallFont(font()));
+    const QFontMetricsF metrics(statusFont(font()));
     const double titleHeight = QFontMetricsF(font()).height() + 8;
     const QRectF area = QRectF(rect()).adjusted(std::max(m_numbersWidth, 12), titleHeight, -10,
                                                 m_style.timeAxis ? -metrics.height() - 8 : -6);
@@ -124,7 +122,7 @@ PlotScale TimePlot::scale() const
 int TimePlot::numbersWidth() const
 {
     const PlotScale scale = this->scale();
-    const QFontMetricsF metrics(smallFont(font()));
+    const QFontMetricsF metrics(statusFont(font()));
     return static_cast<int>(std::ceil(metrics.horizontalAdvance(number(scale.top, scale.decimals)))) + 14;
 }
 
@@ -218,21 +216,6 @@ void TimePlot::keyPressEvent(QKeyEvent *event)
     }
 }
 
-void TimePlot::focusInEvent(QFocusEvent *event)
-{
-    QWidget::focusInEvent(event);
-    m_focusByKeyboard = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason
-        || event->reason() == Qt::ShortcutFocusReason;
-    update();
-}
-
-void TimePlot::focusOutEvent(QFocusEvent *event)
-{
-    QWidget::focusOutEvent(event);
-    m_focusByKeyboard = false;
-    update();
-}
-
 void TimePlot::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
@@ -249,7 +232,7 @@ void TimePlot::paintEvent(QPaintEvent *)
     const ChartTheme theme = ChartTheme::of(palette());
     if (m_crosshair)
         paintCrosshair(painter, scale(), theme);
-    if (m_focusByKeyboard) {
+    if (hasFocus() && m_focusByKeyboard) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(theme.accent, 1.5));
         painter.setBrush(Qt::NoBrush);
@@ -265,19 +248,17 @@ QPixmap TimePlot::paintPlot() const
     picture.fill(Qt::transparent);
     QPainter painter(&picture);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setFont(font());
     painter.setLayoutDirection(layoutDirection());
     const ChartTheme theme = ChartTheme::of(palette());
     const PlotScale scale = this->scale();
 
-    QFont bold = font();
-    bold.setWeight(QFont::DemiBold);
+    const QFont bold = nameFont(font());
     painter.setFont(bold);
     painter.setPen(theme.text);
     const QRectF title(scale.area.left(), 2, scale.area.width(), scale.area.top() - 4);
     painter.drawText(title, Qt::AlignTop | Qt::AlignLeading,
                      QFontMetricsF(bold).elidedText(m_style.title, Qt::ElideRight, title.width()));
-    painter.setFont(smallFont(font()));
+    painter.setFont(statusFont(font()));
     paintGrid(painter, scale, theme);
     if (m_style.timeAxis)
         paintTimes(painter, scale, theme);
@@ -349,15 +330,8 @@ void TimePlot::paintLines(QPainter &painter, const PlotScale &scale, const Chart
                 color = mixed(theme.window, color, 0.18);
             for (const QPolygonF &line : scale.lines(series.samples)) {
                 nothing = false;
-                if (m_content.colors.isEmpty()) {
-                    QColor fill = color;
-                    fill.setAlphaF(0.14F);
-                    QPainterPath below(QPointF(line.first().x(), scale.area.bottom()));
-                    for (const QPointF &point : line)
-                        below.lineTo(point);
-                    below.lineTo(line.last().x(), scale.area.bottom());
-                    painter.fillPath(below, fill);
-                }
+                if (m_content.colors.isEmpty())
+                    scale.fillBelow(painter, line, color);
                 // With many lines, each is one device pixel wide. This is several times faster.
                 const double width = isTop ? 2.4 : m_content.series.size() > 8 ? 1 / devicePixelRatioF() : 1.6;
                 painter.setPen(QPen(color, width));
@@ -392,7 +366,7 @@ void TimePlot::paintCrosshair(QPainter &painter, const PlotScale &scale, const C
         painter.drawEllipse(QPointF(x, scale.y(reading.value)), 3, 3);
     }
 
-    painter.setFont(smallFont(font()));
+    painter.setFont(statusFont(font()));
     const QFontMetricsF metrics(painter.font());
     const qsizetype room = std::max<qsizetype>(1, static_cast<qsizetype>((height() - 14) / metrics.height()) - 1);
     const qsizetype rows = std::min(listed, room);
@@ -449,6 +423,26 @@ void TimePlot::paintCrosshair(QPainter &painter, const PlotScale &scale, const C
                          Qt::AlignVCenter | Qt::AlignLeading | Qt::TextDontClip, row.name);
         painter.drawText(line, Qt::AlignVCenter | Qt::AlignTrailing | Qt::TextDontClip, row.value);
     }
+}
+
+void linkPlots(QWidget &parent)
+{
+    const auto plots = parent.findChildren<TimePlot *>();
+    for (const TimePlot *plot : plots) {
+        for (TimePlot *other : plots)
+            QObject::connect(plot, &TimePlot::crosshairMoved, other, &TimePlot::setCrosshair);
+    }
+    onEvents(parent, {QEvent::FontChange}, [&parent] { alignPlots(parent); });
+}
+
+void alignPlots(const QWidget &parent)
+{
+    const auto plots = parent.findChildren<TimePlot *>();
+    int width = 0;
+    for (const TimePlot *plot : plots)
+        width = std::max(width, plot->numbersWidth());
+    for (TimePlot *plot : plots)
+        plot->setNumbersWidth(width);
 }
 
 } // namespace nesoi

@@ -79,8 +79,6 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent *event) override;
-    void focusInEvent(QFocusEvent *event) override;
-    void focusOutEvent(QFocusEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void leaveEvent(QEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
@@ -111,5 +109,8 @@ private:
     bool m_focusByKeyboard = false; ///< The plot then has a frame.
     QPixmap m_cachedPlot; ///< The cached plot. Null: it must be painted again.
 };
+
+void linkPlots(QWidget &parent); ///< Gives all plots in a widget one crosshair.
+void alignPlots(const QWidget &parent); ///< Gives their numbers the same width. Call it after setContent().
 
 } // namespace nesoi

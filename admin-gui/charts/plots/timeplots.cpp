@@ -7,11 +7,13 @@
 #include "charts/membertexts.h"
 #include "charts/plots/serieslegend.h"
 #include "charts/plots/timeplot.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 
 #include <QEvent>
 #include <QLocale>
 #include <QScrollArea>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -28,16 +30,8 @@ TimePlots::TimePlots(QWidget *parent)
     , m_legend(new SeriesLegend(this))
     , m_legendArea(new QScrollArea(this))
 {
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(10);
-    for (TimePlot *plot : {m_phi, m_compared, m_writes}) {
-        layout->addWidget(plot, 1);
-        connect(plot, &TimePlot::crosshairMoved, this, [this](std::optional<qint64> atMs) {
-            for (TimePlot *other : {m_phi, m_compared, m_writes})
-                other->setCrosshair(atMs);
-        });
-    }
+    boxColumn(10, {{m_phi, 1}, {m_compared, 1}, {m_writes, 1}, m_legendArea}, this);
+    linkPlots(*this);
     m_legendArea->setWidget(m_legend);
     m_legendArea->setWidgetResizable(true);
     m_legendArea->setFrameShape(QFrame::NoFrame);
@@ -45,55 +39,46 @@ TimePlots::TimePlots(QWidget *parent)
     m_legendArea->setFocusPolicy(Qt::NoFocus); // The check boxes accept the focus.
     m_legend->setAutoFillBackground(false);
     m_legendArea->viewport()->setAutoFillBackground(false);
-    layout->addWidget(m_legendArea);
     connect(m_legend, &SeriesLegend::hiddenChanged, this, [this] {
         update();
         fitLegend();
     });
     connect(m_legend, &SeriesLegend::highlightedChanged, this, &TimePlots::update);
-    retranslate();
+    onEvents(*this, {QEvent::Show}, [this] { update(); });
+    onEvents(*this, {QEvent::FontChange}, [this] { fitLegend(); });
+    keepTranslated(*this, [this] { retranslate(); });
     fitLegend(); // Otherwise, a splitter would reserve too much space.
 }
 
 void TimePlots::retranslate()
 {
-    const QString alarm = QLocale().toString(ChartTheme::alarmPhi, 'f', 0);
-    TimePlot::Style phi;
+    const auto whole = [](double number) { return QLocale().toString(number, 'f', 0); };
     //: Title of a plot. Phi shows how likely it is that a member has failed.
-    phi.title = tr("Phi");
-    phi.minTop = 10;
-    phi.maxTop = 20; // A dead member reaches 300. This would flatten the lines of all others.
-    phi.threshold = ChartTheme::alarmPhi;
-    //: Next to a line in the plot of phi; %1 is 8
-    phi.thresholdText = tr("%1: as good as dead").arg(alarm);
-    phi.decimals = 1;
-    m_phi->setStyle(phi);
-
-    TimePlot::Style compared;
+    m_phi->setStyle({.title = tr("Phi"),
+                     .minTop = 10,
+                     .maxTop = 20, // A dead member reaches 300. This would flatten the lines of all others.
+                     .threshold = ChartTheme::alarmPhi,
+                     //: Next to a line in the plot of phi; %1 is 8
+                     .thresholdText = tr("%1: as good as dead").arg(whole(ChartTheme::alarmPhi)),
+                     .decimals = 1});
     //: Title of a plot: how long ago each member compared its data with another member's
-    compared.title = tr("Seconds since the last comparison");
-    compared.minTop = 80;
-    compared.maxTop = 160; // A member that lags for a long time would flatten the lines of all others.
-    compared.threshold = ClusterStatus::maxComparedAgoS;
-    //: Next to a line in the plot of comparisons; %1 is 60
-    compared.thresholdText = tr("over %1: lags").arg(QLocale().toString(ClusterStatus::maxComparedAgoS, 'f', 0));
-    compared.decimals = 1;
-    m_compared->setStyle(compared);
-
-    TimePlot::Style writes;
+    m_compared->setStyle({.title = tr("Seconds since the last comparison"),
+                          .minTop = 80,
+                          .maxTop = 160, // A member that lags for a long time would flatten the lines of all others.
+                          .threshold = ClusterStatus::maxComparedAgoS,
+                          //: Next to a line in the plot of comparisons; %1 is 60
+                          .thresholdText = tr("over %1: lags").arg(whole(ClusterStatus::maxComparedAgoS)),
+                          .decimals = 1});
     //: Title of a plot, with the unit: writes in the whole cluster
-    writes.title = tr("Writes per second");
-    writes.minTop = 4;
-    writes.decimals = 1;
-    writes.timeAxis = true;
-    m_writes->setStyle(writes);
+    m_writes->setStyle({.title = tr("Writes per second"), .minTop = 4, .decimals = 1, .timeAxis = true});
+    if (isVisible())
+        update();
 }
 
 void TimePlots::setHistory(const ClusterHistory &history, qint64 nowMs)
 {
     m_history = history;
     m_nowMs = nowMs;
-    m_shown = false;
     if (isVisible())
         update();
 }
@@ -124,7 +109,6 @@ QList<int> TimePlots::colorsOf(const QList<TimeSeries> &series)
 
 void TimePlots::update()
 {
-    m_shown = true;
     TimePlot::Content content;
     content.toMs = m_nowMs;
     content.fromMs = m_nowMs - std::chrono::milliseconds(ClusterHistory::span).count();
@@ -148,14 +132,7 @@ void TimePlots::update()
     content.highlighted.clear();
     content.hidden.clear();
     m_writes->setContent(content);
-    alignNumbers();
-}
-
-void TimePlots::alignNumbers()
-{
-    const int width = std::max({m_phi->numbersWidth(), m_compared->numbersWidth(), m_writes->numbersWidth()});
-    for (TimePlot *plot : {m_phi, m_compared, m_writes})
-        plot->setNumbersWidth(width);
+    alignPlots(*this);
 }
 
 /// Limits the height of the legend, so that most of the space remains for the plots.
@@ -172,25 +149,6 @@ void TimePlots::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
     fitLegend();
-}
-
-void TimePlots::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-        update();
-    } else if (event->type() == QEvent::FontChange) {
-        alignNumbers();
-        fitLegend();
-    }
-}
-
-void TimePlots::showEvent(QShowEvent *event)
-{
-    QWidget::showEvent(event);
-    if (!m_shown)
-        update();
 }
 
 } // namespace nesoi

@@ -34,15 +34,12 @@ public:
     [[nodiscard]] SeriesLegend *legend() const { return m_legend; }
 
 protected:
-    void changeEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
-    void showEvent(QShowEvent *event) override;
 
 private:
     void retranslate();
     void update();
     [[nodiscard]] QList<int> colorsOf(const QList<TimeSeries> &series);
-    void alignNumbers();
     void fitLegend();
 
     TimePlot *m_phi;
@@ -53,7 +50,6 @@ private:
     ClusterHistory m_history;
     qint64 m_nowMs = 0;
     QHash<QByteArray, int> m_colors; ///< Index of each member's colour. A member keeps its colour.
-    bool m_shown = true; ///< Whether the plots show m_history. False: they will be updated when they become visible.
 };
 
 } // namespace nesoi

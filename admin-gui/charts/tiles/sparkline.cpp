@@ -7,7 +7,6 @@
 #include "charts/plots/plotscale.h"
 
 #include <QPainter>
-#include <QPainterPath>
 
 #include <algorithm>
 #include <cmath>
@@ -47,22 +46,6 @@ QList<Sample> smoothed(const QList<Sample> &samples, double width)
     return means;
 }
 
-/// Like PlotScale::lines(), but without a limit for the time between two samples, because averages are further apart.
-QList<QPolygonF> lines(const QList<Sample> &samples, const PlotScale &scale)
-{
-    QList<QPolygonF> lines;
-    bool open = false;
-    for (const Sample &sample : samples) {
-        if (sample.isKnown()) {
-            if (!open)
-                lines << QPolygonF();
-            lines.last() << QPointF(scale.x(sample.atMs), scale.y(sample.value));
-        }
-        open = sample.isKnown();
-    }
-    return lines;
-}
-
 } // namespace
 
 void paintSparkline(QPainter &painter, const QRectF &rect, const QList<Sample> &samples, const QColor &color)
@@ -84,14 +67,9 @@ void paintSparkline(QPainter &painter, const QRectF &rect, const QList<Sample> &
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     QPointF end;
-    for (const QPolygonF &line : lines(means, scale)) {
-        QColor fill = color;
-        fill.setAlphaF(0.12F);
-        QPainterPath below(QPointF(line.first().x(), scale.area.bottom()));
-        for (const QPointF &point : line)
-            below.lineTo(point);
-        below.lineTo(line.last().x(), scale.area.bottom());
-        painter.fillPath(below, fill);
+    // Averages are further apart than samples, so only the gaps that smoothed() has marked count.
+    for (const QPolygonF &line : scale.lines(means, scale.toMs - scale.fromMs)) {
+        scale.fillBelow(painter, line, color);
         painter.setPen(QPen(color, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
         for (qsizetype i = 1; i < line.size(); ++i)
             painter.drawLine(line.at(i - 1), line.at(i));
@@ -117,12 +95,6 @@ void Sparkline::setSamples(const QList<Sample> &samples)
     update();
 }
 
-void Sparkline::setColor(const QColor &color)
-{
-    m_color = color;
-    update();
-}
-
 QSize Sparkline::sizeHint() const
 {
     return {120, 32};
@@ -131,7 +103,7 @@ QSize Sparkline::sizeHint() const
 void Sparkline::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    paintSparkline(painter, rect(), m_samples, m_color.isValid() ? m_color : ChartTheme::of(palette()).accent);
+    paintSparkline(painter, rect(), m_samples, ChartTheme::of(palette()).accent);
 }
 
 } // namespace nesoi

@@ -25,7 +25,6 @@ public:
     explicit Sparkline(QWidget *parent = nullptr);
 
     void setSamples(const QList<Sample> &samples);
-    void setColor(const QColor &color); ///< An invalid colour selects the accent colour of the theme.
 
     [[nodiscard]] QSize sizeHint() const override;
 
@@ -34,7 +33,6 @@ protected:
 
 private:
     QList<Sample> m_samples;
-    QColor m_color;
 };
 
 } // namespace nesoi

@@ -3,8 +3,6 @@
 
 #include "stattile.h"
 
-#include "charts/tiles/sparkline.h"
-
 #include <QEvent>
 #include <QFontMetricsF>
 #include <QPainter>
@@ -51,12 +49,6 @@ void StatTile::setStatus(Status status, const QString &text)
     m_status = status;
     m_statusText = text;
     refresh();
-}
-
-void StatTile::setTrend(const QList<Sample> &samples)
-{
-    m_trend = samples;
-    update();
 }
 
 void StatTile::setStale(bool stale)
@@ -113,28 +105,12 @@ QColor StatTile::colorOf(Status status, const ChartTheme &theme) const
     return theme.mutedText;
 }
 
-bool StatTile::event(QEvent *event)
-{
-    switch (event->type()) {
-    case QEvent::HoverEnter:
-    case QEvent::HoverLeave:
-    case QEvent::FocusIn:
-    case QEvent::FocusOut:
-        update();
-        break;
-    default:
-        break;
-    }
-    return EnterButton::event(event);
-}
-
 void StatTile::paintEvent(QPaintEvent *)
 {
     const ChartTheme theme = ChartTheme::of(palette());
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setLayoutDirection(layoutDirection());
-    const bool mirrored = layoutDirection() == Qt::RightToLeft;
 
     painter.setPen(hasFocus() ? QPen(theme.accent, 2) : QPen(underMouse() ? theme.mutedText : theme.border, 1));
     painter.setBrush(isDown() ? mixed(theme.panel, theme.text, 0.06) : theme.panel);
@@ -151,14 +127,6 @@ void StatTile::paintEvent(QPaintEvent *)
     painter.setFont(numberFont());
     painter.setPen(m_stale ? theme.mutedText : theme.text);
     painter.drawText(line, Qt::AlignLeading | Qt::AlignVCenter, m_number);
-
-    const double used = numberMetrics.horizontalAdvance(m_number) + 20;
-    QRectF trend = line.adjusted(mirrored ? 0 : used, 6, mirrored ? -used : 0, -4);
-    if (trend.width() > 180) // At most 180 pixels wide, at the end of the line.
-        trend = mirrored ? QRectF(trend.left(), trend.top(), 180, trend.height())
-                         : QRectF(trend.right() - 180, trend.top(), 180, trend.height());
-    if (!m_trend.isEmpty())
-        paintSparkline(painter, trend, m_trend, m_status == Status::Neutral ? theme.accent : colorOf(m_status, theme));
 
     painter.setFont(font());
     paintStatus(painter, {padding, line.bottom() + 4, line.width(), metrics.height()}, theme);

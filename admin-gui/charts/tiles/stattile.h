@@ -4,13 +4,12 @@
 #pragma once
 
 #include "charts/charttheme.h"
-#include "charts/plots/sample.h"
 #include "shell/look/enterbutton.h"
 
 namespace nesoi
 {
 
-/// A tile that shows a number, its title, its history as a small line, and its state as a short text. It is a button
+/// A tile that shows a number, its title, and its state as a short text. It is a button
 /// that opens a page with details.
 class StatTile : public EnterButton
 {
@@ -26,14 +25,12 @@ public:
     /// Sets the state. text: a short text such as "all alive", shown with the symbol and colour of the status. May be
     /// empty.
     void setStatus(Status status, const QString &text);
-    void setTrend(const QList<Sample> &samples); ///< Empty: no line is shown.
     void setStale(bool stale); ///< Draws in grey, because the number is not current.
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 protected:
-    bool event(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
@@ -46,7 +43,6 @@ private:
     QString m_number;
     QString m_statusText;
     Status m_status = Status::Neutral;
-    QList<Sample> m_trend;
     bool m_stale = false;
 };
 

@@ -4,13 +4,13 @@
 #include "pages/members/memberdetail.h"
 
 #include "charts/membertexts.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QAction>
-#include <QHBoxLayout>
 #include <QLocale>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -19,36 +19,22 @@ using namespace Qt::StringLiterals;
 
 MemberDetail::MemberDetail(QAction &connectHere, QAction &copyAddress, QWidget *parent)
     : QFrame(parent)
-    , m_address(new Label(Label::Rank::Heading, this))
+    , m_address(named("address", new Label(Label::Rank::Heading, this)))
     , m_state(new Label(Label::Rank::Body, this))
     , m_more(new Label(Label::Rank::Hint, this))
-    , m_hints(new Label(Label::Rank::Warning, this))
+    , m_hints(named("hints", new Label(Label::Rank::Warning, this)))
     , m_connect(buttonFor(connectHere))
     , m_copy(buttonFor(copyAddress))
 {
     setObjectName(u"memberDetail"_s);
     setStyleSheet(
         u"#memberDetail { background: palette(base); border: 1px solid palette(mid); border-radius: 6px; }"_s);
-    m_address->setObjectName(u"address"_s);
     m_address->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_more->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_hints->setObjectName(u"hints"_s);
 
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addWidget(m_connect);
-    buttons->addWidget(m_copy);
-    buttons->addStretch();
-
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 12, 16, 14);
-    column->setSpacing(3);
-    column->addWidget(m_address);
-    column->addWidget(m_state);
-    column->addWidget(m_more);
-    column->addWidget(m_hints);
-    column->addSpacing(8);
-    column->addLayout(buttons);
+    boxColumn(11, {boxColumn(3, {m_address, m_state, m_more, m_hints}), boxRow(8, {m_connect, m_copy, freeSpace})},
+              this)
+        ->setContentsMargins(16, 12, 16, 14);
     showNone();
     setHints({});
 }
@@ -74,11 +60,7 @@ void MemberDetail::showMember(const MemberStatus &member, const ClusterStatus &c
 {
     const QLocale locale;
     m_address->setText(MemberTexts::isolated(member.address));
-    QStringList words{MemberTexts::state(member.state)};
-    if (member.id == cluster.leader)
-        words << MemberTexts::leader();
-    if (member.id == cluster.self)
-        words << MemberTexts::entry();
+    QStringList words = QStringList{MemberTexts::state(member.state)} + MemberTexts::roles(member, cluster);
     //: Suspicion level of a cluster member. %1 is a number.
     words << tr("phi %1").arg(MemberTexts::phi(member.phi, locale));
     if (const QString freshness = MemberTexts::freshness(member, cluster, locale); !freshness.isEmpty())

@@ -14,6 +14,9 @@
 #include "pages/cluster/clusterrecorder.h"
 #include "pages/members/memberdetail.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
@@ -27,7 +30,6 @@
 #include <QSplitter>
 #include <QTabWidget>
 #include <QTableView>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -38,50 +40,36 @@ namespace nesoi
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-namespace
-{
-
-QAction *makeAction(const QString &icon, const QString &name, QObject *parent)
-{
-    auto *action = new QAction(symbol(icon), {}, parent);
-    action->setObjectName(name);
-    return action;
-}
-
-} // namespace
-
 MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget *parent)
     : QWidget(parent)
     , m_context(std::move(context))
     , m_recorder(recorder)
-    , m_connectHere(makeAction(u"connection"_s, u"connectHere"_s, this))
-    , m_copyAddress(makeAction(u"copy"_s, u"copyAddress"_s, this))
+    , m_connectHere(named("connectHere", new QAction(symbol(u"connection"_s), {}, this)))
+    , m_copyAddress(named("copyAddress", new QAction(symbol(u"copy"_s), {}, this)))
     , m_title(new Label(Label::Rank::Title, this))
     , m_hint(new Label(Label::Rank::Hint, this))
-    , m_map(new ClusterMap(this))
+    , m_map(named("map", new ClusterMap(this)))
     , m_model(new MemberModel(this))
     , m_sorted(new QSortFilterProxyModel(this))
-    , m_table(new QTableView(this))
+    , m_table(named("members", new QTableView(this)))
     , m_detail(new MemberDetail(*m_connectHere, *m_copyAddress, this))
     , m_tabs(new QTabWidget(this))
-    , m_plots(new TimePlots(this))
-    , m_loadState(new Label(Label::Rank::Hint, this))
+    , m_plots(named("plots", new TimePlots(this)))
+    , m_loadState(named("loadState", new Label(Label::Rank::Hint, this)))
     , m_nodePlots(new NodePlots(this))
 {
     m_copyAddress->setShortcut(QKeySequence(u"Ctrl+Shift+C"_s));
     createLayout();
     connectSignals();
-    retranslate();
-    showStatus();
+    keepTranslated(*this, [this] {
+        m_model->retranslate();
+        showStatus();
+    });
     showHistory();
 }
 
 void MembersPage::createLayout()
 {
-    m_map->setObjectName(u"map"_s);
-    m_table->setObjectName(u"members"_s);
-    m_plots->setObjectName(u"plots"_s);
-    m_loadState->setObjectName(u"loadState"_s);
     m_sorted->setSourceModel(m_model);
     m_sorted->setSortRole(TableModel::SortRole);
     m_table->setModel(m_sorted);
@@ -108,14 +96,8 @@ void MembersPage::createLayout()
     }
 
     auto *textPanel = new QWidget(this);
-    auto *column = new QVBoxLayout(textPanel);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
-    column->addWidget(m_table, 1);
-    column->addWidget(m_detail);
-
-    auto *beside = new QSplitter(Qt::Horizontal, this);
-    beside->setObjectName(u"beside"_s);
+    boxColumn(10, {{m_table, 1}, m_detail}, textPanel);
+    auto *beside = named("beside", new QSplitter(Qt::Horizontal, this));
     beside->addWidget(m_map);
     beside->addWidget(textPanel);
     beside->setStretchFactor(0, 1);
@@ -125,16 +107,12 @@ void MembersPage::createLayout()
     beside->setSizes({400, 540});
 
     auto *ofNode = new QWidget(this);
-    auto *load = new QVBoxLayout(ofNode);
-    load->setContentsMargins(0, 8, 0, 0);
-    load->addWidget(m_loadState);
-    load->addWidget(m_nodePlots, 1);
+    boxColumn(6, {m_loadState, {m_nodePlots, 1}}, ofNode)->setContentsMargins(0, 8, 0, 0);
     m_plots->setContentsMargins(0, 8, 0, 0);
     m_tabs->addTab(m_plots, {});
     m_tabs->addTab(ofNode, {});
 
-    auto *below = new QSplitter(Qt::Vertical, this);
-    below->setObjectName(u"below"_s);
+    auto *below = named("below", new QSplitter(Qt::Vertical, this));
     below->addWidget(beside);
     below->addWidget(m_tabs);
     below->setStretchFactor(0, 1);
@@ -143,13 +121,7 @@ void MembersPage::createLayout()
     below->resize(940, 640); // The approximate final size. Otherwise, setSizes() would start from the minimum sizes.
     below->setSizes({330, 310});
 
-    auto *page = new QVBoxLayout(this);
-    page->setContentsMargins(20, 16, 20, 16);
-    page->setSpacing(4);
-    page->addWidget(m_title);
-    page->addWidget(m_hint);
-    page->addSpacing(8);
-    page->addWidget(below, 1);
+    boxColumn(12, {boxColumn(4, {m_title, m_hint}), {below, 1}}, this)->setContentsMargins(20, 16, 20, 16);
     new FocusForwarder(*this, *m_map);
 }
 
@@ -293,16 +265,6 @@ void MembersPage::copy()
     //: %1 is a node's address.
     const QString text = tr("Copied %1.").arg(MemberTexts::isolated(member->address));
     m_context.banners.post(Banner::done(text, u"copied"_s, 3s));
-}
-
-void MembersPage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    m_model->retranslate();
-    retranslate();
-    showSelected();
 }
 
 void MembersPage::retranslate()

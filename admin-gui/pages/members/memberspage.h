@@ -40,9 +40,6 @@ public:
     [[nodiscard]] QAction *connectHere() const { return m_connectHere; }
     [[nodiscard]] QAction *copyAddress() const { return m_copyAddress; }
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     enum class SelectedBy : quint8 { User, Program };
 
