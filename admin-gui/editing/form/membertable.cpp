@@ -6,10 +6,10 @@
 #include "editing/form/wheelguard.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
+#include "shell/look/boxes.h"
 #include "shell/look/symbol.h"
 
 #include <QComboBox>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QToolButton>
@@ -26,17 +26,12 @@ MemberTable::MemberTable(QStringList values, SetUpRow setUpRow, QWidget *parent)
     : QWidget(parent)
     , m_values(std::move(values))
     , m_setUpRow(std::move(setUpRow))
-    , m_column(new QVBoxLayout)
+    , m_column(boxColumn(6, {}))
     , m_add(new QPushButton(symbol(u"add"_s), {}, this))
 {
     m_add->setObjectName(u"addMember"_s);
     m_add->setAutoDefault(false);
-    m_column->setSpacing(6);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
-    column->addLayout(m_column);
-    column->addWidget(m_add, 0, Qt::AlignLeft);
+    boxColumn(6, {m_column, boxRow(0, {m_add, freeSpace})}, this);
     connect(m_add, &QPushButton::clicked, this, [this] {
         addRow();
         m_rows.last().name->setFocus();
@@ -86,10 +81,7 @@ void MemberTable::addRow()
     row.remove->setObjectName(u"removeMember"_s);
     row.remove->setIcon(symbol(u"remove"_s));
     row.remove->setAutoRaise(true);
-    auto *line = new QHBoxLayout(widget);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(6);
-    line->addWidget(row.name, row.text ? 1 : 3);
+    QBoxLayout *line = boxRow(6, {{row.name, row.text ? 1 : 3}}, widget);
     if (row.text) {
         row.text->setObjectName(u"memberValue"_s);
         row.text->setLayoutDirection(Qt::LeftToRight); // Addresses are ASCII.

@@ -3,13 +3,12 @@
 
 #include "editing/resource/checkedfield.h"
 
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QCompleter>
-#include <QEvent>
 #include <QLineEdit>
-#include <QStyle>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -25,12 +24,8 @@ CheckedField::CheckedField(const QString &name, const QString &problemName, QWid
     m_edit->setLayoutDirection(Qt::LeftToRight); // Names and paths are ASCII.
     m_label->setBuddy(m_edit);
     setFocusProxy(m_edit);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
-    column->addWidget(m_label);
-    column->addWidget(m_edit);
-    column->addWidget(m_problem);
+    boxColumn(6, {m_label, m_edit, m_problem}, this);
+    onEvents(*this, {QEvent::LanguageChange}, [this] { check(); });
     connect(m_edit, &QLineEdit::textChanged, this, [this] {
         check();
         Q_EMIT edited();
@@ -66,10 +61,7 @@ void CheckedField::showProblem(const QString &problem)
 {
     m_problem->setText(problem);
     m_problem->setVisible(!problem.isEmpty());
-    m_edit->setAccessibleDescription(problem);
-    m_edit->setProperty("invalid", !problem.isEmpty());
-    m_edit->style()->unpolish(m_edit);
-    m_edit->style()->polish(m_edit);
+    markInvalid(*m_edit, problem);
 }
 
 void CheckedField::selectAll()
@@ -80,13 +72,6 @@ void CheckedField::selectAll()
 void CheckedField::check()
 {
     showProblem(problem());
-}
-
-void CheckedField::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        check();
 }
 
 } // namespace nesoi

@@ -39,8 +39,6 @@ protected:
     /// Updates the message. Subclasses call it in their constructor, and when the result of problem() may have changed.
     virtual void check();
 
-    void changeEvent(QEvent *event) override;
-
 private:
     Label *m_label;
     QLineEdit *m_edit;

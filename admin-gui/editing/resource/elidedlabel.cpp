@@ -3,7 +3,7 @@
 
 #include "editing/resource/elidedlabel.h"
 
-#include <QEvent>
+#include "shell/look/controls.h"
 
 namespace nesoi
 {
@@ -12,8 +12,8 @@ ElidedLabel::ElidedLabel(Rank rank, QWidget *parent)
     : Label(rank, parent)
 {
     setWordWrap(false);
-    setTextFormat(Qt::PlainText);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    onEvents(*this, {QEvent::Resize, QEvent::FontChange}, [this] { updateElidedText(); });
 }
 
 void ElidedLabel::setFullText(const QString &text)
@@ -35,19 +35,6 @@ QSize ElidedLabel::minimumSizeHint() const
 {
     constexpr int letters = 6;
     return {std::min(fontMetrics().averageCharWidth() * letters, sizeHint().width()), Label::sizeHint().height()};
-}
-
-void ElidedLabel::resizeEvent(QResizeEvent *event)
-{
-    Label::resizeEvent(event);
-    updateElidedText();
-}
-
-void ElidedLabel::changeEvent(QEvent *event)
-{
-    Label::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        updateElidedText();
 }
 
 void ElidedLabel::updateElidedText()

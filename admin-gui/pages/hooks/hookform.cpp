@@ -5,9 +5,10 @@
 
 #include "resource/canonicaljson.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 
 #include <QCheckBox>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRandomGenerator>
@@ -35,22 +36,14 @@ QString newSecret()
 
 SecretField::SecretField(QWidget *parent)
     : QWidget(parent)
-    , m_text(new QLineEdit(this))
-    , m_create(new QPushButton(this))
-    , m_remove(new QPushButton(this))
+    , m_text(named("secretText", new QLineEdit(this)))
+    , m_create(named("createSecret", new QPushButton(this)))
+    , m_remove(named("removeSecret", new QPushButton(this)))
 {
-    m_text->setObjectName(u"secretText"_s);
-    m_create->setObjectName(u"createSecret"_s);
-    m_remove->setObjectName(u"removeSecret"_s);
     m_text->setLayoutDirection(Qt::LeftToRight); // Secrets are ASCII.
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
-    row->addWidget(m_text, 1);
-    for (QPushButton *button : {m_create, m_remove}) {
-        button->setAutoDefault(false);
-        row->addWidget(button);
-    }
+    m_create->setAutoDefault(false);
+    m_remove->setAutoDefault(false);
+    boxRow(6, {{m_text, 1}, m_create, m_remove}, this);
     setFocusProxy(m_text);
     connect(m_text, &QLineEdit::textChanged, this, [this] {
         showState();
@@ -102,17 +95,15 @@ void SecretField::showState()
 
 HookForm::HookForm(JsonEditor &json)
     : ResourceForm(json)
-    , m_endpoint(new QLineEdit)
+    , m_endpoint(named("endpoint", new QLineEdit))
     , m_secret(new SecretField)
-    , m_refreshes(new QCheckBox)
+    , m_refreshes(named("refreshes", new QCheckBox))
     , m_endpointField(addField("endpoint", m_endpoint))
     , m_secretField(addField("secret", m_secret))
     , m_refreshesField(addField("refreshes", m_refreshes))
 {
-    m_endpoint->setObjectName(u"endpoint"_s);
     m_endpoint->setPlaceholderText(u"https://10.0.0.7:4322/nesoi"_s);
     m_endpoint->setLayoutDirection(Qt::LeftToRight); // Addresses are ASCII.
-    m_refreshes->setObjectName(u"refreshes"_s);
     connect(m_endpoint, &QLineEdit::textChanged, this,
             [this](const QString &text) { setMember("endpoint", jsonString(text.trimmed().toUtf8())); });
     connect(m_secret, &SecretField::edited, this, [this] { setMember("secret", m_secret->json()); });

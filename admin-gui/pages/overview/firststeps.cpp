@@ -4,17 +4,16 @@
 #include "pages/overview/firststeps.h"
 
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
 #include <QClipboard>
 #include <QFontDatabase>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QIcon>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -42,20 +41,11 @@ FirstSteps::FirstSteps(QWidget *parent)
     , m_application(makeStep(u"application"_s))
     , m_service(makeStep(u"service"_s))
 {
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
-    column->addWidget(m_title);
-    column->addWidget(m_hint);
+    QBoxLayout *column = boxColumn(20, {boxColumn(6, {m_title, m_hint})}, this);
     for (const Step &step : {m_application, m_service}) {
-        auto *row = new QHBoxLayout;
-        row->setSpacing(8);
-        row->addWidget(step.line, 1);
-        row->addWidget(step.copy, 0, Qt::AlignTop);
-        column->addSpacing(14);
-        column->addWidget(step.text);
-        column->addWidget(step.go, 0, Qt::AlignLeading);
-        column->addLayout(row);
+        QLayout *command = boxRow(8, {{step.line, 1}, step.copy});
+        command->setAlignment(step.copy, Qt::AlignTop);
+        column->addLayout(boxColumn(6, {step.text, boxRow(0, {step.go, freeSpace}), command}));
     }
     column->addStretch();
     connect(m_application.go, &QPushButton::clicked, this, &FirstSteps::applicationsChosen);

@@ -5,12 +5,12 @@
 
 #include "client/catalog/catalog.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QCompleter>
-#include <QHBoxLayout>
 #include <QLineEdit>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -20,23 +20,13 @@ using namespace Qt::StringLiterals;
 AccessCheck::AccessCheck(const Catalog &catalog, QWidget *parent)
     : QWidget(parent)
     , m_question(new Label(Label::Rank::Body, this))
-    , m_path(new QLineEdit(this))
-    , m_result(new Label(Label::Rank::Hint, this))
+    , m_path(named("checkedPath", new QLineEdit(this)))
+    , m_result(named("checkResult", new Label(Label::Rank::Hint, this)))
 {
-    m_path->setObjectName(u"checkedPath"_s);
-    m_result->setObjectName(u"checkResult"_s);
     m_question->setBuddy(m_path);
     m_question->setWordWrap(false);
     suggestRulePaths(*m_path, catalog);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(m_question);
-    row->addWidget(m_path, 1);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
-    column->addLayout(row);
-    column->addWidget(m_result);
+    boxColumn(6, {boxRow(8, {m_question, {m_path, 1}}), m_result}, this);
     connect(m_path, &QLineEdit::textChanged, this, &AccessCheck::showResult);
     keepTranslated(*this, [this] { retranslate(); });
 }

@@ -7,10 +7,11 @@
 #include "editing/form/wheelguard.h"
 #include "pages/tokens/accesscheck.h"
 #include "resource/canonicaljson.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 
 #include <QCheckBox>
 #include <QDateTimeEdit>
-#include <QHBoxLayout>
 
 namespace nesoi
 {
@@ -21,22 +22,16 @@ TokenForm::TokenForm(JsonEditor &json, const Catalog &catalog)
     : ResourceForm(json)
     , m_rules(new MemberTable({u"read"_s, u"write"_s, u"none"_s},
                               [&catalog](QLineEdit &path, QLineEdit * /*value*/) { suggestRulePaths(path, catalog); }))
-    , m_expires(new QCheckBox)
-    , m_expiry(new QDateTimeEdit)
+    , m_expires(named("expires", new QCheckBox))
+    , m_expiry(named("expiry", new QDateTimeEdit))
     , m_check(new AccessCheck(catalog))
     , m_rulesField(addField("allow", m_rules))
 {
     auto *expiry = new QWidget;
-    auto *row = new QHBoxLayout(expiry);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(m_expires);
-    row->addWidget(m_expiry);
-    row->addStretch();
+    boxRow(6, {m_expires, m_expiry, freeSpace}, expiry);
     expiry->setFocusProxy(m_expires);
     addField("expires", expiry)->setTexts({}, {});
     addField({}, m_check)->setTexts({}, {});
-    m_expires->setObjectName(u"expires"_s);
-    m_expiry->setObjectName(u"expiry"_s);
     m_expiry->setCalendarPopup(true);
     m_expiry->setEnabled(false);
     m_expiry->setDateTime(QDateTime(QDate::currentDate().addMonths(3), QTime(12, 0)));

@@ -4,9 +4,9 @@
 #include "shell/banner/bannerstack.h"
 
 #include "shell/banner/bannerview.h"
+#include "shell/look/boxes.h"
 
 #include <QAccessibleWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -28,11 +28,9 @@ QAccessibleInterface *createAlertInterface(const QString &className, QObject *ob
 
 BannerStack::BannerStack(QWidget *parent)
     : QWidget(parent)
-    , m_layout(new QVBoxLayout(this))
+    , m_layout(boxColumn(8, {}, this))
 {
     QAccessible::installFactory(createAlertInterface); // Qt ignores repeated calls with the same function.
-    m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(8);
     hide();
 }
 

@@ -3,18 +3,19 @@
 
 #include "shell/banner/bannerview.h"
 
+#include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
 #include <QAccessible>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
 #include <QStyle>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -24,39 +25,31 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-struct Colours {
+struct BannerLook {
     QColor tint;
     QColor mark;
+    QString icon;
+    QString kind; ///< For screen readers.
 };
 
-Colours coloursOf(Banner::Severity severity, const Theme &theme)
+BannerLook lookOf(Banner::Severity severity)
 {
+    const Theme theme = Theme::current();
     switch (severity) {
     case Banner::Severity::Info:
-        return {theme.infoTint, theme.info};
+        //: Read out by screen readers before a message.
+        return {theme.infoTint, theme.info, u"info"_s, BannerView::tr("Note")};
     case Banner::Severity::Good:
-        return {theme.goodTint, theme.good};
+        //: Read out by screen readers before a message about a success.
+        return {theme.goodTint, theme.good, u"good"_s, BannerView::tr("Done")};
     case Banner::Severity::Warning:
-        return {theme.warningTint, theme.warning};
+        //: Read out by screen readers before a message.
+        return {theme.warningTint, theme.warning, u"warning"_s, BannerView::tr("Warning")};
     case Banner::Severity::Error:
         break;
     }
-    return {theme.badTint, theme.bad};
-}
-
-QString symbolOf(Banner::Severity severity)
-{
-    switch (severity) {
-    case Banner::Severity::Info:
-        return u"info"_s;
-    case Banner::Severity::Good:
-        return u"good"_s;
-    case Banner::Severity::Warning:
-        return u"warning"_s;
-    case Banner::Severity::Error:
-        break;
-    }
-    return u"error"_s;
+    //: Read out by screen readers before a message.
+    return {theme.badTint, theme.bad, u"error"_s, BannerView::tr("Error")};
 }
 
 } // namespace
@@ -65,14 +58,11 @@ BannerView::BannerView(const Banner &banner, QWidget *parent)
     : QFrame(parent)
     , m_banner(banner)
     , m_icon(new QLabel(this))
-    , m_text(new Label(Label::Rank::Body, this))
-    , m_reason(new Label(Label::Rank::Body, this))
+    , m_text(named("text", new Label(Label::Rank::Body, this)))
+    , m_reason(named("reason", new Label(Label::Rank::Body, this)))
     , m_buttons(new QHBoxLayout)
-    , m_dismiss(new QToolButton(this))
+    , m_dismiss(named("dismiss", new QToolButton(this)))
 {
-    m_text->setObjectName(u"text"_s);
-    m_reason->setObjectName(u"reason"_s);
-    m_dismiss->setObjectName(u"dismiss"_s);
     m_dismiss->setIcon(symbol(u"close"_s));
     m_dismiss->setFocusPolicy(Qt::StrongFocus);
     connect(m_dismiss, &QToolButton::clicked, this, &BannerView::dismissed);
@@ -81,19 +71,10 @@ BannerView::BannerView(const Banner &banner, QWidget *parent)
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_reason->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(2);
-    texts->addWidget(m_text);
-    texts->addWidget(m_reason);
-
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(14, 10, 10, 10);
-    row->setSpacing(12);
-    row->addWidget(m_icon, 0, Qt::AlignVCenter);
-    row->addLayout(texts, 1);
-    row->addLayout(m_buttons);
-    row->addWidget(m_dismiss, 0, Qt::AlignVCenter);
-
+    boxRow(12, {m_icon, {boxColumn(2, {m_text, m_reason}), 1}, m_buttons, m_dismiss}, this)
+        ->setContentsMargins(14, 10, 10, 10);
+    onEvents(*this, {QEvent::PaletteChange}, [this] { showIcon(); });
+    keepTranslated(*this, [this] { retranslate(); });
     setBanner(banner);
 }
 
@@ -150,36 +131,10 @@ void BannerView::announce()
     Q_EMIT announced();
 }
 
-void BannerView::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
-    else if (event->type() == QEvent::PaletteChange)
-        showIcon();
-}
-
 void BannerView::retranslate()
 {
-    const auto kind = [this] {
-        switch (m_banner.severity) {
-        //: Read out by screen readers before a message.
-        case Banner::Severity::Info:
-            return tr("Note");
-        //: Read out by screen readers before a message about a success.
-        case Banner::Severity::Good:
-            return tr("Done");
-        //: Read out by screen readers before a message.
-        case Banner::Severity::Warning:
-            return tr("Warning");
-        case Banner::Severity::Error:
-            break;
-        }
-        //: Read out by screen readers before a message.
-        return tr("Error");
-    };
     //: Read out by screen readers. %1 is a word such as "Error", %2 the message.
-    setAccessibleName(tr("%1: %2").arg(kind(), m_banner.text));
+    setAccessibleName(tr("%1: %2").arg(lookOf(m_banner.severity).kind, m_banner.text));
     setAccessibleDescription(m_banner.reason);
     //: Tool tip of the button that closes a message.
     m_dismiss->setToolTip(tr("Dismiss (Esc)"));
@@ -188,20 +143,20 @@ void BannerView::retranslate()
 
 void BannerView::showIcon()
 {
-    const QColor colour = coloursOf(m_banner.severity, Theme::current()).mark;
+    const BannerLook look = lookOf(m_banner.severity);
     const int size = style()->pixelMetric(QStyle::PM_SmallIconSize) + 4;
-    m_icon->setPixmap(symbol(symbolOf(m_banner.severity), colour).pixmap(QSize(size, size), devicePixelRatioF()));
+    m_icon->setPixmap(symbol(look.icon, look.mark).pixmap(QSize(size, size), devicePixelRatioF()));
 }
 
 void BannerView::paintEvent(QPaintEvent * /*event*/)
 {
-    const Colours colours = coloursOf(m_banner.severity, Theme::current());
+    const BannerLook look = lookOf(m_banner.severity);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    QColor line = colours.mark;
+    QColor line = look.mark;
     line.setAlphaF(0.45F);
     painter.setPen(line);
-    painter.setBrush(colours.tint);
+    painter.setBrush(look.tint);
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
 }
 

@@ -33,7 +33,6 @@ Q_SIGNALS:
     void announced(); ///< Emitted after screen readers have been notified.
 
 protected:
-    void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:

@@ -3,10 +3,10 @@
 
 #include "shell/connection/connectionband.h"
 
+#include "shell/language/keeptranslated.h"
 #include "shell/look/theme.h"
 
 #include <QDialog>
-#include <QEvent>
 #include <QLayout>
 #include <QPainter>
 #include <QStyle>
@@ -45,6 +45,7 @@ ConnectionBand::ConnectionBand(QWidget *parent)
 {
     setObjectName(u"connectionBand"_s);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    keepTranslated(*this, [this] { refresh(); });
 }
 
 bool ConnectionBand::isNeeded(const ShownConnection &state)
@@ -85,15 +86,6 @@ void ConnectionBand::refresh()
 QSize ConnectionBand::sizeHint() const
 {
     return {200, fontMetrics().height() + 12};
-}
-
-void ConnectionBand::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        refresh();
-    else if (event->type() == QEvent::FontChange)
-        updateGeometry();
 }
 
 void ConnectionBand::paintEvent(QPaintEvent * /*event*/)

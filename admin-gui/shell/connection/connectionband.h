@@ -31,7 +31,6 @@ public:
     static void addTo(QDialog &dialog, const ShownConnection &state);
 
 protected:
-    void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:

@@ -3,9 +3,9 @@
 
 #include "shell/connection/connectionchip.h"
 
+#include "shell/language/keeptranslated.h"
 #include "shell/look/theme.h"
 
-#include <QEvent>
 #include <QPainter>
 #include <QStyle>
 
@@ -43,7 +43,7 @@ ConnectionChip::ConnectionChip(QWidget *parent)
     setObjectName(u"connectionChip"_s);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
-    refresh();
+    keepTranslated(*this, [this] { refresh(); });
 }
 
 void ConnectionChip::setState(const ShownConnection &state)
@@ -97,15 +97,6 @@ void ConnectionChip::refresh()
 QSize ConnectionChip::sizeHint() const
 {
     return {180, 2 * fontMetrics().height() + 2 * chipPadding};
-}
-
-void ConnectionChip::changeEvent(QEvent *event)
-{
-    EnterButton::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        refresh();
-    else if (event->type() == QEvent::FontChange)
-        updateGeometry();
 }
 
 void ConnectionChip::paintEvent(QPaintEvent * /*event*/)

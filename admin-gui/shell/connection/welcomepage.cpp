@@ -4,18 +4,17 @@
 #include "shell/connection/welcomepage.h"
 
 #include "shell/connection/connectionband.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
 #include <QApplication>
 #include <QClipboard>
-#include <QEvent>
 #include <QFontDatabase>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QStyle>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -34,24 +33,19 @@ WelcomePage::WelcomePage(QWidget *parent)
     , m_title(new Label(Label::Rank::Title, this))
     , m_text(new Label(Label::Rank::Body, this))
     , m_addressLabel(new Label(Label::Rank::Body, this))
-    , m_address(new QLineEdit(u"127.0.0.1:%1"_s.arg(defaultPort), this))
-    , m_connect(new QPushButton(this))
-    , m_problem(new Label(Label::Rank::Problem, this))
+    , m_address(named("address", new QLineEdit(u"127.0.0.1:%1"_s.arg(defaultPort), this)))
+    , m_connect(named("connect", new QPushButton(this)))
+    , m_problem(named("problem", new Label(Label::Rank::Problem, this)))
     , m_savedTitle(new Label(Label::Rank::Heading, this))
-    , m_saved(new QVBoxLayout)
-    , m_manage(new QPushButton(this))
+    , m_saved(boxColumn(4, {}))
+    , m_manage(named("manage", new QPushButton(this)))
     , m_tryTitle(new Label(Label::Rank::Heading, this))
     , m_tryText(new Label(Label::Rank::Hint, this))
     , m_command(new QLineEdit(u"scripts/cluster"_s, this))
-    , m_copy(new QPushButton(this))
+    , m_copy(named("copy", new QPushButton(this)))
 {
     setObjectName(u"welcome"_s);
-    m_address->setObjectName(u"address"_s);
-    m_connect->setObjectName(u"connect"_s);
     m_connect->setDefault(true);
-    m_problem->setObjectName(u"problem"_s);
-    m_manage->setObjectName(u"manage"_s);
-    m_copy->setObjectName(u"copy"_s);
     m_copy->setIcon(symbol(u"copy"_s));
     m_command->setReadOnly(true);
     m_command->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
@@ -65,8 +59,7 @@ WelcomePage::WelcomePage(QWidget *parent)
     connect(m_copy, &QPushButton::clicked, this, [this] { QApplication::clipboard()->setText(m_command->text()); });
     setFocusProxy(m_address);
     setSaved({});
-    retranslate();
-    check();
+    keepTranslated(*this, [this] { retranslate(); });
 }
 
 void WelcomePage::createLayout()
@@ -74,45 +67,16 @@ void WelcomePage::createLayout()
     auto *icon = new QLabel(this);
     icon->setPixmap(logo().pixmap(QSize(72, 72), devicePixelRatioF()));
 
-    auto *row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(m_address, 1);
-    row->addWidget(m_connect);
-    auto *command = new QHBoxLayout;
-    command->setSpacing(8);
-    command->addWidget(m_command, 1);
-    command->addWidget(m_copy);
-    m_saved->setSpacing(4);
-
     auto *card = new QWidget(this);
     card->setMaximumWidth(560);
-    auto *column = new QVBoxLayout(card);
-    column->setContentsMargins(24, 24, 24, 24);
-    column->setSpacing(8);
-    column->addWidget(icon);
-    column->addSpacing(8);
-    column->addWidget(m_title);
-    column->addWidget(m_text);
-    column->addSpacing(14);
-    column->addWidget(m_addressLabel);
-    column->addLayout(row);
-    column->addWidget(m_problem);
-    column->addSpacing(18);
-    column->addWidget(m_savedTitle);
-    column->addLayout(m_saved);
-    column->addWidget(m_manage, 0, Qt::AlignLeft);
-    column->addSpacing(18);
-    column->addWidget(m_tryTitle);
-    column->addWidget(m_tryText);
-    column->addLayout(command);
-
-    auto *middle = new QHBoxLayout;
-    middle->addStretch(1);
-    middle->addWidget(card, 20);
-    middle->addStretch(1);
-    auto *page = new QVBoxLayout(this);
-    page->addStretch(2);
-    page->addLayout(middle);
+    QLayout *greeting = boxColumn(16, {icon, boxColumn(8, {m_title, m_text})});
+    QLayout *address = boxColumn(8, {m_addressLabel, boxRow(8, {{m_address, 1}, m_connect}), m_problem});
+    QLayout *saved = boxColumn(8, {m_savedTitle, m_saved, m_manage});
+    saved->setAlignment(m_manage, Qt::AlignLeft);
+    QLayout *trial = boxColumn(8, {m_tryTitle, m_tryText, boxRow(8, {{m_command, 1}, m_copy})});
+    boxColumn(26, {greeting, address, saved, trial}, card)->setContentsMargins(24, 24, 24, 24);
+    QBoxLayout *page = boxColumn(0, {boxRow(0, {freeSpace, {card, 20}, freeSpace})}, this);
+    page->insertStretch(0, 2);
     page->addStretch(3);
 }
 
@@ -147,25 +111,13 @@ void WelcomePage::check()
     m_problem->setText(isInvalid ? addresses.error().text : QString());
     m_problem->setVisible(isInvalid);
     m_connect->setEnabled(addresses.ok());
-    m_address->setProperty("invalid", isInvalid);
-    m_address->setAccessibleDescription(m_problem->text());
-    style()->unpolish(m_address);
-    style()->polish(m_address);
+    markInvalid(*m_address, m_problem->text());
 }
 
 void WelcomePage::connectTo()
 {
     if (const Result<QStringList, AddressError> addresses = parseAddresses(m_address->text()))
         Q_EMIT connectRequested(Connection{{}, *addresses});
-}
-
-void WelcomePage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-        check();
-    }
 }
 
 void WelcomePage::retranslate()
@@ -185,6 +137,7 @@ void WelcomePage::retranslate()
     m_command->setAccessibleName(tr("Command that starts a cluster"));
     //: Button: copies a command to the clipboard.
     m_copy->setText(tr("C&opy"));
+    check();
 }
 
 } // namespace nesoi

@@ -30,9 +30,6 @@ Q_SIGNALS:
     void connectRequested(const nesoi::Connection &connection);
     void manageRequested();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void createLayout();
     void check();

@@ -4,13 +4,11 @@
 #include "shell/help/shortcutsdialog.h"
 
 #include "shell/command/actioncommands.h"
-#include "shell/look/label.h"
 
 #include <QAction>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -47,13 +45,11 @@ void fill(QTreeWidget &tree, const QMenuBar &menuBar)
 } // namespace
 
 ShortcutsDialog::ShortcutsDialog(const QMenuBar &menuBar, QWidget *parent)
-    : QDialog(parent)
+    : Dialog(parent)
 {
-    setWindowTitle(tr("Keyboard shortcuts"));
-    auto *title = new Label(Label::Rank::Title, this);
-    title->setText(tr("Keyboard shortcuts"));
+    setHeading(tr("Keyboard shortcuts"));
     auto *tree = new QTreeWidget(this);
-    tree->setAccessibleName(title->text());
+    tree->setAccessibleName(windowTitle());
     tree->setColumnCount(2);
     tree->setHeaderHidden(true);
     tree->setRootIsDecorated(false);
@@ -63,16 +59,9 @@ ShortcutsDialog::ShortcutsDialog(const QMenuBar &menuBar, QWidget *parent)
     tree->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     tree->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
     //: Button: closes a window that only shows information.
-    auto *close = new QPushButton(tr("Close"), this);
-    close->setDefault(true);
-    connect(close, &QPushButton::clicked, this, &QDialog::accept);
-
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 18, 20, 18);
-    column->setSpacing(14);
-    column->addWidget(title);
-    column->addWidget(tree);
-    column->addWidget(close, 0, Qt::AlignRight);
+    cancelButton().setText(tr("Close"));
+    cancelButton().setDefault(true);
+    addContent({tree});
     resize(520, 600);
 }
 

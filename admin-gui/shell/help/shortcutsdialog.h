@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include <QDialog>
+#include "shell/look/dialog.h"
 
 class QMenuBar;
 
@@ -11,7 +11,7 @@ namespace nesoi
 {
 
 /// Lists the keyboard shortcuts of all visible menu entries.
-class ShortcutsDialog : public QDialog
+class ShortcutsDialog : public Dialog
 {
     Q_OBJECT
 

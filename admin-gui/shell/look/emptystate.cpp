@@ -3,14 +3,13 @@
 
 #include "shell/look/emptystate.h"
 
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
-#include <QEvent>
-#include <QHBoxLayout>
 #include <QIcon>
 #include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace nesoi
 {
@@ -21,36 +20,24 @@ EmptyState::EmptyState(const QIcon &icon, QWidget *parent)
     : QWidget(parent)
     , m_icon(icon)
     , m_picture(new QLabel(this))
-    , m_title(new Label(Label::Rank::Heading, this))
-    , m_hint(new Label(Label::Rank::Hint, this))
-    , m_buttons(new QHBoxLayout)
+    , m_title(named("title", new Label(Label::Rank::Heading, this)))
+    , m_hint(named("hint", new Label(Label::Rank::Hint, this)))
+    , m_buttons(boxRow(10, {}))
 {
-    m_title->setObjectName(u"title"_s);
-    m_hint->setObjectName(u"hint"_s);
     m_title->setWordWrap(true);
     for (QLabel *label : {m_picture, m_title, m_hint})
         label->setAlignment(Qt::AlignCenter);
     m_hint->setMaximumWidth(480);
 
-    auto *column = new QVBoxLayout(this);
+    QBoxLayout *column = boxColumn(10,
+                                   {m_picture, m_title, boxRow(0, {freeSpace, {m_hint, 10}, freeSpace}),
+                                    boxRow(0, {freeSpace, m_buttons, freeSpace})},
+                                   this);
     column->setContentsMargins(24, 24, 24, 24);
-    column->setSpacing(10);
-    column->addStretch(2);
-    column->addWidget(m_picture);
-    column->addWidget(m_title);
-    auto *hint = new QHBoxLayout;
-    hint->addStretch();
-    hint->addWidget(m_hint, 10);
-    hint->addStretch();
-    column->addLayout(hint);
-    column->addSpacing(8);
-    m_buttons->setSpacing(10);
-    auto *buttons = new QHBoxLayout;
-    buttons->addStretch();
-    buttons->addLayout(m_buttons);
-    buttons->addStretch();
-    column->addLayout(buttons);
+    column->insertSpacing(3, 8);
+    column->insertStretch(0, 2);
     column->addStretch(3);
+    onEvents(*this, {QEvent::PaletteChange}, [this] { showIcon(); });
     showIcon();
 }
 
@@ -67,13 +54,6 @@ QPushButton *EmptyState::addButton()
     button->setAutoDefault(false);
     m_buttons->addWidget(button);
     return button;
-}
-
-void EmptyState::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange)
-        showIcon();
 }
 
 void EmptyState::showIcon()

@@ -24,9 +24,6 @@ public:
     /// Adds a button below the texts. The caller must set its text.
     QPushButton *addButton();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void showIcon();
 

@@ -3,10 +3,10 @@
 
 #include "shell/window/sidebarbutton.h"
 
+#include "shell/language/keeptranslated.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
-#include <QEvent>
 #include <QLocale>
 #include <QPainter>
 #include <QStyle>
@@ -30,6 +30,7 @@ SidebarButton::SidebarButton(const QIcon &icon, QWidget *parent)
     setAutoExclusive(true);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
+    keepTranslated(*this, [this] { refresh(); });
 }
 
 void SidebarButton::setName(const QString &name)
@@ -121,13 +122,6 @@ void SidebarButton::paintEvent(QPaintEvent * /*event*/)
     painter.drawText(visual(rest),
                      static_cast<int>(Qt::AlignVCenter | QStyle::visualAlignment(layoutDirection(), Qt::AlignLeft)),
                      painter.fontMetrics().elidedText(text(), Qt::ElideRight, rest.width()));
-}
-
-void SidebarButton::changeEvent(QEvent *event)
-{
-    EnterButton::changeEvent(event);
-    if (event->type() == QEvent::LocaleChange || event->type() == QEvent::LanguageChange)
-        refresh();
 }
 
 } // namespace nesoi
