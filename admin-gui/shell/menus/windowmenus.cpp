@@ -6,9 +6,7 @@
 #include "shell/language/languageswitch.h"
 #include "shell/look/appearance.h"
 #include "shell/look/symbol.h"
-#include "shell/menus/editmenu.h"
-#include "shell/menus/languagemenu.h"
-#include "shell/menus/thememenu.h"
+#include "shell/menus/choicemenus.h"
 
 #include <QAction>
 #include <QMenu>
@@ -29,15 +27,12 @@ constexpr int zoomStep = 10; ///< Per cent.
 WindowMenus::WindowMenus(QMenuBar &bar, Appearance &appearance, LanguageSwitch &languageSwitch, QObject *parent)
     : QObject(parent)
     , m_file(bar.addMenu(QString()))
-    , m_edit(new EditMenu(&bar))
-    , m_view(nullptr)
-    , m_go(nullptr)
-    , m_help(nullptr)
+    , m_edit(bar.addMenu(QString()))
+    , m_view(bar.addMenu(QString()))
+    , m_go(bar.addMenu(QString()))
+    , m_help(bar.addMenu(QString()))
 {
-    bar.addMenu(m_edit);
-    m_view = bar.addMenu(QString());
-    m_go = bar.addMenu(QString());
-    m_help = bar.addMenu(QString());
+    fillEditMenu(*m_edit);
     fillFileMenu();
     fillViewMenu(appearance, languageSwitch);
     fillGoMenu();
@@ -81,10 +76,8 @@ void WindowMenus::fillFileMenu()
 void WindowMenus::fillViewMenu(Appearance &appearance, LanguageSwitch &languageSwitch)
 {
     m_belowPages = m_view->addSeparator();
-    m_theme = new ThemeMenu(appearance, m_view);
-    m_view->addMenu(m_theme);
-    m_language = new LanguageMenu(languageSwitch, m_view);
-    m_view->addMenu(m_language);
+    fillThemeMenu(*m_view->addMenu(QString()), appearance);
+    fillLanguageMenu(*m_view->addMenu(QString()), languageSwitch);
     m_view->addSeparator();
     // On some keyboards, + is Shift and =. There, Ctrl+= also works without Shift.
     connect(add(*m_view, "zoomIn", QT_TR_NOOP("Zoom &in"), nullptr, {u"Ctrl++"_s, u"Ctrl+="_s}), &QAction::triggered,
@@ -173,9 +166,6 @@ void WindowMenus::retranslate()
     for (const auto &[action, text] : std::as_const(m_texts))
         action->setText(tr(text));
     m_signIn->setText(m_isSignedIn ? tr("Use Another &Token…") : tr("Sign &In…"));
-    m_edit->retranslate();
-    m_theme->retranslate();
-    m_language->retranslate();
     for (const PageAction &one : std::as_const(m_pages))
         one.action->setText(one.title());
 }

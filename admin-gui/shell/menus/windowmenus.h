@@ -18,10 +18,7 @@ namespace nesoi
 {
 
 class Appearance;
-class EditMenu;
-class LanguageMenu;
 class LanguageSwitch;
-class ThemeMenu;
 
 /// The menus of the window, with the actions of the window and of its pages. They contain all keyboard shortcuts of the
 /// window.
@@ -75,12 +72,10 @@ private:
     void fillGoMenu();
 
     QMenu *m_file;
-    EditMenu *m_edit;
+    QMenu *m_edit;
     QMenu *m_view;
     QMenu *m_go;
     QMenu *m_help;
-    ThemeMenu *m_theme = nullptr;
-    LanguageMenu *m_language = nullptr;
 
     QAction *m_disconnect = nullptr;
     QAction *m_signIn = nullptr;
