@@ -3,6 +3,7 @@
 
 #include "app/signindialog.h"
 
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QCheckBox>
@@ -19,9 +20,9 @@ using namespace Qt::StringLiterals;
 SignInDialog::SignInDialog(const ClusterClient &client, const QString &title, const QString &file, QWidget *parent)
     : Dialog(parent)
     , m_client(client)
-    , m_token(new QLineEdit(this))
-    , m_problem(new Label(Label::Rank::Problem, this))
-    , m_remember(new QCheckBox(tr("&Remember the token on this computer"), this))
+    , m_token(named("token", new QLineEdit(this)))
+    , m_problem(named("problem", new Label(Label::Rank::Problem, this)))
+    , m_remember(named("remember", new QCheckBox(tr("&Remember the token on this computer"), this)))
     , m_signIn(addButton(u"signIn"_s))
 {
     const auto label = [this](Label::Rank rank, const QString &text) {
@@ -42,12 +43,9 @@ SignInDialog::SignInDialog(const ClusterClient &client, const QString &title, co
     const QString place = tr("It then goes to your keyring or, if there is none, as plain text to %1.").arg(file);
     addContent({boxColumn(6, {label(Label::Rank::Body, request), m_token, m_problem, label(Label::Rank::Hint, origin)}),
                 boxColumn(4, {m_remember, label(Label::Rank::Hint, place)}), freeSpace});
-    m_token->setObjectName(u"token"_s);
     m_token->setAccessibleName(tr("Token"));
     m_token->setEchoMode(QLineEdit::Password);
     m_token->setFocus();
-    m_problem->setObjectName(u"problem"_s);
-    m_remember->setObjectName(u"remember"_s);
     m_signIn->setDefault(true);
     resize(520, 0);
     showProblem({});

@@ -16,8 +16,6 @@
 namespace nesoi
 {
 
-using namespace Qt::StringLiterals;
-
 namespace
 {
 

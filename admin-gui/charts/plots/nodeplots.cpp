@@ -6,7 +6,6 @@
 #include "charts/plots/timeplot.h"
 #include "shell/language/keeptranslated.h"
 
-#include <QEvent>
 #include <QGridLayout>
 
 #include <algorithm>

@@ -20,8 +20,6 @@
 namespace nesoi
 {
 
-using namespace Qt::StringLiterals;
-
 TimePlots::TimePlots(QWidget *parent)
     : QWidget(parent)
     , m_phi(new TimePlot(this))

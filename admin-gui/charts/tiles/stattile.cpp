@@ -3,7 +3,6 @@
 
 #include "stattile.h"
 
-#include <QEvent>
 #include <QFontMetricsF>
 #include <QPainter>
 

@@ -8,8 +8,6 @@
 #include <QNetworkReply>
 #include <QNetworkRequest>
 
-using namespace Qt::StringLiterals;
-
 namespace nesoi
 {
 

@@ -11,6 +11,7 @@
 #include "resource/application.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/window/navigator.h"
 
@@ -41,13 +42,11 @@ QByteArray withMember(QByteArray json, QByteArrayView name, const QByteArray &va
 ConfigEditor::ConfigEditor(JsonEditor &document)
     : m_document(document)
     , m_json(new JsonEditor(this))
-    , m_format(new QComboBox(this))
-    , m_notice(new Label(Label::Rank::Warning, this))
+    , m_format(named("format", new QComboBox(this)))
+    , m_notice(named("configNotice", new Label(Label::Rank::Warning, this)))
 {
-    m_format->setObjectName(u"format"_s);
     m_format->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_format->addItems(QStringList(formatCount + 1)); // The first one stands for no file.
-    m_notice->setObjectName(u"configNotice"_s);
     m_notice->setMargin(8);
     boxColumn(0, {m_notice, {m_json, 1}}, this);
     setFocusProxy(m_json);

@@ -3,10 +3,10 @@
 
 #include "editing/form/membertable.h"
 
-#include "editing/form/wheelguard.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/symbol.h"
 
 #include <QComboBox>
@@ -27,9 +27,8 @@ MemberTable::MemberTable(QStringList values, SetUpRow setUpRow, QWidget *parent)
     , m_values(std::move(values))
     , m_setUpRow(std::move(setUpRow))
     , m_column(boxColumn(6, {}))
-    , m_add(new QPushButton(symbol(u"add"_s), {}, this))
+    , m_add(named("addMember", new QPushButton(symbol(u"add"_s), {}, this)))
 {
-    m_add->setObjectName(u"addMember"_s);
     m_add->setAutoDefault(false);
     boxColumn(6, {m_column, boxRow(0, {m_add, freeSpace})}, this);
     connect(m_add, &QPushButton::clicked, this, [this] {
@@ -90,7 +89,7 @@ void MemberTable::addRow()
     } else {
         row.choice->setObjectName(u"memberValue"_s);
         row.choice->addItems(m_values);
-        new WheelGuard(*row.choice);
+        ignoreWheel(*row.choice);
         line->addWidget(row.choice);
         connect(row.choice, &QComboBox::currentIndexChanged, this, &MemberTable::edited);
     }

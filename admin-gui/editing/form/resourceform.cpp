@@ -5,12 +5,13 @@
 
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QApplication>
 #include <QEvent>
 #include <QKeyEvent>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <initializer_list>
@@ -31,11 +32,7 @@ FormField::FormField(QByteArray member, QWidget *input, QWidget *parent)
 {
     m_problem->setObjectName(u"fieldProblem"_s);
     m_problem->hide();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_label, m_input, m_problem, m_explanation})
-        column->addWidget(part);
+    boxColumn(4, {m_label, m_input, m_problem, m_explanation}, this);
 }
 
 void FormField::setTexts(const QString &label, const QString &explanation)
@@ -62,22 +59,22 @@ bool FormField::contains(const QByteArray &pointer) const
 
 ResourceForm::ResourceForm(JsonEditor &json)
     : m_json(json)
-    , m_column(new QVBoxLayout)
+    , m_column(boxColumn(14, {}))
     , m_problem(new Label(Label::Rank::Problem, this))
 {
     m_problem->setObjectName(u"formProblem"_s);
     auto *content = new QWidget;
-    auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(2, 10, 10, 4);
-    column->addWidget(m_problem);
-    column->addLayout(m_column);
-    column->addStretch(1);
-    m_column->setSpacing(14);
+    boxColumn(6, {m_problem, m_column, freeSpace}, content)->setContentsMargins(2, 10, 10, 4);
     setWidget(content);
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::NoFocus);
+    onEvents(*this, {QEvent::Show}, [this] { refresh(); });
+    onEvents(*this, {QEvent::LanguageChange}, [this] {
+        retranslate();
+        showError();
+    });
     connect(&json, &JsonEditor::checked, this, &ResourceForm::refresh);
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget * /*before*/, QWidget *now) {
         if (now && isAncestorOf(now))
@@ -167,21 +164,6 @@ bool ResourceForm::goToError()
 }
 
 // ---- Events
-
-void ResourceForm::showEvent(QShowEvent *event)
-{
-    QScrollArea::showEvent(event);
-    refresh();
-}
-
-void ResourceForm::changeEvent(QEvent *event)
-{
-    QScrollArea::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-        showError();
-    }
-}
 
 /// Lets undo and redo act on the document instead of on a single field.
 bool ResourceForm::eventFilter(QObject *watched, QEvent *event)

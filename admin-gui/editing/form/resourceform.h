@@ -72,8 +72,6 @@ protected:
     virtual void showMembers() = 0; ///< Fills the fields from member().
     virtual void retranslate() = 0;
 
-    void changeEvent(QEvent *event) override;
-    void showEvent(QShowEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:

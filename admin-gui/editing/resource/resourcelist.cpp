@@ -7,8 +7,8 @@
 #include "editing/rightsnotice.h"
 #include "models/filtermodel.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
-#include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
@@ -74,6 +74,7 @@ ResourceList::ResourceList(ClusterClient &client, const Catalog &catalog, TableM
     m_view->setModel(m_filtered);
     createLayout();
     connectSignals();
+    onEvents(*this, {QEvent::LanguageChange}, [this] { retranslate(); });
 }
 
 void ResourceList::createLayout()
@@ -102,7 +103,7 @@ void ResourceList::createLayout()
     m_stack->addWidget(m_view);
     m_stack->addWidget(m_empty);
     boxColumn(8, {m_top, {m_stack, 1}, m_count, m_rights}, this);
-    new FocusForwarder(*this, *m_view);
+    forwardFocus(*this, *m_view);
 }
 
 void ResourceList::addBelowFilter(QWidget *widget, Qt::Alignment alignment)
@@ -369,13 +370,6 @@ void ResourceList::retranslate()
     m_createFirst->setText(texts.create);
     m_clearFilter->setText(tr("Show All"));
     showState();
-}
-
-void ResourceList::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace nesoi

@@ -105,7 +105,6 @@ protected:
     /// stretched: this column uses the rest of the width. fitted: these columns are as wide as their content.
     void setWidths(int stretched, const QList<int> &fitted);
 
-    void changeEvent(QEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:

@@ -17,13 +17,11 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
-#include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
 #include <QAction>
 #include <QClipboard>
-#include <QEvent>
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QSortFilterProxyModel>
@@ -122,7 +120,7 @@ void MembersPage::createLayout()
     below->setSizes({330, 310});
 
     boxColumn(12, {boxColumn(4, {m_title, m_hint}), {below, 1}}, this)->setContentsMargins(20, 16, 20, 16);
-    new FocusForwarder(*this, *m_map);
+    forwardFocus(*this, *m_map);
 }
 
 void MembersPage::connectSignals()

@@ -4,8 +4,8 @@
 #include "pages/services/hostform.h"
 
 #include "editing/form/membertable.h"
-#include "editing/form/wheelguard.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -40,17 +40,15 @@ void setUpEndpoint(QLineEdit &name, QLineEdit *address)
 DurationField::DurationField(double seconds, QWidget *parent)
     : QWidget(parent)
     , m_isSet(new QCheckBox(this))
-    , m_number(new QDoubleSpinBox(this))
-    , m_unit(new QComboBox(this))
+    , m_number(named("number", new QDoubleSpinBox(this)))
+    , m_unit(named("unit", new QComboBox(this)))
 {
-    m_number->setObjectName(u"number"_s);
-    m_unit->setObjectName(u"unit"_s);
     for (size_t i = 0; i < units.size(); ++i)
         m_unit->addItem({});
     m_number->setButtonSymbols(QAbstractSpinBox::NoButtons);
     m_number->setRange(0, 1e9); // The node has a lower limit, which the form explains.
-    new WheelGuard(*m_number);
-    new WheelGuard(*m_unit);
+    ignoreWheel(*m_number);
+    ignoreWheel(*m_unit);
     showSeconds(seconds);
     boxRow(6, {m_isSet, m_number, m_unit, freeSpace}, this);
     setFocusProxy(m_isSet);
@@ -103,17 +101,14 @@ QByteArray DurationField::json() const
 HostForm::HostForm(JsonEditor &json)
     : ResourceForm(json)
     , m_endpoints(new MemberTable({}, setUpEndpoint))
-    , m_ttl(new DurationField(30))
-    , m_reap(new DurationField(3600))
-    , m_master(new QCheckBox)
+    , m_ttl(named("ttl", new DurationField(30)))
+    , m_reap(named("reap", new DurationField(3600)))
+    , m_master(named("master", new QCheckBox))
     , m_endpointsField(addField("endpoints", m_endpoints))
     , m_ttlField(addField("ttl", m_ttl))
     , m_reapField(addField("reap", m_reap))
     , m_masterField(addField("master", m_master))
 {
-    m_ttl->setObjectName(u"ttl"_s);
-    m_reap->setObjectName(u"reap"_s);
-    m_master->setObjectName(u"master"_s);
     connect(m_endpoints, &MemberTable::edited, this, [this] { setMember("endpoints", m_endpoints->json()); });
     connect(m_ttl, &DurationField::edited, this, [this] { setMember("ttl", m_ttl->json()); });
     connect(m_reap, &DurationField::edited, this, [this] { setMember("reap", m_reap->json()); });

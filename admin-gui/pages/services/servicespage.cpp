@@ -16,8 +16,8 @@
 #include "pages/services/servicelist.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
-#include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
 #include <QDesktopServices>
@@ -61,14 +61,14 @@ ResourceBrowser::Texts hostBrowserTexts(int selected)
 ServicesPage::ServicesPage(PageContext context, QWidget *parent)
     : QWidget(parent)
     , m_context(std::move(context))
-    , m_splitter(new QSplitter(this))
+    , m_splitter(named("servicesSplitter", new QSplitter(this)))
     // Created in tab order.
     , m_services(new ServiceList(m_context.client, m_context.catalog, m_context.drafts, this))
-    , m_expired(new QToolButton(this))
-    , m_deleteExpired(new QToolButton(this))
+    , m_expired(named("expiredHosts", new QToolButton(this)))
+    , m_deleteExpired(named("deleteExpiredHosts", new QToolButton(this)))
     , m_right(new QStackedWidget(this))
-    , m_nothing(new EmptyState(symbol(pageId::services), this))
-    , m_header(new ServiceHeader(m_context.catalog, this))
+    , m_nothing(named("noService", new EmptyState(symbol(pageId::services), this)))
+    , m_header(named("serviceHeader", new ServiceHeader(m_context.catalog, this)))
     , m_hosts(new HostList(m_context.client, m_context.catalog, m_context.drafts, u"host"_s, this))
     , m_browser(new ResourceBrowser(m_context, m_hosts, hostBrowserTexts, u"hosts"_s, this))
 {
@@ -118,9 +118,7 @@ void ServicesPage::createLayout()
 {
     auto *hosts = new QWidget(this);
     boxColumn(10, {m_header, {m_browser, 1}}, hosts);
-    m_expired->setObjectName(u"expiredHosts"_s);
     m_expired->setDefaultAction(action(Action::ShowExpired));
-    m_deleteExpired->setObjectName(u"deleteExpiredHosts"_s);
     m_deleteExpired->setDefaultAction(action(Action::DeleteExpired));
     for (QToolButton *button : {m_expired, m_deleteExpired}) {
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -128,12 +126,9 @@ void ServicesPage::createLayout()
     }
     m_services->addBelowFilter(m_expired, Qt::AlignLeft);
     m_header->addButton(m_deleteExpired);
-    m_header->setObjectName(u"serviceHeader"_s);
-    m_nothing->setObjectName(u"noService"_s);
     m_right->addWidget(m_nothing);
     m_right->addWidget(hosts);
     m_right->setContentsMargins(8, 0, 8, 0); // Equal margins also fit languages that are written from right to left.
-    m_splitter->setObjectName(u"servicesSplitter"_s);
     m_splitter->addWidget(m_services);
     m_splitter->addWidget(m_right);
     m_splitter->setChildrenCollapsible(false);
@@ -143,7 +138,7 @@ void ServicesPage::createLayout()
     m_browser->setEditorBelow();
     m_browser->setParentList(m_services);
     boxColumn(0, {m_splitter}, this)->setContentsMargins(16, 14, 8, 12);
-    new FocusForwarder(*this, *m_services);
+    forwardFocus(*this, *m_services);
 }
 
 void ServicesPage::connectSignals()

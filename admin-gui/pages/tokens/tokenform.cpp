@@ -4,7 +4,6 @@
 #include "pages/tokens/tokenform.h"
 
 #include "editing/form/membertable.h"
-#include "editing/form/wheelguard.h"
 #include "pages/tokens/accesscheck.h"
 #include "resource/canonicaljson.h"
 #include "shell/look/boxes.h"
@@ -35,7 +34,7 @@ TokenForm::TokenForm(JsonEditor &json, const Catalog &catalog)
     m_expiry->setCalendarPopup(true);
     m_expiry->setEnabled(false);
     m_expiry->setDateTime(QDateTime(QDate::currentDate().addMonths(3), QTime(12, 0)));
-    new WheelGuard(*m_expiry);
+    ignoreWheel(*m_expiry);
     connect(m_rules, &MemberTable::edited, this, [this] {
         setMember("allow", m_rules->json());
         checkAccess();

@@ -18,7 +18,9 @@
 #include "pages/tokens/tokenform.h"
 #include "resource/canonicaljson.h"
 #include "resource/token.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
@@ -82,15 +84,7 @@ public:
             fillIn(dialog);
         });
         dialog.addAbove(this);
-        retranslate();
-    }
-
-protected:
-    void changeEvent(QEvent *event) override
-    {
-        NameField::changeEvent(event);
-        if (event->type() == QEvent::LanguageChange)
-            retranslate();
+        keepTranslated(*this, [this] { retranslate(); });
     }
 
 private:
@@ -142,7 +136,12 @@ TokensPage::TokensPage(PageContext context, QWidget *parent)
     m_operations->setForm(makeForm);
     createLayout();
     connectSignals();
-    retranslate();
+    keepTranslated(*this, [this] { retranslate(); });
+    onEvents(*this, {QEvent::LanguageChange}, [this] { read(); });
+    onEvents(*this, {QEvent::Show}, [this] {
+        if (!m_isRead)
+            read();
+    });
 }
 
 /// Deletes the editor before m_context, because it refers to m_context.
@@ -226,13 +225,6 @@ void TokensPage::connectSignals()
 }
 
 // ---- Reading
-
-void TokensPage::showEvent(QShowEvent *event)
-{
-    QWidget::showEvent(event);
-    if (!m_isRead)
-        read();
-}
 
 void TokensPage::read()
 {
@@ -342,15 +334,6 @@ void TokensPage::retranslate()
     m_list->setAccessibleName(tr("Tokens"));
     m_list->setHeaderLabels({tr("Name"), tr("Rules"), tr("Expires"), tr("Changed")});
     showState();
-}
-
-void TokensPage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-        read();
-    }
 }
 
 // ---- Actions

@@ -46,10 +46,6 @@ public:
     [[nodiscard]] QList<ConsolePage::Entry> entries() const;
     [[nodiscard]] ResourceEditor &editor() const { return *m_editor; }
 
-protected:
-    void changeEvent(QEvent *event) override;
-    void showEvent(QShowEvent *event) override;
-
 private:
     void createLayout();
     void connectSignals();

@@ -6,6 +6,8 @@
 #include "shell/command/commanddelegate.h"
 #include "shell/command/commandmodel.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
@@ -16,7 +18,6 @@
 #include <QLineEdit>
 #include <QListView>
 #include <QSettings>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -40,9 +41,9 @@ CommandPalette::CommandPalette(QSettings &settings, QWidget *window)
     , m_settings(settings)
     , m_recent(settings.value(recentKey).toStringList())
     , m_model(new CommandModel(this))
-    , m_query(new QLineEdit(this))
-    , m_list(new QListView(this))
-    , m_noMatches(new Label(Label::Rank::Hint, this))
+    , m_query(named("query", new QLineEdit(this)))
+    , m_list(named("results", new QListView(this)))
+    , m_noMatches(named("nothing", new Label(Label::Rank::Hint, this)))
     , m_warning(new Label(Label::Rank::Warning, this))
 {
     setObjectName(u"commandPalette"_s);
@@ -55,26 +56,17 @@ CommandPalette::CommandPalette(QSettings &settings, QWidget *window)
     shadow->setColor(QColor(0, 0, 0, 90));
     setGraphicsEffect(shadow);
 
-    m_query->setObjectName(u"query"_s);
     m_query->addAction(symbol(u"search"_s), QLineEdit::LeadingPosition);
     m_query->installEventFilter(this);
-    m_list->setObjectName(u"results"_s);
     m_list->setModel(m_model);
     m_list->setItemDelegate(new CommandDelegate(m_list));
     m_list->setFocusPolicy(Qt::NoFocus);
     m_list->setMouseTracking(true);
     m_list->setUniformItemSizes(true);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_noMatches->setObjectName(u"nothing"_s);
     m_noMatches->setAlignment(Qt::AlignCenter);
 
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(10, 10, 10, 10);
-    column->setSpacing(8);
-    column->addWidget(m_query);
-    column->addWidget(m_list);
-    column->addWidget(m_noMatches);
-    column->addWidget(m_warning);
+    boxColumn(8, {m_query, m_list, m_noMatches, m_warning}, this)->setContentsMargins(10, 10, 10, 10);
 
     connect(m_query, &QLineEdit::textChanged, this, &CommandPalette::find);
     connect(m_list, &QListView::clicked, this, &CommandPalette::runCurrent);

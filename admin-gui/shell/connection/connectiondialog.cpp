@@ -4,6 +4,7 @@
 #include "shell/connection/connectiondialog.h"
 
 #include "shell/connection/connectionband.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
@@ -13,7 +14,6 @@
 #include <QListWidget>
 #include <QLocale>
 #include <QPushButton>
-#include <QStyle>
 
 #include <algorithm>
 
@@ -40,28 +40,21 @@ Connection withAddresses(Connection connection, const QString &typed)
 ConnectionDialog::ConnectionDialog(const QList<Connection> &saved, QWidget *parent)
     : Dialog(parent)
     , m_connections(saved)
-    , m_list(new QListWidget(this))
+    , m_list(named("connections", new QListWidget(this)))
     //: Button: removes a connection from the list.
-    , m_remove(new QPushButton(symbol(u"remove"_s), tr("&Remove"), this))
-    , m_name(new QLineEdit(this))
-    , m_addresses(new QLineEdit(this))
-    , m_problem(new Label(Label::Rank::Problem, this))
-    , m_colour(new QComboBox(this))
-    , m_readOnly(new QCheckBox(tr("Read-on&ly: the console changes nothing in this cluster"), this))
+    , m_remove(named("remove", new QPushButton(symbol(u"remove"_s), tr("&Remove"), this)))
+    , m_name(named("name", new QLineEdit(this)))
+    , m_addresses(named("addresses", new QLineEdit(this)))
+    , m_problem(named("problem", new Label(Label::Rank::Problem, this)))
+    , m_colour(named("colour", new QComboBox(this)))
+    , m_readOnly(named("readOnly", new QCheckBox(tr("Read-on&ly: the console changes nothing in this cluster"), this)))
     , m_lastUsed(new Label(Label::Rank::Hint, this))
     , m_save(addButton(u"save"_s))
 {
     setHeading(tr("Connections"));
-    m_list->setObjectName(u"connections"_s);
     m_list->setAccessibleName(tr("Saved connections"));
-    m_remove->setObjectName(u"remove"_s);
     m_remove->setToolTip(tr("Also deletes the saved token of the connection."));
-    m_name->setObjectName(u"name"_s);
     m_name->setPlaceholderText(tr("Such as “Production”; may be empty"));
-    m_addresses->setObjectName(u"addresses"_s);
-    m_problem->setObjectName(u"problem"_s);
-    m_colour->setObjectName(u"colour"_s);
-    m_readOnly->setObjectName(u"readOnly"_s);
     m_save->setText(tr("&Save"));
     //: No colour.
     for (const QString &name : {tr("None"), tr("Red"), tr("Orange"), tr("Green"), tr("Blue")}) {
@@ -100,7 +93,7 @@ void ConnectionDialog::createLayout()
         return made;
     };
     //: Button: adds a connection.
-    auto *add = new QPushButton(symbol(u"add"_s), tr("&Add"), this);
+    auto *add = named("add", new QPushButton(symbol(u"add"_s), tr("&Add"), this));
     auto *signIn = addChoice(new QPushButton(this), tr("Sign &In…"), &ConnectionDialog::signInChosen);
     auto *signOut = addChoice(new QPushButton(this), tr("Si&gn Out"), &ConnectionDialog::signOutChosen);
     //: Button: connects to a cluster in a new window.
@@ -109,7 +102,6 @@ void ConnectionDialog::createLayout()
     //: Button: connects to a cluster.
     auto *open = addChoice(addButton(u"connect"_s), tr("&Connect"), &ConnectionDialog::connectChosen);
     open->setDefault(true);
-    add->setObjectName(u"add"_s);
     signOut->setToolTip(tr("Also deletes the saved token of the connection."));
     connect(add, &QPushButton::clicked, this, &ConnectionDialog::add);
     for (QPushButton *button : {add, m_remove, signIn, signOut})
@@ -220,10 +212,7 @@ void ConnectionDialog::check()
     const bool isInvalid = row >= 0 && row < m_drafts.size() && !canConnect && !m_drafts[row].trimmed().isEmpty();
     m_problem->setText(isInvalid ? parseAddresses(m_drafts[row]).error().text : QString());
     m_problem->setVisible(isInvalid);
-    m_addresses->setProperty("invalid", isInvalid);
-    m_addresses->setAccessibleDescription(m_problem->text());
-    style()->unpolish(m_addresses);
-    style()->polish(m_addresses);
+    markInvalid(*m_addresses, m_problem->text());
     for (QPushButton *button : std::as_const(m_choices))
         button->setEnabled(canConnect);
     m_save->setEnabled(std::all_of(m_drafts.cbegin(), m_drafts.cend(), isValid));

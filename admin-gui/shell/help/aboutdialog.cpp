@@ -13,8 +13,6 @@
 namespace nesoi
 {
 
-using namespace Qt::StringLiterals;
-
 AboutDialog::AboutDialog(QWidget *parent)
     : QDialog(parent)
 {

@@ -11,8 +11,6 @@
 namespace nesoi
 {
 
-using namespace Qt::StringLiterals;
-
 namespace
 {
 

@@ -3,6 +3,7 @@
 
 #include "shell/look/controls.h"
 
+#include <QFocusEvent>
 #include <QLineEdit>
 #include <QStyle>
 
@@ -43,6 +44,23 @@ void onEvents(QWidget &widget, QList<QEvent::Type> types, std::function<void()> 
     filterEvents(widget, std::move(types), [react = std::move(react)](QEvent &) {
         react();
         return false;
+    });
+}
+
+void forwardFocus(QWidget &from, QWidget &to)
+{
+    filterEvents(from, {QEvent::FocusIn}, [&to](const QEvent &event) {
+        to.setFocus(dynamic_cast<const QFocusEvent &>(event).reason());
+        return false;
+    });
+}
+
+void ignoreWheel(QWidget &input)
+{
+    input.setFocusPolicy(Qt::StrongFocus); // The wheel does not move the focus to the input either.
+    filterEvents(input, {QEvent::Wheel}, [&input](QEvent &event) {
+        event.setAccepted(input.hasFocus()); // Otherwise the form scrolls.
+        return !input.hasFocus();
     });
 }
 

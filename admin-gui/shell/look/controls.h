@@ -29,6 +29,12 @@ void filterEvents(QWidget &widget, QList<QEvent::Type> types, std::function<bool
 /// Calls a function for each event of these types, such as QEvent::PaletteChange.
 void onEvents(QWidget &widget, QList<QEvent::Type> types, std::function<void()> react);
 
+/// Moves the focus from a widget on to one of its children, which need not be the first one. A focus proxy would do the
+/// same, but Tab would then skip all widgets before that child.
+void forwardFocus(QWidget &from, QWidget &to);
+/// Lets an input ignore the mouse wheel while it does not have the focus. So scrolling a form changes no values.
+void ignoreWheel(QWidget &input);
+
 /// Gives a field a red frame, and tells screen readers what is wrong. problem: empty if the text is valid.
 void markInvalid(QLineEdit &field, const QString &problem);
 

@@ -14,8 +14,6 @@
 namespace nesoi
 {
 
-using namespace Qt::StringLiterals;
-
 EmptyState::EmptyState(const QIcon &icon, QWidget *parent)
     : QWidget(parent)
     , m_icon(icon)

@@ -6,11 +6,11 @@
 #include "shell/connection/connectionchip.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QPainter>
 #include <QPushButton>
@@ -22,20 +22,18 @@ using namespace Qt::StringLiterals;
 
 Sidebar::Sidebar(const QList<QAction *> &tokenActions, QWidget *parent)
     : QWidget(parent)
-    , m_find(new QPushButton(this))
+    , m_find(named("find", new QPushButton(this)))
     , m_pages(boxColumn(2, {}))
     , m_chip(new ConnectionChip(this))
-    , m_token(new QPushButton(symbol(u"tokens"_s), {}, this))
+    , m_token(named("identity", new QPushButton(symbol(u"tokens"_s), {}, this)))
 {
     setObjectName(u"sidebar"_s);
     setMinimumWidth(200);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-    m_find->setObjectName(u"find"_s);
     m_find->setIcon(symbol(u"search"_s));
     connect(m_find, &QPushButton::clicked, this, &Sidebar::findChosen);
     connect(m_chip, &ConnectionChip::clicked, this, &Sidebar::connectionChosen);
 
-    m_token->setObjectName(u"identity"_s);
     m_token->setMenu(new QMenu(m_token));
     m_token->menu()->addActions(tokenActions);
     boxColumn(12, {m_find, m_pages, freeSpace, boxColumn(6, {m_chip, m_token})}, this)
