@@ -20,6 +20,7 @@
 #include <QLocale>
 #include <QPushButton>
 #include <QStackedWidget>
+#include <QTimer>
 #include <QToolButton>
 #include <QTreeView>
 
@@ -90,6 +91,12 @@ void ResourceList::createLayout()
     m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_view->header()->setResizeContentsPrecision(0);
     m_view->header()->setStretchLastSection(false);
+    // Qt would measure all visible rows after each changed row. Once for many changes is enough.
+    auto *fitting = new QTimer(this);
+    fitting->setSingleShot(true);
+    disconnect(m_filtered, &QAbstractItemModel::dataChanged, m_view->header(), nullptr);
+    connect(m_filtered, &QAbstractItemModel::dataChanged, fitting, qOverload<>(&QTimer::start));
+    connect(fitting, &QTimer::timeout, this, [this] { QMetaObject::invokeMethod(m_view->header(), "resizeSections"); });
 
     m_filter->addAction(symbol(u"search"_s), QLineEdit::LeadingPosition);
     m_filter->setClearButtonEnabled(true);
