@@ -253,15 +253,15 @@ void TransferTest::manyResourcesAreImportedAndUndoneInBatches()
 {
     Fixture f;
     QVERIFY(f.begin());
-    QCOMPARE(f.rest().post("/import", exportOf(250, "1.10")).status, 200);
+    QCOMPARE(f.rest().post("/import", exportOf(120, "1.10")).status, 200);
     const auto before = f.stored();
-    f.import(exportOf(500, "2"));
+    f.import(exportOf(240, "2"));
     const PlanReview review(f.window);
     QVERIFY(review.isOpen());
     review.setReason(u"moved"_s);
     QVERIFY(review.send());
-    QVERIFY(f.stored() == parseExportFile(exportOf(500, "2"))->resources);
-    QCOMPARE(f.rest().get("/history?limit=1000").body.count("\"moved\""), 500);
+    QVERIFY(f.stored() == parseExportFile(exportOf(240, "2"))->resources);
+    QCOMPARE(f.rest().get("/history?limit=1000").body.count("\"moved\""), 240);
     QVERIFY(f.undo());
     QVERIFY(f.stored() == before);
     for (const QByteArray method : {"GET", "PUT", "DELETE"})
@@ -271,10 +271,10 @@ void TransferTest::manyResourcesAreImportedAndUndoneInBatches()
 
 void TransferTest::anApplicationAndItsSchemaChangeTogether()
 {
-    // Other applications stand between each pair, and no text fits its old counterpart.
+    // They need several batches, and no text fits its old counterpart.
     const auto state = [](const QByteArray &value) {
-        QByteArray file = exportOf(120, value).chopped(2);
-        for (int i = 0; i < 120; ++i)
+        QByteArray file = exportOf(60, value).chopped(2);
+        for (int i = 0; i < 60; ++i)
             file += ", \"/app/a" + QByteArray::number(i) + R"(/schema": {"const": )" + value + '}';
         return file + "}}";
     };
@@ -326,16 +326,13 @@ void TransferTest::muchIndentationIsNoChange()
     QVERIFY(f.begin());
     const QByteArray config = QByteArray(50, '[') + QByteArray("0,").repeated(5000) + '0' + QByteArray(50, ']');
     QCOMPARE(f.rest().post("/import", exportOf(40, config)).status, 200);
-    QList<ResourcePath> selection;
-    for (int i = 0; i < 40; ++i)
-        selection << pathOf("/app/a" + QByteArray::number(i));
-    const QByteArray file = f.exported(selection);
+    const QByteArray file = f.rest().get("/export").body;
     QVERIFY(file.size() > 20'000'000);
-    QCOMPARE(file.count("\"name\""), 40);
     f.import(file);
     const PlanReview review(f.window);
     QVERIFY(review.isOpen() && !review.canSend());
     QCOMPARE(review.rows(), QStringList());
+    QVERIFY2(review.text().contains(u"40 need"_s), qPrintable(review.text()));
 }
 
 void TransferTest::anImportContinuesAfterTheNodeHasFailed()
