@@ -82,7 +82,6 @@ void PlanDialog::createLayout()
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setAllColumnsShowFocus(true);
-    m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->header()->setSectionResizeMode(PlanModel::Resource, QHeaderView::Stretch);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->resizeSection(PlanModel::Result, 130);
@@ -95,11 +94,10 @@ void PlanDialog::createLayout()
     m_reason->setVisible(keepsReasons(m_target.client.status()));
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->setTextVisible(false);
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_progress, m_changes}) {
-        QSizePolicy stays = widget->sizePolicy();
-        stays.setRetainSizeWhenHidden(true);
-        widget->setSizePolicy(stays);
-    }
+    m_progress->setFixedSize(240, fontMetrics().height());
+    QSizePolicy stays = m_changes->sizePolicy();
+    stays.setRetainSizeWhenHidden(true);
+    m_changes->setSizePolicy(stays);
     m_send->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));
     (plan.isDeletion ? &cancelButton() : m_send)->setDefault(true);
 
@@ -109,10 +107,10 @@ void PlanDialog::createLayout()
     splitter->insertWidget(0, m_list);
     splitter->setChildrenCollapsible(false);
     splitter->setSizes({320, 860});
-    QVBoxLayout *below = boxColumn(12, {m_notes, m_reason, m_progress});
+    QVBoxLayout *below = boxColumn(12, {m_notes, m_reason});
     if (plan.options)
         below->insertWidget(1, plan.options);
-    addContent({m_summary, {splitter, 1}, below});
+    addContent({boxRow(12, {{m_summary, 1}, m_progress}), {splitter, 1}, below});
     resize(plan.paths.size() > 1 ? 1240 : 1040, 660);
     setSizeGripEnabled(true);
     ConnectionBand::addTo(*this, m_target.shown);
@@ -222,9 +220,13 @@ void PlanDialog::showChanges()
     const qsizetype index = currentIndex();
     const PlanItem *item = index < 0 ? nullptr : &m_run.items().at(index);
     const bool isKnown = item && (item->state == PlanItem::State::Ready || (m_phase == Phase::Failed && item->outcome));
-    if (isKnown)
-        m_changes->setChanges(*m_run.changesOf(index),
-                              m_phase == Phase::Reviewing && !m_run.plan().isIndivisible && !item->planned.isNull());
+    if (isKnown) {
+        const ChangeSet &all = *m_run.changesOf(index);
+        if (m_phase == Phase::Reviewing)
+            m_changes->setChanges(all, !m_run.plan().isIndivisible && !item->planned.isNull());
+        else // Without boxes, the list has only what was chosen.
+            m_changes->setChanges({item->path, item->before.text, item->text, all.schemaText()}, false);
+    }
     m_changes->setVisible(isKnown);
     updateTexts();
 }
