@@ -150,7 +150,7 @@ void CreateDialog::addAbove(QWidget *field)
 {
     m_above->addWidget(field);
     field->show(); // If the dialog is already open, the field must be visible before it can receive the focus.
-    setTabOrder(field, m_name);
+    setTabOrder(&cancelButton(), field->focusProxy()); // This button is the last stop before the name.
 }
 
 void CreateDialog::setCollection(const std::optional<ResourcePath> &collection)
