@@ -62,8 +62,10 @@ QComboBox::drop-down, QDateTimeEdit::drop-down { border: none; width: 22px; }
 QComboBox::down-arrow, QDateTimeEdit::down-arrow { image: url(:/shell/icons/chevron-%scheme.svg); width: 12px;
     height: 12px; }
 QDateTimeEdit { min-width: 10em; }
-QCheckBox::indicator { background: %surface; border: 1px solid %outline; border-radius: 4px; width: 14px; height: 14px; }
-QCheckBox::indicator:checked { background: %accent; border-color: %accent;
+QCheckBox::indicator, QAbstractItemView::indicator { background: %surface; border: 1px solid %outline;
+    border-radius: 4px; width: 14px; height: 14px; }
+QAbstractItemView::indicator:indeterminate { border: 5px solid %accent; width: 6px; height: 6px; }
+QCheckBox::indicator:checked, QAbstractItemView::indicator:checked { background: %accent; border-color: %accent;
     image: url(:/shell/icons/check-%scheme.svg); }
 QCheckBox::indicator:focus { border: 1px solid %text; }
 QCheckBox::indicator:disabled { background: %window; border-color: %border; }
