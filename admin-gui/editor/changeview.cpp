@@ -6,6 +6,7 @@
 #include "editor/diffview.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QAbstractTableModel>
@@ -110,11 +111,10 @@ public:
 ChangeView::ChangeView(QWidget *parent)
     : QWidget(parent)
     , m_model(new ChangeListModel(this))
-    , m_list(new QTreeView(this))
-    , m_problem(new Label(Label::Rank::Problem, this))
+    , m_list(named("changes", new QTreeView(this)))
+    , m_problem(named("choiceProblem", new Label(Label::Rank::Problem, this)))
     , m_diff(new DiffView(this))
 {
-    m_list->setObjectName(u"changes"_s);
     m_list->setModel(m_model);
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
@@ -125,7 +125,6 @@ ChangeView::ChangeView(QWidget *parent)
     m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
     QAction *all = m_list->addAction({}, this, [this] { m_model->setAllChosen(true); });
     QAction *none = m_list->addAction({}, this, [this] { m_model->setAllChosen(false); });
-    m_problem->setObjectName(u"choiceProblem"_s);
     m_problem->hide();
     boxColumn(4, {m_list, m_problem, {m_diff, 1}}, this);
     setFocusProxy(m_list);

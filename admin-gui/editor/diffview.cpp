@@ -8,6 +8,7 @@
 #include "editor/text/versionpair.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
@@ -16,7 +17,6 @@
 #include <QEvent>
 #include <QLabel>
 #include <QLocale>
-#include <QShowEvent>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QToolButton>
@@ -52,16 +52,14 @@ DiffView::DiffView(QWidget *parent)
     , m_summary(new QLabel(this))
     , m_counter(new QLabel(this))
     , m_nothing(new QLabel(this))
-    , m_secrets(new QCheckBox(this))
-    , m_allLines(new QCheckBox(this))
+    , m_secrets(named("showSecrets", new QCheckBox(this)))
+    , m_allLines(named("allLines", new QCheckBox(this)))
     , m_stack(new QStackedWidget(this))
     , m_next(new QAction(this))
     , m_previous(new QAction(this))
     , m_toggle(new QAction(this))
 {
     addActions();
-    m_secrets->setObjectName(u"showSecrets"_s);
-    m_allLines->setObjectName(u"allLines"_s);
     m_summary->setTextFormat(Qt::RichText);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_nothing->setAlignment(Qt::AlignCenter);
@@ -80,8 +78,7 @@ DiffView::DiffView(QWidget *parent)
     auto *splitter = new QSplitter(this);
     auto *group = new PaneGroup(this);
     for (Side *side : {&m_before, &m_after}) {
-        side->column = new PaneColumn(this);
-        side->column->setObjectName(side == &m_before ? u"before"_s : u"after"_s);
+        side->column = named(side == &m_before ? "before" : "after", new PaneColumn(this));
         splitter->addWidget(side->column);
         group->add(side->column->pane());
         connect(side->column, &PaneColumn::foldClicked, this, &DiffView::unfold, Qt::QueuedConnection);
@@ -99,6 +96,13 @@ DiffView::DiffView(QWidget *parent)
             goToChange(m_current);
         });
     connect(m_secrets, &QCheckBox::toggled, this, &DiffView::showsSecretsChanged);
+    onEvents(*this, {QEvent::PaletteChange}, [this] { showSummary(); });
+    // The size of the view is known only when it is shown.
+    filterEvents(*this, {QEvent::Show}, [this](const QEvent &event) {
+        if (!event.spontaneous())
+            goToChange(m_current);
+        return false;
+    });
     keepTranslated(*this, [this] {
         retranslate();
         render();
@@ -400,6 +404,8 @@ void DiffView::renderColumn(const Side &side)
                              isBefore ? words.before : words.after});
         }
     }
+    if (side.column->pane().format() != side.format)
+        side.column->pane().setFormat(side.format);
     side.column->setRows(shown, QString(isUnified ? 2 * width + 1 : width, u'9'));
 }
 
@@ -457,21 +463,6 @@ void DiffView::markRows(const LineRange &rows)
     if (m_mode == Mode::SideBySide)
         m_before.column->setCurrent(rows);
     m_after.column->setCurrent(rows);
-}
-
-/// Scrolls to the current change again, because the size of the view is known only now.
-void DiffView::showEvent(QShowEvent *event)
-{
-    QWidget::showEvent(event);
-    if (!event->spontaneous() && m_current >= 0)
-        goToChange(m_current);
-}
-
-void DiffView::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange)
-        showSummary();
 }
 
 } // namespace nesoi

@@ -70,10 +70,6 @@ Q_SIGNALS:
     void modeChanged(Mode mode);
     void showsSecretsChanged();
 
-protected:
-    void changeEvent(QEvent *event) override;
-    void showEvent(QShowEvent *event) override;
-
 private:
     /// A row on the screen: a line of the text before, of the text after, or of both.
     struct Row {

@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -32,6 +33,9 @@ struct ConfigDifference {
 
 /// Appends the name of a member to a key. Quotes it unless it is plain. Dots are plain at the top, as in properties.
 [[nodiscard]] std::string keyOfMember(std::string key, const std::string &name, bool masksSecrets);
+
+/// Returns the keys that the lines of a file set, with secrets masked. Lines count from 1. values: from parseConfig().
+[[nodiscard]] std::map<std::size_t, std::string> keysOfLines(const ConfigValue &values, const Secrets &secrets);
 
 /// Returns the differences by key. The order of members and the spelling of numbers do not count. Strings with several
 /// lines are compared line by line. A secret is compared as a whole, because keys below it can be secrets, too.

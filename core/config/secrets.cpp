@@ -9,7 +9,9 @@
 #include <algorithm>
 #include <bitset>
 #include <initializer_list>
-#include <utility>
+#include <iterator>
+#include <map>
+#include <set>
 
 namespace nesoi
 {
@@ -161,24 +163,19 @@ bool isLineOfPem(std::string_view text)
 class LineMasker
 {
 public:
-    /// names: further secret names. An empty one makes all lines secret.
-    explicit LineMasker(SecretNames names = {})
-        : m_names(std::move(names))
-    {
-    }
-
-    std::string mask(std::string_view line)
+    /// names: further secret names for this line. An empty one makes all of it secret.
+    std::string mask(std::string_view line, const SecretNames &names = {})
     {
         const std::size_t indentation = line.find_first_not_of(" \t\r");
         if (indentation == std::string_view::npos)
             return std::string(line);
         const std::string_view text = line.substr(indentation, line.find_last_not_of(" \t\r") + 1 - indentation);
         const bool isInBlock = !m_closing.empty();
-        const bool isContinued = continuesSecret(text, indentation);
+        const bool isContinued = continuesSecret(text, indentation, names);
         m_continues = isContinued && text.ends_with('\\');
         m_mayHaveValue = false;
-        const std::size_t shown = isInBlock ? 0 : scan(text, indentation);
-        if (isContinued || isLineOfPem(text) || m_names.contains({}))
+        const std::size_t shown = isInBlock ? 0 : scan(text, indentation, names);
+        if (isContinued || isLineOfPem(text) || names.contains({}))
             return std::string(line.substr(0, indentation)).append(secretMask);
         if (shown >= text.size())
             return maskUserInfo(line);
@@ -188,8 +185,16 @@ public:
         return std::string(start.begin(), std::ranges::mismatch(start, safe).in1).append(secretMask);
     }
 
+    /// Masks the line that mask() got last as a whole. The lines that are indented further become secret, too.
+    std::string maskWithContinuation(std::string_view line)
+    {
+        const std::size_t indentation = std::min(line.find_first_not_of(" \t"), line.size());
+        m_indentation = std::min(m_indentation, indentation);
+        return std::string(line.substr(0, indentation)).append(secretMask);
+    }
+
 private:
-    bool continuesSecret(std::string_view text, std::size_t indentation)
+    bool continuesSecret(std::string_view text, std::size_t indentation, const SecretNames &names)
     {
         if (!m_closing.empty()) {
             if (hasPart(text, m_closing))
@@ -197,7 +202,7 @@ private:
             return true;
         }
         if (text.starts_with('[') && text.ends_with(']')) {
-            m_isInSection = isSecretName(text) || endOfListedName(text, m_names) != std::string_view::npos;
+            m_isInSection = isSecretName(text) || endOfListedName(text, names) != std::string_view::npos;
             if (!m_continues && indentation <= m_indentation)
                 return false;
         }
@@ -209,13 +214,13 @@ private:
     }
 
     /// Notes how a secret of this line may continue. Returns the number of bytes before the secret.
-    std::size_t scan(std::string_view text, std::size_t indentation)
+    std::size_t scan(std::string_view text, std::size_t indentation, const SecretNames &names)
     {
         const std::size_t pem = text.rfind("-----BEGIN");
         if (pem != std::string_view::npos && hasPart(text.substr(pem), "PRIVATE KEY")
             && !hasPart(text.substr(pem), "-----END"))
             m_closing = "-----END";
-        const std::size_t end = std::min(endOfSecretName(text), endOfListedName(text, m_names));
+        const std::size_t end = std::min(endOfSecretName(text), endOfListedName(text, names));
         if (end == std::string_view::npos)
             return end;
         const std::size_t value = std::min(text.find_first_not_of(" \t\"']:=>", end), text.size());
@@ -247,7 +252,6 @@ private:
         return std::string(hasPart(value, bracket) ? "" : bracket);
     }
 
-    SecretNames m_names;
     std::string m_closing; ///< All lines up to the one with this text are secret.
     std::size_t m_indentation = std::string_view::npos; ///< Lines that are indented further are secret.
     bool m_mayBeList = false; ///< So are items of a YAML list with the same indentation.
@@ -300,6 +304,56 @@ private:
     std::set<std::string_view> m_texts; ///< None begins with another one.
     std::bitset<1U << 16U> m_beginnings; ///< Their first two bytes.
 };
+
+/// Knows the names that stand before the secrets of a file, and the lines in which they do.
+struct FileSecrets {
+    /// name: of the member that has this value.
+    void collect(const Secrets &secrets, const ConfigValue &value, std::string_view name, bool isInSecret = false)
+    {
+        const bool isSecret = isInSecret || secrets.contains(value);
+        lines[value.line] = lines[value.line] || isSecret;
+        if (isSecret && !isInSecret)
+            names.insert(name);
+        for (const ConfigValue &child : value.children)
+            collect(secrets, child, child.key.empty() ? name : std::string_view(child.key), isSecret);
+    }
+
+    std::string mask(LineMasker &masker, std::string_view line, std::size_t number) const
+    {
+        const auto known = lines.find(number);
+        if (known == lines.end())
+            return masker.mask(line, names);
+        if (!known->second)
+            return masker.mask(line, anchors);
+        // The name may be missing, as before an element of a list, or be written with escapes.
+        std::string masked = masker.mask(line, names);
+        const bool hasName = std::min(endOfSecretName(line), endOfListedName(line, names)) != std::string_view::npos;
+        return hasName ? masked : masker.maskWithContinuation(line);
+    }
+
+    SecretNames names;
+    SecretNames anchors; ///< Those of the names that count in each line.
+    std::map<std::size_t, bool> lines; ///< For each line in which values begin, whether one of them is a secret.
+};
+
+/// Returns whether a parser may count more lines than the text has line feeds.
+bool hasOtherLineBreaks(std::string_view text)
+{
+    for (std::size_t cr = text.find('\r'); cr != std::string_view::npos; cr = text.find('\r', cr + 1)) {
+        if (text.substr(cr, 2) != "\r\n")
+            return true;
+    }
+    return hasPart(text, "\u0085") || hasPart(text, "\u2028") || hasPart(text, "\u2029");
+}
+
+/// Returns a value with the same containers, in which all keys and all other values are masked.
+ConfigValue maskedShape(const ConfigValue &value)
+{
+    ConfigValue copy = value.children.empty() ? ConfigValue::string(std::string(secretMask)) : ConfigValue{value.type};
+    copy.key = secretMask;
+    std::ranges::transform(value.children, std::back_inserter(copy.children), maskedShape);
+    return copy;
+}
 
 /// Adds the names of the properties that a schema may mark `writeOnly`. name: of the property that it describes.
 /// followsReferences: each `$ref` counts as such a mark.
@@ -461,35 +515,36 @@ ConfigValue Secrets::masked(const ConfigValue &value) const
     return copy;
 }
 
-/// Adds the names of the members that are secrets, or lists of them. name: of the member that has this value.
-void Secrets::collectNames(const ConfigValue &value, std::string_view name, SecretNames &names) const
+ConfigValue Secrets::maskedWithSameLines(const ConfigValue &value) const
 {
-    if (m_values.contains(&value)) {
-        names.insert(name);
-        return;
-    }
-    for (const ConfigValue &child : value.children)
-        collectNames(child, child.key.empty() ? name : std::string_view(child.key), names);
+    ConfigValue copy = contains(value) ? maskedShape(value) : ConfigValue{value.type, maskSecretsInText(value.text)};
+    copy.key = maskSecretsInText(value.key);
+    for (std::size_t i = copy.children.size(); i < value.children.size(); ++i)
+        copy.children.push_back(maskedWithSameLines(value.children[i]));
+    return copy;
 }
 
 std::string Secrets::maskedFile(std::string_view text, const ConfigValue *values,
                                 std::span<const ConfigValue> schemas) const
 {
-    SecretNames names;
+    FileSecrets found;
     if (values)
-        collectNames(*values, {}, names);
+        found.collect(*this, *values, {});
     for (std::size_t i = 0; !values && i < schemas.size(); ++i)
-        collectWriteOnlyNames(schemas[i], {}, hasPart(printCompact(schemas[i]), R"("writeOnly":true)"), names);
+        collectWriteOnlyNames(schemas[i], {}, hasPart(printCompact(schemas[i]), R"("writeOnly":true)"), found.names);
+    if (hasOtherLineBreaks(text))
+        found.lines.clear();
     CopyMasker copies;
     for (const ConfigValue *secret : m_values)
         copies.add(*secret);
 
     std::set<std::string> anchors;
     const auto maskLines = [&] {
-        LineMasker masker(names);
+        LineMasker masker;
         std::string masked;
+        std::size_t number = 0;
         for (const std::string_view line : splitAtLineFeeds(text)) {
-            const std::string shown = copies.mask(masker.mask(line));
+            const std::string shown = copies.mask(found.mask(masker, line, ++number));
             if (shown != line)
                 collectAnchors(line, anchors);
             masked.append(withEndOfLine(shown, line)).append("\n");
@@ -498,7 +553,8 @@ std::string Secrets::maskedFile(std::string_view text, const ConfigValue *values
         return masked;
     };
     std::string masked = maskLines();
-    names.insert(anchors.begin(), anchors.end());
+    found.anchors.insert(anchors.begin(), anchors.end());
+    found.names.insert(anchors.begin(), anchors.end());
     return anchors.empty() ? masked : maskLines();
 }
 

@@ -5,7 +5,6 @@
 
 #include "config/value.h"
 
-#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -40,15 +39,16 @@ public:
     [[nodiscard]] bool contains(const ConfigValue &value) const;
     /// Returns a copy in which all secrets are masked, also those inside of strings and keys.
     [[nodiscard]] ConfigValue masked(const ConfigValue &value) const;
+    /// Does the same, but a secret keeps its shape. So the copy has the same lines as indented JSON.
+    [[nodiscard]] ConfigValue maskedWithSameLines(const ConfigValue &value) const;
     /// Returns the text of a file with its secrets masked. It keeps its number of lines.
     ///
-    /// values: those of the file, whose secrets were found. If it is null, as for an invalid file, each name that the
-    /// schemas may mark `writeOnly` counts as a secret name.
+    /// values: from parseConfig(), and their secrets were found. If it is null, as for an invalid file, each name that
+    /// the schemas may mark `writeOnly` counts as a secret name.
     [[nodiscard]] std::string maskedFile(std::string_view text, const ConfigValue *values,
                                          std::span<const ConfigValue> schemas) const;
 
 private:
-    void collectNames(const ConfigValue &value, std::string_view name, std::set<std::string_view> &names) const;
     void findByName(const ConfigValue &value);
     void findValuesInSchema(const ConfigValue &schema, bool describesSecret);
 

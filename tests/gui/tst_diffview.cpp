@@ -1,15 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "editor/changeview.h"
 #include "editor/diffview.h"
 #include "editor/pane/panecolumn.h"
+#include "resource/application.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QLabel>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QToolButton>
 #include <QTranslator>
+#include <QTreeView>
 #include <QtTest>
 
 namespace tst_diffview
@@ -41,6 +45,15 @@ private Q_SLOTS:
     void isReadOnly();
     void updatesTextsForAnotherLanguage();
     void showsLargeTexts();
+    void foldsUnchangedLinesUntilClicked();
+    void wrappedRowsStaySideBySide();
+    void showsAChangeInAVeryLongLine();
+    void masksSecretsUntilAsked();
+    void showsTheLinesOfAFile();
+    void listsSevenChangesAtOnce();
+    void showsTheSelectedChangeInTheText();
+    void saysWhyAChoiceIsInvalid();
+    void listsTenThousandChanges();
 
 private:
     [[nodiscard]] CodePane &before() const { return m_view->findChild<PaneColumn *>(u"before"_s)->pane(); }
@@ -94,6 +107,50 @@ QByteArray numberedLines(int count)
     for (int i = 0; i < count; ++i)
         text += "line " + QByteArray::number(i) + '\n';
     return text;
+}
+
+QCheckBox &box(const QWidget &view, const QString &name)
+{
+    return *view.findChild<QCheckBox *>(name);
+}
+
+CodePane &paneOf(const QWidget &view, const QString &name)
+{
+    return view.findChild<PaneColumn *>(name)->pane();
+}
+
+long topOf(const CodePane &pane, int row)
+{
+    return pane.SendScintilla(QsciScintillaBase::SCI_VISIBLEFROMDOCLINE, row);
+}
+
+QString currentLine(const CodePane &pane)
+{
+    return pane.text(pane.markerFindNext(0, 1U << CodePane::CurrentSign)).trimmed();
+}
+
+ResourcePath shop()
+{
+    return *ResourcePath::parse("/app/shop");
+}
+
+QByteArray withYaml(const QByteArray &file, const QByteArray &document = {})
+{
+    return replaceConfigFile(shop(), document, *parseFileMembers(ConfigFormat::Yaml, file, {}))->text;
+}
+
+/// Returns a file in which `stage` makes seven differences, far apart.
+QByteArray stageFile(const QByteArray &stage, const QByteArray &max)
+{
+    QByteArray file;
+    for (const QByteArray &entry : QList<QByteArray>{
+             "database:\n  host: db." + stage + "\n  password: " + stage + "-hunter2\n  pool:\n    max: " + max,
+             "log: " + stage, "payment_key: sk_" + stage, "url: https://" + stage + ".example", "banner: " + stage}) {
+        file += entry + '\n';
+        for (int i = 0; i < 10; ++i)
+            file += "filler" + QByteArray::number(file.count('\n')) + ": true\n";
+    }
+    return file;
 }
 
 const QByteArray oldText = "{\n  \"a\": 1,\n  \"gone\": true,\n  \"limit\": 100\n}\n";
@@ -252,6 +309,7 @@ void DiffViewTest::scrollsToTheFirstChange()
 {
     QByteArray changed = numberedLines(1000);
     changed.replace("line 700\n", "LINE 700\n");
+    box(*m_view, u"allLines"_s).setChecked(true);
     show(numberedLines(1000), changed);
     QVERIFY(firstRow(after()) > 600 && firstRow(after()) < 700);
     QCOMPARE(firstRow(before()), firstRow(after()));
@@ -259,6 +317,7 @@ void DiffViewTest::scrollsToTheFirstChange()
 
 void DiffViewTest::synchronizesScrollingAndZooming()
 {
+    box(*m_view, u"allLines"_s).setChecked(true);
     show(numberedLines(1000), numberedLines(1000) + "end\n");
     after().verticalScrollBar()->setValue(100);
     QCOMPARE(before().verticalScrollBar()->value(), 100);
@@ -311,6 +370,155 @@ void DiffViewTest::showsLargeTexts()
     changed.replace("5\n", "five\n"); // Every tenth line
     show(text, changed);
     QCOMPARE(m_view->changeCount(), 3000);
+}
+
+void DiffViewTest::foldsUnchangedLinesUntilClicked()
+{
+    show(numberedLines(100), numberedLines(100).replace("line 50\n", "LINE 50\n"));
+    QCOMPARE(after().lines(), 7);
+    QVERIFY(after().text(0).contains(u"48"_s));
+    QCOMPARE(marginText(after(), 3), u"51 +"_s);
+    const int x = after().marginWidth(CodePane::NumberMargin) + 40;
+    QTest::mouseClick(after().viewport(), Qt::LeftButton, {}, {x, after().textHeight(0) / 2});
+    QTRY_COMPARE(after().lines(), 54);
+    QCOMPARE(before().text(0), u"line 0\n"_s);
+    QTest::keyClick(&box(*m_view, u"allLines"_s), Qt::Key_Space);
+    QCOMPARE(after().lines(), 100);
+}
+
+void DiffViewTest::wrappedRowsStaySideBySide()
+{
+    const QByteArray words = QByteArray("word ").repeated(40);
+    show("a\nsame\n" + words + "\nend\n", words + "\nsame\nb\nend\n");
+    QTRY_VERIFY(topOf(after(), 1) > 1);
+    QTRY_COMPARE(topOf(before(), 1), topOf(after(), 1));
+    QTRY_COMPARE(topOf(before(), 3), topOf(after(), 3));
+    const long narrow = topOf(after(), 3);
+    m_view->resize(1600, 400);
+    QTRY_VERIFY(topOf(after(), 3) < narrow && topOf(before(), 3) == topOf(after(), 3));
+    QTRY_COMPARE(topOf(before(), 1), topOf(after(), 1));
+}
+
+void DiffViewTest::showsAChangeInAVeryLongLine()
+{
+    const QByteArray half = QByteArray("größe ").repeated(25000);
+    show(half + "old " + half, half + "new " + half);
+    const QByteArray shown = after().bytes();
+    QVERIFY(shown.size() < 500 && shown.isValidUtf8());
+    QVERIFY(isMarked(after(), shown.indexOf("new"), CodePane::AddedMark));
+}
+
+void DiffViewTest::masksSecretsUntilAsked()
+{
+    const QByteArray document = R"({"name": "shop", "config": {"pin": 4711, "password": "first"}})";
+    const QByteArray changed = QByteArray(document).replace("first", "second");
+    m_view->setDocuments(shop(), document, changed, R"({"properties": {"pin": {"writeOnly": true}}})");
+    m_view->show();
+    QCOMPARE(after().bytes(), before().bytes());
+    QVERIFY(!after().bytes().contains("4711") && !after().bytes().contains("second"));
+    QVERIFY(hasMarker(after(), 3, CodePane::AddedLine));
+    QCOMPARE(currentLine(after()), uR"("password": "***")"_s);
+    box(*m_view, u"showSecrets"_s).click();
+    QVERIFY(after().bytes().contains("second") && before().bytes().contains("first"));
+    m_view->setDocuments(*ResourcePath::parse("/app/other"), document, changed);
+    QVERIFY(!after().bytes().contains("second"));
+}
+
+void DiffViewTest::showsTheLinesOfAFile()
+{
+    m_view->setDocuments(shop(), withYaml("a: 1\r\nb: 2\r\n"), withYaml("a: 1\r\nb: 3\r\n"));
+    QCOMPARE(after().bytes(), "a: 1\nb: 3");
+    QCOMPARE(after().format(), ConfigFormat::Yaml);
+    m_view->setDocuments(shop(), withYaml("a: 1\r\n"), withYaml("a: 1\n", R"({"owner": "Ann"})"));
+    QVERIFY(before().bytes().contains("CRLF") && after().bytes().contains("Ann"));
+    m_view->setDocuments(shop(), withYaml("a: 1\r\nb: 2\n"), withYaml("a: 1\nb: 2\n"));
+    QCOMPARE(before().bytes(), "a: 1␍\nb: 2");
+    m_view->setDocuments(shop(), R"({"config": 1, "updated_at": "a"})", R"({"updated_at": "b", "config": 1})");
+    QCOMPARE(m_view->changeCount(), 0);
+}
+
+void DiffViewTest::listsSevenChangesAtOnce()
+{
+    ChangeView view;
+    view.setChanges({shop(), withYaml(stageFile("prod", "200")), withYaml(stageFile("test", "30"))});
+    view.resize(1000, 480);
+    view.show();
+    QVERIFY(QTest::qWaitForWindowExposed(&view, testPatienceMs));
+    auto *list = view.findChild<QTreeView *>(u"changes"_s);
+    const QAbstractItemModel &model = *list->model();
+    QCOMPARE(model.rowCount(), 7);
+    QVERIFY(list->viewport()->rect().contains(list->visualRect(model.index(6, 0))));
+    QVERIFY(!list->accessibleName().isEmpty());
+    QCOMPARE(model.index(2, 0).data().toString(), u"database.pool.max"_s);
+    QCOMPARE(model.index(2, 1).data().toString(), u"200 → 30"_s);
+    QCOMPARE(model.index(1, 1).data().toString(), u"*** → ***"_s);
+    box(view, u"showSecrets"_s).click();
+    QCOMPARE(model.index(1, 1).data().toString(), u"prod-hunter2 → test-hunter2"_s);
+
+    const QSignalSpy changed(&view, &ChangeView::choiceChanged);
+    list->setCurrentIndex(model.index(1, 1));
+    QTest::keyClick(list, Qt::Key_Space);
+    QCOMPARE(changed.count(), 1);
+    QVERIFY(view.changes().result()->contains("prod-hunter2"));
+    QVERIFY(!paneOf(view, u"after"_s).bytes().contains("test-hunter2"));
+    list->actions().last()->trigger();
+    QCOMPARE(view.changes().chosenCount(), 0);
+
+    view.setChanges(view.changes(), false);
+    QVERIFY(!model.index(0, 0).data(Qt::CheckStateRole).isValid());
+    list->actions().first()->trigger();
+    QCOMPARE(view.changes().chosenCount(), 0);
+}
+
+void DiffViewTest::showsTheSelectedChangeInTheText()
+{
+    ChangeView view;
+    const CodePane &text = paneOf(view, u"after"_s);
+    auto *list = view.findChild<QTreeView *>(u"changes"_s);
+    const auto select = [list](int row) { list->setCurrentIndex(list->model()->index(row, 0)); };
+    view.setChanges({shop(), withYaml(stageFile("prod", "200")), withYaml(stageFile("test", "30"))});
+    select(6);
+    QCOMPARE(currentLine(text), u"banner: test"_s);
+    QTest::keyClick(list, Qt::Key_Space); // The line is unchanged now, but stays in view.
+    QCOMPARE(currentLine(text), u"banner: prod"_s);
+
+    const QByteArray document = R"({"name": "shop", "config": {"a": [1, 2], "b": 1, "c": {"d": 1}, "e": 1}})";
+    view.setChanges(
+        {shop(), document, R"({"name": "shop", "config": {"a": [1, 3], "b": 1, "c": {"n": 0, "d": 1}, "e": 2}})"});
+    select(1);
+    QCOMPARE(currentLine(text), uR"("n": 0,)"_s);
+    select(2);
+    QCOMPARE(currentLine(text), uR"("e": 2)"_s);
+    view.setChanges({shop(), {}, document});
+    select(1);
+    QCOMPARE(currentLine(text), uR"("b": 1,)"_s);
+}
+
+void DiffViewTest::saysWhyAChoiceIsInvalid()
+{
+    ChangeView view;
+    view.setChanges({shop(), withYaml("a: [1,\n  2,\n  3]\n"), withYaml("a: {x: 1,\n  2,\n  y: 3}\n")});
+    auto *problem = view.findChild<QLabel *>(u"choiceProblem"_s);
+    QVERIFY(problem->isHidden());
+    QAbstractItemModel &model = *view.findChild<QTreeView *>(u"changes"_s)->model();
+    model.setData(model.index(0, 0), Qt::Unchecked, Qt::CheckStateRole);
+    QVERIFY(!problem->isHidden());
+    QVERIFY2(problem->text().contains(u"line 3"_s), qPrintable(problem->text()));
+    QCOMPARE(paneOf(view, u"after"_s).bytes(), "a: [1,\n  2,\n  y: 3}");
+}
+
+void DiffViewTest::listsTenThousandChanges()
+{
+    QByteArray file;
+    for (int i = 0; i < 10000; ++i)
+        file += "k" + QByteArray::number(i) + ": old\n";
+    ChangeView view;
+    view.setChanges({shop(), withYaml(file), withYaml(QByteArray(file).replace("old", "new"))});
+    view.show();
+    auto *list = view.findChild<QTreeView *>(u"changes"_s);
+    QCOMPARE(list->model()->rowCount(), 10000);
+    list->setCurrentIndex(list->model()->index(9999, 0));
+    QCOMPARE(currentLine(paneOf(view, u"after"_s)), u"k9999: new"_s);
 }
 
 QTEST_MAIN(DiffViewTest)

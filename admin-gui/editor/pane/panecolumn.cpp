@@ -3,10 +3,13 @@
 
 #include "editor/pane/panecolumn.h"
 
+#include "shell/look/controls.h"
+
 #include <QLabel>
 #include <QScrollBar>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -69,6 +72,10 @@ PaneColumn::PaneColumn(QWidget *parent)
     column->addWidget(m_pane, 1);
     setFocusProxy(m_pane);
     m_pane->indicatorDefine(QsciScintilla::TextColorIndicator, noteMark);
+    const auto colourNotes
+        = [this] { m_pane->setIndicatorForegroundColor(EditorTheme::from(palette()).muted, noteMark); };
+    colourNotes();
+    onEvents(*this, {QEvent::PaletteChange}, colourNotes);
     connect(m_pane, &QsciScintillaBase::SCN_INDICATORRELEASE, this, [this](int position) {
         if (m_pane->SendScintilla(QsciScintillaBase::SCI_INDICATORVALUEAT, noteMark, position) != 0)
             Q_EMIT foldClicked(m_pane->lineAt(position));
@@ -120,7 +127,7 @@ void PaneColumn::setRows(const std::vector<Row> &rows, const QString &widestNumb
     text.chop(1); // Avoids an empty row at the end.
     m_pane->clearAnnotations();
     setText(text, widestNumber);
-    m_pane->setIndicatorForegroundColor(m_pane->theme().muted, noteMark);
+    m_alignedFor.clear();
     int index = 0;
     for (const Row &row : rows) {
         setLook(index, row.look, row.number);
@@ -134,30 +141,41 @@ void PaneColumn::setRows(const std::vector<Row> &rows, const QString &widestNumb
 void PaneColumn::wrapBeside(PaneColumn &other)
 {
     for (PaneColumn *column : {this, &other}) {
-        column->m_pane->setWrapMode(QsciScintilla::WrapWord);
+        column->m_pane->setWrapping(true);
         column->m_pane->setWrapIndentMode(QsciScintilla::WrapIndentIndented);
         column->m_pane->setAnnotationDisplay(QsciScintilla::AnnotationStandard);
         connect(
-            column->m_pane, &QsciScintillaBase::SCN_PAINTED, this, [this, &other] { alignVisibleRows(other); },
+            column->m_pane, &QsciScintillaBase::SCN_PAINTED, this, [this, &other] { alignRows(other); },
             Qt::QueuedConnection);
     }
 }
 
-void PaneColumn::alignVisibleRows(PaneColumn &other)
+/// Scintilla wraps lines in the background, so this runs after each painting.
+void PaneColumn::alignRows(PaneColumn &other)
 {
+    const auto top = [](const CodePane *pane, int row) {
+        return pane->SendScintilla(QsciScintillaBase::SCI_VISIBLEFROMDOCLINE, row);
+    };
+    const auto gap = [](const CodePane *pane, int row) {
+        return pane->SendScintilla(QsciScintillaBase::SCI_ANNOTATIONGETLINES, row);
+    };
     const auto height
-        = [](const CodePane *pane, int row) { return pane->SendScintilla(QsciScintillaBase::SCI_WRAPCOUNT, row); };
-    for (int row = 0; isVisible() && row < m_pane->lines(); ++row) {
-        const long difference = height(m_pane, row) - height(other.m_pane, row);
-        for (const auto &[pane, gap] : {std::pair(m_pane, -difference), std::pair(other.m_pane, difference)}) {
-            if (pane->SendScintilla(QsciScintillaBase::SCI_ANNOTATIONGETLINES, row) == std::max(gap, 0L))
-                continue;
-            if (gap > 0)
-                pane->annotate(row, u' ' + QString(gap - 1, u'\n'), QsciScintillaBase::STYLE_DEFAULT);
-            else
+        = [&](const CodePane *pane, int row) { return top(pane, row + 1) - top(pane, row) - gap(pane, row); };
+    const int rows = m_pane->lines();
+    const auto sizes = [&] { return QList<long>{top(m_pane, rows), top(other.m_pane, rows), width(), other.width()}; };
+    if (!isVisible() || sizes() == m_alignedFor)
+        return;
+    for (int row = 0; row < rows; ++row) {
+        const long highest = std::max(height(m_pane, row), height(other.m_pane, row));
+        for (CodePane *pane : {m_pane, other.m_pane}) {
+            const long missing = highest - height(pane, row);
+            if (missing != gap(pane, row) && missing == 0)
                 pane->clearAnnotations(row);
+            else if (missing != gap(pane, row))
+                pane->annotate(row, u' ' + QString(missing - 1, u'\n'), QsciScintillaBase::STYLE_DEFAULT);
         }
     }
+    m_alignedFor = sizes();
 }
 
 void PaneColumn::setCurrent(const LineRange &rows)

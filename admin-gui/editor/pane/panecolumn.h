@@ -49,10 +49,11 @@ Q_SIGNALS:
     void foldClicked(int row);
 
 private:
-    void alignVisibleRows(PaneColumn &other);
+    void alignRows(PaneColumn &other);
 
     QLabel *m_title;
     CodePane *m_pane;
+    QList<long> m_alignedFor; ///< The sizes that both columns had after alignRows().
 };
 
 /// Synchronizes scrolling and zooming of several panes.

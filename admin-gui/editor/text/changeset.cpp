@@ -9,7 +9,9 @@
 #include "resource/document.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
+#include <span>
 #include <unordered_map>
 
 namespace nesoi
@@ -30,13 +32,6 @@ bool comparesLines(const VersionPair &versions)
     return file && (!before.exists || (before.file && before.file->format == file->format));
 }
 
-/// Returns a value as compact JSON with its secrets masked.
-QString printMasked(const VersionMasker &masker, const ConfigValue &value, bool isSecret = false)
-{
-    return QString::fromStdString(isSecret || masker.secrets().contains(value) ? std::string(secretMask)
-                                                                               : printCompact(masker.masked(value)));
-}
-
 /// Returns the old document with the chosen changes, apart from those to the lines of a file.
 /// isChosen: also gets the name of the document's member. It is empty for the whole document.
 ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &versions,
@@ -44,17 +39,17 @@ ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &version
 {
     const ParsedVersion &before = versions.version(Before);
     const ParsedVersion &after = versions.version(After);
-    const VersionMasker &masker = versions.masker();
+    const Secrets &secrets = versions.masker().secrets();
     const bool isByLines = comparesLines(versions);
     std::string member;
     const auto isWhole = [&](const ValueChange &change) {
-        if (masker.secrets().contains(*change.after) || (change.before && masker.secrets().contains(*change.before)))
+        if (secrets.contains(*change.after) || (change.before && secrets.contains(*change.before)))
             return true;
         if (change.key == "config_file" && member == "config_file")
             return !isByLines;
         // What is added is split as far as it has secrets, so that these can be left out.
         return !change.before && !change.key.empty() && change.key != "for"
-            && printMasked(masker, *change.after).toStdString() == printCompact(*change.after);
+            && printCompact(secrets.masked(*change.after)) == printCompact(*change.after);
     };
     const ChangeChoice choice{isWhole, [&](const ValueChange &change) { return isChosen(member, change); }};
     const auto isObject
@@ -112,19 +107,23 @@ public:
         const Secrets &secrets = m_versions.masker().secrets();
         const bool isSecret
             = (change.before && secrets.contains(*change.before)) || (change.after && secrets.contains(*change.after));
+        const bool isFile = member == "config_file" && change.key == member;
         const auto print = [&](VersionPair::Side side, const ConfigValue *value, QString &plain, QString &masked) {
             if (!value)
                 return;
-            const bool isFile = change.key == "config_file" && member == change.key && m_versions.version(side).file;
-            const ConfigValue shown = change.isOrder ? namesOf(*value) : ConfigValue();
-            const ConfigValue &part = change.isOrder ? shown : isFile ? *value->find("format") : *value;
+            const ParsedVersion &version = m_versions.version(side);
+            const ConfigValue names = change.isOrder ? namesOf(*value) : ConfigValue();
+            const ConfigValue &part = change.isOrder ? names : isFile && version.file ? *value->find("format") : *value;
+            const ConfigValue shown = isFile && !version.file
+                ? *m_versions.masker().maskedDocument(version).find(member)
+                : secrets.masked(part);
             plain = QString::fromStdString(printCompact(part));
-            masked = printMasked(m_versions.masker(), part, isSecret);
+            masked = QString::fromStdString(isSecret ? std::string(secretMask) : printCompact(shown));
             entry.isSecret = entry.isSecret || masked != plain;
-            // A file that is added brings all of its secrets.
-            const MaskedText &file = m_versions.configuration(After);
-            entry.isSecret = entry.isSecret || (isFile && side == After && file.plain != file.masked);
         };
+        // A file that is added brings all of its secrets.
+        const MaskedText &file = m_versions.configuration(After);
+        entry.isSecret = isFile && m_versions.version(After).file && file.plain != file.masked;
         print(Before, change.before, entry.before, entry.maskedBefore);
         print(After, change.after, entry.after, entry.maskedAfter);
         return entry;
@@ -174,8 +173,26 @@ private:
     std::unordered_map<const ConfigValue *, LineRange> m_lines;
 };
 
-/// Returns the lines of the old file with the chosen blocks.
-Lines applyToLines(const VersionPair &versions, std::span<const ChangeSet::Change> blocks)
+void removeMemberOf(ConfigValue &object, std::string_view name)
+{
+    std::erase_if(object.children, [name](const ConfigValue &member) { return member.key == name; });
+}
+
+/// Gives a document the file of a version. Returns why this is not possible, or nothing.
+QString setWholeFile(ConfigValue &document, const ParsedVersion &source)
+{
+    const ConfigValue *values = source.document.find("config");
+    if (source.file && values && haveSameValues(*values, *document.find("config"))) {
+        document.set("config", *values);
+        document.set("config_file", source.file->toMember(*values));
+        return {};
+    }
+    removeMemberOf(document, "config_file");
+    return ChangeSet::tr("A file and its values must agree. Choose all of their changes, or none.");
+}
+
+/// Gives a document the old file with the chosen blocks, and its values. Returns why it is invalid, or nothing.
+QString setChosenLines(ConfigValue &document, const VersionPair &versions, std::span<const ChangeSet::Change> blocks)
 {
     const Lines before = splitLines(versions.configuration(Before).plain);
     const Lines after = splitLines(versions.configuration(After).plain);
@@ -189,7 +206,16 @@ Lines applyToLines(const VersionPair &versions, std::span<const ChangeSet::Chang
         next = block.lines.before.end();
     }
     lines.insert(lines.end(), before.begin() + next, before.end());
-    return lines;
+    const ConfigFile file = VersionPair::joinFile(lines, *document.find("config_file"));
+    const auto values = parseConfig(file.format, file.text);
+    document.set("config_file", file.toMember(values ? *values : ConfigValue()));
+    if (values) {
+        document.set("config", *values);
+        return {};
+    }
+    removeMemberOf(document, "config"); // The cause is not shown, because it may quote a secret.
+    return ChangeSet::tr("With this choice, line %L1 of the file is invalid. Choose the changes around it together.")
+        .arg(values.error().line);
 }
 
 } // namespace
@@ -204,9 +230,8 @@ ChangeSet::ChangeSet(const ResourcePath &path, const QByteArray &before, const Q
     if (before == after)
         return;
     m_versions = std::make_shared<VersionPair>(path, before, after, schemaText);
-    if (const std::optional<ConfigFile> &file = m_versions->version(After).file; file && comparesLines(*m_versions))
-        m_changes
-            = findChangedBlocks(m_versions->configuration(Before), m_versions->configuration(After), file->format);
+    if (comparesLines(*m_versions))
+        m_changes = findChangedBlocks(*m_versions);
     m_blockCount = m_changes.size();
     ChangeDescriber describer(path, *m_versions);
     applyToDocument(path, *m_versions, [&](const std::string &member, const ValueChange &change) {
@@ -250,29 +275,13 @@ ChangeSet::Preview ChangeSet::preview() const
     if (m_path.kind() == ResourceKind::Application && !document.find("config"))
         document.set("config", {ConfigValue::Type::Object});
 
-    Preview preview;
     const bool isByLines = comparesLines(*m_versions);
-    if (isByLines) {
-        const Lines lines = applyToLines(*m_versions, {m_changes.constData(), static_cast<size_t>(m_blockCount)});
-        const ConfigFile file = VersionPair::joinFile(lines, *document.find("config_file"));
-        const auto values = parseConfig(file.format, file.text);
-        document.set("config_file", file.toMember(values ? *values : ConfigValue()));
-        std::erase_if(document.children, [](const ConfigValue &member) { return member.key == "config"; });
-        if (values) // The cause of an error is not shown, because it may quote a secret.
-            document.set("config", *values);
-        else
-            preview.problem = tr("With this choice, line %L1 of the file is invalid. Choose the changes around it, "
-                                 "too, or leave them all out.")
-                                  .arg(values.error().line);
-    } else if (source->file) {
-        const ConfigValue *values = source->document.find("config");
-        if (values && haveSameValues(*values, *document.find("config")))
-            document.set("config_file", source->file->toMember(*values));
-        else
-            preview.problem = tr("A file can only be replaced as a whole here. Choose all of its changes, or none.");
-        if (!preview.problem.isEmpty())
-            std::erase_if(document.children, [](const ConfigValue &member) { return member.key == "config_file"; });
-    }
+    const std::span blocks(m_changes.constData(), static_cast<size_t>(m_blockCount));
+    Preview preview;
+    if (isByLines)
+        preview.problem = setChosenLines(document, *m_versions, blocks);
+    else if (source->file)
+        preview.problem = setWholeFile(document, *source);
     preview.text = canonicalJson(toByteArray(printIndented(document)), m_path.text());
     if (preview.problem.isEmpty() && m_path.kind() != ResourceKind::Token) {
         const DocumentLimits limits{.maxDepth = maxStoredDepth, .acceptsMismatch = !isByLines && !source->file};

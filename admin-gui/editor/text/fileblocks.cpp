@@ -3,8 +3,11 @@
 
 #include "editor/text/fileblocks.h"
 
-#include <QRegularExpression>
-#include <QStringList>
+#include "config/difference.h"
+#include "resource/canonicaljson.h"
+
+#include <algorithm>
+#include <utility>
 
 namespace nesoi
 {
@@ -14,41 +17,38 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-struct FileLine {
-    QByteArrayView plain{};
-    QByteArrayView masked{};
-    QString key{}; ///< With the keys above it. Empty if the line names none.
-    qsizetype valueBegin = 0; ///< In bytes.
+/// The lines of a file, and the key that each of them sets.
+struct KeyedLines {
+    KeyedLines(const VersionPair &versions, VersionPair::Side side)
+        : plain(splitLines(versions.configuration(side).plain))
+        , masked(splitLines(versions.configuration(side).masked))
+        , keys(plain.size())
+    {
+        if (const ConfigValue *values = versions.version(side).document.find("config"))
+            keyTexts = keysOfLines(*values, versions.masker().secrets());
+        for (const auto &[line, key] : keyTexts) {
+            if (line > 0 && line <= keys.size())
+                keys[line - 1] = QByteArrayView(key);
+        }
+    }
+
+    Lines plain;
+    Lines masked;
+    Lines keys; ///< Empty for a line that sets none.
+    std::map<size_t, std::string> keyTexts;
 };
 
-std::vector<FileLine> parseFileLines(const MaskedText &text, ConfigFormat format)
+struct KeyedLine {
+    bool exists = false;
+    QByteArrayView plain{};
+    QByteArrayView masked{};
+    QByteArrayView key{};
+};
+
+KeyedLine keyedLineOf(const KeyedLines &file, int line)
 {
-    static const QRegularExpression entry(
-        uR"(^([\s-]*+)(?:export )?["']?([^\s#;!"'=:{}[\]][^"'=:]*?)["']?\s*[=:] *)"_s);
-    static const QRegularExpression heading(uR"(^\s*\[+([^]]+)]+\s*$)"_s);
-    const bool isNested = format == ConfigFormat::Json || format == ConfigFormat::Yaml;
-    const bool hasHeadings = format == ConfigFormat::Toml || format == ConfigFormat::Ini;
-    constexpr qsizetype maxKeyBytes = 256;
-    std::vector<std::pair<qsizetype, QString>> parents{{-1, {}}}; // Indentation, and key with a dot
-    std::vector<FileLine> lines;
-    const Lines masked = splitLines(text.masked);
-    for (const QByteArrayView plain : splitLines(text.plain)) {
-        FileLine line{plain, masked[lines.size()]};
-        const QString start = QString::fromUtf8(line.masked.first(std::min(line.masked.size(), maxKeyBytes)));
-        if (const auto section = hasHeadings ? heading.match(start) : QRegularExpressionMatch(); section.hasMatch()) {
-            parents = {{-1, section.captured(1) + u'.'}};
-            line.key = section.captured(1);
-        } else if (const auto match = entry.match(start); match.hasMatch() && format != ConfigFormat::Text) {
-            const qsizetype indentation = isNested ? match.capturedLength(1) : 0;
-            while (parents.back().first >= indentation)
-                parents.pop_back();
-            line.key = parents.back().second + match.captured(2);
-            line.valueBegin = match.captured().toUtf8().size();
-            parents.emplace_back(indentation, line.key + u'.');
-        }
-        lines.push_back(line);
-    }
-    return lines;
+    const auto index = static_cast<size_t>(line);
+    return {true, file.plain[index], file.masked[index], file.keys[index]};
 }
 
 QByteArrayView withoutComma(QByteArrayView line)
@@ -57,86 +57,94 @@ QByteArrayView withoutComma(QByteArrayView line)
     return text.endsWith(',') ? text.chopped(1) : text;
 }
 
-/// Appends a line to one side of a block. isValue: only its value is shown.
-void appendToBlock(QString &plain, QString &masked, const FileLine &line, bool isValue)
+QByteArrayView valueOfLine(QByteArrayView line)
 {
-    for (const auto &[text, part] : {std::pair(&plain, line.plain), std::pair(&masked, line.masked)}) {
-        const QByteArrayView shown = isValue ? withoutComma(part.sliced(std::min(line.valueBegin, part.size()))) : part;
-        *text += (text->isNull() ? u""_s : u"\n"_s) + QString::fromUtf8(shown);
-        if (text->isNull())
-            *text = u""_s;
-    }
+    const auto *separator = std::ranges::find_if(line, [](char c) { return c == '=' || c == ':'; });
+    const bool isItem = separator == line.end() || QByteArrayView(separator, line.end()).startsWith("://");
+    return withoutComma(isItem ? line : QByteArrayView(separator + 1, line.end()));
 }
 
-/// Collects pairs of lines in blocks.
-class BlockBuilder
-{
-public:
-    void begin(const LineChange &change)
+/// Collects the lines that differ in blocks.
+struct BlockBuilder {
+    /// Appends a line to one side of a block.
+    void append(const KeyedLine &line, QString &plain, QString &masked, LineRange &range) const
     {
-        m_next = {{change.before.begin, 0}, {change.after.begin, 0}};
-        m_isOpen = false;
-    }
-
-    /// before, after: null if this side has no line.
-    void add(const FileLine *before, const FileLine *after)
-    {
-        const auto isMasked = [](const FileLine *line) { return line && line->plain != line->masked; };
-        const bool isSame = before && after && withoutComma(before->plain) == withoutComma(after->plain);
-        const bool isSecret = !isSame && (isMasked(before) || isMasked(after));
-        // A comma that is added or removed belongs to the lines after it.
-        const bool isValue = before && after && !isSame && before->valueBegin > 0 && before->key == after->key
-            && before->plain.trimmed().endsWith(',') == after->plain.trimmed().endsWith(',');
-        const FileLine &line = after ? *after : *before;
-        const bool beginsSecret = isSecret && !line.masked.trimmed().startsWith("***");
-        const bool continuesSecret = isSecret && !beginsSecret && m_isOpen && blocks.last().isSecret;
-        if (!continuesSecret && (!m_isOpen || m_isValue || isValue || isSecret || blocks.last().isSecret)) {
-            blocks.append({.isSecret = isSecret, .lines = m_next});
-            m_keyCount = 0;
+        if (!line.exists)
+            return;
+        for (const auto &[text, part] : {std::pair(&plain, line.plain), std::pair(&masked, line.masked)}) {
+            if (range.size == 0)
+                *text = u""_s; // An empty line is not null.
+            else
+                *text += u'\n';
+            *text += QString::fromUtf8(isValue ? valueOfLine(part) : part);
         }
-        m_isOpen = true;
-        m_isValue = isValue;
-        ChangeSet::Change &block = blocks.last();
-        if (before)
-            appendToBlock(block.before, block.maskedBefore, *before, isValue);
-        if (after)
-            appendToBlock(block.after, block.maskedAfter, *after, isValue);
-        block.lines.before.size += before ? 1 : 0;
-        block.lines.after.size += after ? 1 : 0;
-        m_next = {{block.lines.before.end(), 0}, {block.lines.after.end(), 0}};
-        constexpr int maxKeys = 3;
-        if (!line.key.isEmpty() && !isSame && ++m_keyCount <= maxKeys + 1)
-            block.label += (m_keyCount > 1 ? u", "_s : QString()) + (m_keyCount > maxKeys ? u"…"_s : line.key);
+        ++range.size;
     }
 
-    QList<ChangeSet::Change> blocks;
+    void add(const KeyedLine &before, const KeyedLine &after)
+    {
+        const bool isPair = before.exists && after.exists;
+        const bool isSame = isPair && withoutComma(before.plain) == withoutComma(after.plain);
+        const bool isSecret = !isSame && (before.plain != before.masked || after.plain != after.masked);
+        const KeyedLine &line = after.exists ? after : before;
+        // A comma that is added or removed belongs to the lines after it.
+        const bool wasValue
+            = std::exchange(isValue,
+                            isPair && !line.key.isEmpty() && valueOfLine(before.plain) != valueOfLine(after.plain)
+                                && before.plain.endsWith(',') == after.plain.endsWith(','));
+        const bool followsSecret = isOpen && blocks.last().isSecret;
+        const bool continues = isSecret ? followsSecret && line.key.isEmpty() && line.masked.trimmed().startsWith("***")
+                                        : isOpen && !followsSecret && !wasValue && !isValue;
+        if (!continues)
+            blocks.append({.isSecret = isSecret, .lines = next});
+        isOpen = true;
+        ChangeSet::Change &block = blocks.last();
+        append(before, block.before, block.maskedBefore, block.lines.before);
+        append(after, block.after, block.maskedAfter, block.lines.after);
+        next = {{block.lines.before.end(), 0}, {block.lines.after.end(), 0}};
+        constexpr qsizetype maxLabelSize = 80;
+        if (!line.key.isEmpty() && !isSame && !block.label.endsWith(u'…'))
+            block.label += (block.label.isEmpty() ? u""_s : u", "_s)
+                + (block.label.size() > maxLabelSize ? u"…"_s : QString::fromUtf8(line.key));
+    }
 
-private:
-    LineChange m_next;
-    bool m_isOpen = false; ///< The last block ends at m_next.
-    bool m_isValue = false;
-    int m_keyCount = 0;
+    QList<ChangeSet::Change> blocks{};
+    LineChange next{};
+    bool isOpen = false; ///< The last block ends at `next`.
+    bool isValue = false; ///< The last line gives its key another value.
 };
 
 } // namespace
 
-QList<ChangeSet::Change> findChangedBlocks(const MaskedText &before, const MaskedText &after, ConfigFormat format)
+QList<ChangeSet::Change> findChangedBlocks(const VersionPair &versions)
 {
-    const Lines oldLines = splitLines(before.plain);
-    const Lines newLines = splitLines(after.plain);
-    const std::vector<FileLine> oldFile = parseFileLines(before, format);
-    const std::vector<FileLine> newFile = parseFileLines(after, format);
+    const KeyedLines before(versions, VersionPair::Before);
+    const KeyedLines after(versions, VersionPair::After);
+    const auto keysOf = [](const KeyedLines &file, const LineRange &range) {
+        return Lines(file.keys.begin() + range.begin, file.keys.begin() + range.end());
+    };
     BlockBuilder builder;
-    for (const LineChange &change : diffLines(oldLines, newLines)) {
-        builder.begin(change);
-        for (const LinePair &pair : pairLines(oldLines, newLines, change))
-            builder.add(pair.before < 0 ? nullptr : &oldFile[static_cast<size_t>(pair.before)],
-                        pair.after < 0 ? nullptr : &newFile[static_cast<size_t>(pair.after)]);
+    for (const LineChange &change : diffLines(before.plain, after.plain)) {
+        builder.next = {{change.before.begin, 0}, {change.after.begin, 0}};
+        builder.isOpen = false;
+        // Lines with the same key form a pair. The others are removed or added.
+        std::vector<LineChange> gaps = diffLines(keysOf(before, change.before), keysOf(after, change.after));
+        gaps.push_back({{change.before.size, 0}, {change.after.size, 0}});
+        int b = change.before.begin;
+        int a = change.after.begin;
+        for (const LineChange &gap : gaps) {
+            while (b < change.before.begin + gap.before.begin)
+                builder.add(keyedLineOf(before, b++), keyedLineOf(after, a++));
+            while (b < change.before.begin + gap.before.end())
+                builder.add(keyedLineOf(before, b++), {});
+            while (a < change.after.begin + gap.after.end())
+                builder.add({}, keyedLineOf(after, a++));
+        }
     }
     for (ChangeSet::Change &block : builder.blocks) {
+        const LineRange &lines = block.after.isNull() ? block.lines.before : block.lines.after;
         if (block.label.isEmpty())
-            block.label = ChangeSet::tr("Line %L1")
-                              .arg((block.after.isNull() ? block.lines.before : block.lines.after).begin + 1);
+            block.label = ChangeSet::tr("Line %L1").arg(lines.begin + 1);
     }
     return builder.blocks;
 }

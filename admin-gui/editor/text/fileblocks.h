@@ -9,9 +9,8 @@
 namespace nesoi
 {
 
-/// Returns the blocks of lines in which two files of one format differ. A line that gives its key another value is a
-/// block of its own, and so is each secret. The labels are the keys that indentation and headings suggest.
-[[nodiscard]] QList<ChangeSet::Change> findChangedBlocks(const MaskedText &before, const MaskedText &after,
-                                                         ConfigFormat format);
+/// Returns the blocks of lines in which the files of two versions differ. A line that gives its key another value is a
+/// block of its own, and so is each secret.
+[[nodiscard]] QList<ChangeSet::Change> findChangedBlocks(const VersionPair &versions);
 
 } // namespace nesoi

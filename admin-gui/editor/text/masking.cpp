@@ -36,21 +36,22 @@ ParsedVersion::ParsedVersion(const ResourcePath &path, const QByteArray &text)
     const ConfigValue *member = path.kind() == ResourceKind::Application ? document.find("config_file") : nullptr;
     if (!member || !hasFileMarker(*member))
         return;
-    if (const std::optional<EffectiveFile> effective = effectiveFile(document)) {
-        if (effective->source == EffectiveFile::Source::File)
-            file = effective->file;
-    } else if (const auto sent = ConfigFile::fromMember(*member)) {
-        file = *sent;
-        if (auto values = parseConfig(sent->format, sent->text))
-            document.set("config", *std::move(values));
-    }
+    const auto stored = ConfigFile::fromMember(*member);
+    if (!stored)
+        return;
+    auto values = parseConfig(stored->format, stored->text);
+    if (const ConfigValue *config = document.find("config"); config && !(values && haveSameValues(*values, *config)))
+        return;
+    file = *stored;
+    if (values)
+        document.set("config", *std::move(values));
 }
 
 VersionMasker::VersionMasker(const ResourcePath &path, std::initializer_list<const ParsedVersion *> versions,
                              const QByteArray &schemaText)
 {
-    if (auto schema = parseStrictJson(asStd(schemaText)))
-        m_schemas.push_back(*std::move(schema));
+    if (const auto schema = parseStrictJson(asStd(schemaText)))
+        m_schemas = schema->type == ConfigValue::Type::Array ? schema->children : std::vector{*schema};
     for (const ParsedVersion *version : versions) {
         if (path.kind() == ResourceKind::Schema)
             m_secrets.findInSchema(version->document);
@@ -61,31 +62,16 @@ VersionMasker::VersionMasker(const ResourcePath &path, std::initializer_list<con
     }
 }
 
-ConfigValue VersionMasker::masked(const ConfigValue &value, bool isInSecret) const
-{
-    const bool isSecret = isInSecret || m_secrets.contains(value);
-    const std::string key = isInSecret ? std::string(secretMask) : maskSecretsInText(value.key);
-    if (isSecret && value.children.empty())
-        return {.type = ConfigValue::Type::String, .text = std::string(secretMask), .key = key};
-    ConfigValue copy{.type = value.type, .key = key};
-    const ConfigValue *text = value.key == "config_file" && hasFileMarker(value) ? value.find("text") : nullptr;
-    for (const ConfigValue &child : value.children) {
-        copy.children.push_back(masked(child, isSecret));
-        if (&child == text && !isSecret)
-            copy.children.back().text = m_secrets.maskedFile(child.text, nullptr, m_schemas);
-    }
-    copy.text = maskSecretsInText(value.text);
-    return copy;
-}
-
 ConfigValue VersionMasker::maskedDocument(const ParsedVersion &version) const
 {
     if (!version.isValid)
         return ConfigValue::string(m_secrets.maskedFile(version.document.text, nullptr, m_schemas));
-    ConfigValue copy = masked(version.document);
-    if (version.file) {
-        std::ranges::find(copy.children, "config_file", &ConfigValue::key)
-            ->set("text", ConfigValue::string(maskedFile(version)));
+    ConfigValue copy = m_secrets.maskedWithSameLines(version.document);
+    const ConfigValue *member = version.document.find("config_file");
+    if (const ConfigValue *text = member && hasFileMarker(*member) ? member->find("text") : nullptr) {
+        const std::string masked
+            = version.file ? maskedFile(version) : m_secrets.maskedFile(text->text, nullptr, m_schemas);
+        std::ranges::find(copy.children, "config_file", &ConfigValue::key)->set("text", ConfigValue::string(masked));
     }
     return copy;
 }

@@ -13,7 +13,8 @@
 #include <optional>
 #include <vector>
 
-// How the console shows resources and masks their secrets. schemaText: the application's JSON Schema, or empty.
+// How the console shows resources and masks their secrets.
+// schemaText: the application's JSON Schema, a JSON array of several that all count, or empty.
 
 namespace nesoi
 {
@@ -43,7 +44,7 @@ struct ParsedVersion {
 
     bool exists = false;
     bool isValid = false;
-    ConfigValue document; ///< If it has a valid file, it has `config`, too.
+    ConfigValue document; ///< If it has a valid file, `config` has the values and lines of this file.
     std::optional<ConfigFile> file; ///< Nothing if it disagrees with `config`, because only `config` counts then.
 };
 
@@ -56,8 +57,7 @@ public:
                   const QByteArray &schemaText);
 
     [[nodiscard]] const Secrets &secrets() const { return m_secrets; }
-    /// Returns a part of a version with its secrets masked. As indented JSON, it has the same number of lines.
-    [[nodiscard]] ConfigValue masked(const ConfigValue &value, bool isInSecret = false) const;
+    /// Returns the version's document with its secrets masked. As indented JSON, it has the same lines.
     [[nodiscard]] ConfigValue maskedDocument(const ParsedVersion &version) const;
     /// Returns the text of the version's file with its secrets masked.
     [[nodiscard]] std::string maskedFile(const ParsedVersion &version) const;

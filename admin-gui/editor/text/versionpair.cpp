@@ -54,7 +54,8 @@ VersionPair::VersionPair(const ResourcePath &path, const QByteArray &before, con
             if (hasOnlyCrLf(text.plain))
                 text = {text.plain.replace("\r\n", "\n"), text.masked.replace("\r\n", "\n")};
         } else if (const ConfigValue *config = hasFile() ? version.document.find("config") : nullptr) {
-            text = {toByteArray(printIndented(*config)), toByteArray(printIndented(m_masker.masked(*config)))};
+            text = {toByteArray(printIndented(*config)),
+                    toByteArray(printIndented(m_masker.secrets().maskedWithSameLines(*config)))};
         }
     }
 }
@@ -67,8 +68,7 @@ MaskedText VersionPair::members(Side side) const
             std::erase_if(document.children, [](const ConfigValue &member) { return member.key == "config"; });
         return toByteArray(version.isValid ? printIndented(document) : document.text);
     };
-    return {print(version.document),
-            print(version.isValid ? m_masker.masked(version.document) : m_masker.maskedDocument(version))};
+    return {print(version.document), print(m_masker.maskedDocument(version))};
 }
 
 ConfigFile VersionPair::joinFile(const Lines &lines, const ConfigValue &description)
