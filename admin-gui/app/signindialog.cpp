@@ -71,6 +71,7 @@ void SignInDialog::check()
         showProblem(tr("A token has no spaces or special characters. Copy only the token itself."));
         return;
     }
+    showProblem({});
     m_signIn->setEnabled(false);
     //: Button, while the console tries a token.
     m_signIn->setText(tr("Checking…"));

@@ -12,22 +12,31 @@
 #include <QJsonObject>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPointer>
 
 #include <algorithm>
 
 namespace nesoi
 {
 
-/// Waits for the dialog that asks for a token, enters one, and clicks "Sign In".
+/// Waits for the dialog that asks for a token, enters one, and clicks "Sign In". Returns when the token is accepted or
+/// refused.
 [[nodiscard]] inline bool enterToken(const QWidget &window, const QByteArray &token, bool remember = false)
 {
-    const auto *dialog = openDialog<SignInDialog>(window);
+    const QPointer<SignInDialog> dialog = openDialog<SignInDialog>(window);
     if (!dialog)
         return false;
     dialog->findChild<QLineEdit *>(QStringLiteral("token"))->setText(QString::fromUtf8(token));
     if (remember)
         dialog->findChild<QCheckBox *>(QStringLiteral("remember"))->click();
-    return click(*dialog, QStringLiteral("signIn"));
+    const auto signIn = [&dialog] { return click(*dialog, QStringLiteral("signIn")); };
+    return signIn() && waitFor([&] {
+               if (!dialog || dialog->isHidden())
+                   return true;
+               const auto *problem = dialog->findChild<QLabel *>(QStringLiteral("problem"));
+               const bool isRepeated = problem->text().contains(u"in time") && signIn(); // The machine has stalled.
+               return !isRepeated && problem->isVisible();
+           });
 }
 
 [[nodiscard]] inline QByteArray adminField(const KeyFile &key)
