@@ -16,6 +16,7 @@
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
 #include "editor/text/jsontext.h"
+#include "filedrop.h"
 #include "keyfile.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
@@ -63,6 +64,7 @@ private:
     [[nodiscard]] bool edit(QByteArrayView what, const QString &by);
     [[nodiscard]] bool takeEditing();
     [[nodiscard]] bool takeFile();
+    [[nodiscard]] bool takeCreating();
     [[nodiscard]] bool takeRollout();
     [[nodiscard]] bool takeReplacing();
     [[nodiscard]] bool takeComparing();
@@ -177,6 +179,18 @@ bool Photographer::takeFile()
     return isGood && ConsoleFixture::waitUntil([this] { return editor().base().has_value(); });
 }
 
+bool Photographer::takeCreating()
+{
+    const DroppedFile file(u"invoices.yaml"_s,
+                           "# Invoices\ndatabase:\n  url: postgres://db1.example/invoices\n  pool:\n"
+                           "    max: 30 # for each instance\nlanguages: [en, sv]\n");
+    auto *dialog = file.dropOn(m_fixture.console().window()) ? openDialog<CreateDialog>() : nullptr;
+    const bool isGood = dialog && take(u"create"_s);
+    if (dialog)
+        dialog->done(QDialog::Rejected);
+    return isGood;
+}
+
 /// Shows a rollout that was taken back, and the proposal of a schema.
 bool Photographer::takeRollout()
 {
@@ -264,7 +278,7 @@ bool Photographer::takeToken(const QString &language, Appearance::Choice look)
     QTest::qWait(settledMs); // Until the field has the focus.
     QTest::keyClicks(QApplication::focusWidget(), u"shop"_s);
     const bool isGood = take(u"token"_s);
-    dialog->reject();
+    dialog->done(QDialog::Rejected); // Without the question whether to discard the text.
     return isGood;
 }
 
@@ -276,7 +290,7 @@ bool Photographer::takeAll(const QString &language, Appearance::Choice look)
     show({pageId::overview});
     bool isGood = take(u"overview"_s);
     show({pageId::applications, u"/app/shop"_s});
-    isGood = take(u"applications"_s) && takeEditing() && takeRollout() && isGood;
+    isGood = take(u"applications"_s) && takeEditing() && takeCreating() && takeRollout() && isGood;
     show({pageId::services, u"/srv/shop/web1"_s});
     isGood = take(u"services"_s) && isGood;
     show({pageId::webHooks, u"/app/till/web-hooks/tills"_s});
