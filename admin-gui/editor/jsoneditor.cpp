@@ -9,10 +9,10 @@
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 
 #include <QAction>
 #include <QContextMenuEvent>
-#include <QEvent>
 #include <QInputDialog>
 #include <QKeyEvent>
 #include <QLabel>
@@ -97,7 +97,8 @@ JsonEditor::JsonEditor(QWidget *parent)
     addActions();
     connectPane();
     retranslate();
-    enableActions();
+    onEvents(*this, {QEvent::LanguageChange, QEvent::LocaleChange}, [this] { retranslate(); });
+    onEvents(*this, {QEvent::PaletteChange}, [this] { showMessage(); });
 }
 
 void JsonEditor::addActions()
@@ -199,6 +200,7 @@ void JsonEditor::retranslate()
         showErrors(locateProblem(*m_problem, *m_pane, m_format, m_isConfiguration));
     else if (!m_isCheckDue)
         check();
+    enableActions();
     showPosition();
 }
 
@@ -228,7 +230,6 @@ void JsonEditor::setText(const QByteArray &json)
 {
     m_pane->setBytes(json);
     check();
-    enableActions();
 }
 
 void JsonEditor::replaceText(const QByteArray &json)
@@ -277,16 +278,14 @@ void JsonEditor::setReadOnly(bool readOnly)
 
 void JsonEditor::format()
 {
-    if (m_pane->format() != ConfigFormat::Json)
-        return;
     const QByteArray before = text();
-    const QByteArray after = formatJson(before);
-    if (after.isNull()) {
+    const QByteArray after = formatJson(before).replace('\n', m_pane->lineEnd());
+    if (after.isEmpty()) {
         check();
         goToError();
         return;
     }
-    if (isReadOnly() || after == before)
+    if (isReadOnly() || after == before || m_pane->format() != ConfigFormat::Json)
         return;
     const qsizetype caret = sameCaret(before, m_pane->caret(), after);
     replaceText(after);
@@ -497,15 +496,6 @@ void JsonEditor::contextMenuEvent(QContextMenuEvent *event)
             menu->addSeparator();
     }
     menu->popup(event->globalPos());
-}
-
-void JsonEditor::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::LocaleChange)
-        retranslate();
-    else if (event->type() == QEvent::PaletteChange)
-        showMessage();
 }
 
 } // namespace nesoi

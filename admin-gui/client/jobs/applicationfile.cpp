@@ -39,21 +39,6 @@ bool mayHaveFile(const ResourcePath &path, QByteArrayView text)
     return path.kind() == ResourcePath::Kind::Application && text.contains("nesoi_file");
 }
 
-Problem mismatchProblem()
-{
-    return {400, "file-mismatch", "`config` must have the values of the file: use `nesoi edit`.", "/config"};
-}
-
-/// Returns the document with the values and the checksum that a node computes from its file.
-Result<CanonicalObject, Problem> withFileValues(const ResourcePath &path, CanonicalObject object)
-{
-    object.remove("config");
-    const auto document = parseDocument(path, object.print(), {});
-    if (!document)
-        return document.error();
-    return parseMembers(document->text);
-}
-
 } // namespace
 
 bool hasConfigFile(const ResourcePath &path, QByteArrayView text)
@@ -92,11 +77,9 @@ std::optional<Problem> checkFileChange(const ResourcePath &path, QByteArrayView 
     if (!document)
         return document.error();
     // Nodes accept another order or spelling in `config`, but programs would still get the old file.
-    if (isKept("config_file") && !isKept("config") && after.find("config")) {
-        const auto parsed = withFileValues(path, after);
-        if (!parsed || memberText(*parsed, "config") != memberText(after, "config"))
-            return mismatchProblem();
-    }
+    if (isKept("config_file") && !isKept("config") && after.find("config")
+        && memberText(parseMembers(document->text), "config") != memberText(after, "config"))
+        return Problem{400, "file-mismatch", "`config` must have the values of the file.", "/config"};
     return std::nullopt;
 }
 

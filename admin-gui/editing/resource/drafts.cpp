@@ -3,21 +3,21 @@
 
 #include "editing/resource/drafts.h"
 
-#include <algorithm>
-
 namespace nesoi
 {
 
-void Drafts::put(const ResourcePath &path, Draft draft)
+void Drafts::put(const ResourcePath &path, const Draft &draft)
 {
-    if (m_drafts.insert_or_assign(path.text(), std::move(draft)).second)
+    const bool isNew = !contains(path);
+    m_drafts.insert(path, draft);
+    if (isNew)
         Q_EMIT changed(path);
     Q_EMIT contentChanged();
 }
 
 void Drafts::remove(const ResourcePath &path)
 {
-    if (m_drafts.erase(path.text()) == 0)
+    if (m_drafts.remove(path) == 0)
         return;
     Q_EMIT changed(path);
     Q_EMIT contentChanged();
@@ -25,24 +25,14 @@ void Drafts::remove(const ResourcePath &path)
 
 void Drafts::clear()
 {
-    const QList<ResourcePath> all = paths();
-    for (const ResourcePath &path : all)
+    for (const ResourcePath &path : paths())
         remove(path);
 }
 
 const Draft *Drafts::find(const ResourcePath &path) const
 {
-    const auto found = m_drafts.find(path.text());
-    return found == m_drafts.end() ? nullptr : &found->second;
-}
-
-QList<ResourcePath> Drafts::paths() const
-{
-    QList<ResourcePath> list;
-    for (const auto &[text, draft] : m_drafts)
-        list << *ResourcePath::fromKnownRecordText(text);
-    std::ranges::sort(list);
-    return list;
+    const auto found = m_drafts.find(path);
+    return found == m_drafts.end() ? nullptr : &*found;
 }
 
 } // namespace nesoi

@@ -5,9 +5,8 @@
 
 #include "editing/resource/snapshot.h"
 
+#include <QMap>
 #include <QObject>
-
-#include <unordered_map>
 
 namespace nesoi
 {
@@ -28,21 +27,21 @@ class Drafts : public QObject
 public:
     using QObject::QObject;
 
-    void put(const ResourcePath &path, Draft draft);
+    void put(const ResourcePath &path, const Draft &draft);
     void remove(const ResourcePath &path);
     void clear();
     /// Returns null if the resource has no draft. The pointer is valid until the next change.
     [[nodiscard]] const Draft *find(const ResourcePath &path) const;
     [[nodiscard]] bool contains(const ResourcePath &path) const { return find(path) != nullptr; }
-    [[nodiscard]] QList<ResourcePath> paths() const; ///< In ascending order.
-    [[nodiscard]] bool isEmpty() const { return m_drafts.empty(); }
+    [[nodiscard]] QList<ResourcePath> paths() const { return m_drafts.keys(); } ///< In ascending order.
+    [[nodiscard]] bool isEmpty() const { return m_drafts.isEmpty(); }
 
 Q_SIGNALS:
     void changed(const nesoi::ResourcePath &path); ///< Emitted when a resource gets or loses its draft.
     void contentChanged(); ///< Emitted for each change of any draft.
 
 private:
-    std::unordered_map<QByteArray, Draft> m_drafts; ///< The keys are paths.
+    QMap<ResourcePath, Draft> m_drafts;
 };
 
 } // namespace nesoi

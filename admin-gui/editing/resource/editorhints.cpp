@@ -33,7 +33,7 @@ void EditorHints::showHints()
     showHint(u"changed"_s, state.theirs.has_value(), &EditorHints::changedBanner);
     showHint(u"gone"_s, state.isGone && state.base, &EditorHints::goneBanner);
     showHint(u"readOnly"_s, state.path && !m_context.client.mayWrite(*state.path), &EditorHints::readOnlyBanner);
-    showHint(u"failure"_s, state.failure.has_value(), &EditorHints::failureBanner);
+    showHint(u"failure"_s, state.failure || (!state.base && !state.readFailure.isEmpty()), &EditorHints::failureBanner);
 }
 
 void EditorHints::showHint(const QString &key, bool isDue, Banner (EditorHints::*make)() const)
@@ -108,6 +108,8 @@ Banner EditorHints::readOnlyBanner() const
 
 Banner EditorHints::failureBanner() const
 {
+    if (!m_session.state().failure)
+        return Banner::failed(tr("It could not be read"), m_session.state().readFailure);
     const WriteOutcome &failure = *m_session.state().failure;
     Banner banner
         = Banner::failed(failure.mayBeWritten ? tr("It is not known whether it was saved") : tr("It was not saved"),

@@ -64,19 +64,15 @@ void EditSession::open(const std::optional<ResourcePath> &path)
 {
     Q_EMIT closing();
     static_cast<void>(m_document.text()); // Puts the last keys into the draft.
-    m_watch->stop();
-    m_partnerWatch->stop();
     m_partner = {};
     m_state = {.path = path};
-    if (!path) {
+    m_watch->follow(path);
+    if (path && path->kind() == ResourceKind::Application)
+        m_partnerWatch->follow(path->part(ResourceKind::Schema));
+    else
+        m_partnerWatch->follow(path && path->isPart() ? std::optional(path->subject()) : std::nullopt);
+    if (!path)
         m_document.setText({});
-    } else {
-        m_watch->follow(*path);
-        if (path->kind() == ResourceKind::Application)
-            m_partnerWatch->follow(path->part(ResourceKind::Schema));
-        else if (path->kind() == ResourceKind::Schema)
-            m_partnerWatch->follow(path->subject());
-    }
     update();
 }
 

@@ -13,6 +13,7 @@
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
@@ -50,17 +51,17 @@ QString textOf(const ResourcePath &path)
 ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     : QWidget(parent)
     , m_context(context)
-    , m_stack(new QStackedWidget(this))
+    , m_stack(named("resourceStack", new QStackedWidget(this)))
     , m_nothing(new EmptyState(symbol(u"edit"_s), this))
     , m_retry(m_nothing->addButton())
     , m_resourceView(new QWidget(this))
     , m_header(new ResourceHeader(m_resourceView))
-    , m_saveButton(new QPushButton(m_resourceView))
-    , m_discardButton(new QPushButton(m_resourceView))
-    , m_more(new QToolButton(m_resourceView))
+    , m_saveButton(named("save", new QPushButton(m_resourceView)))
+    , m_discardButton(named("discard", new QPushButton(m_resourceView)))
+    , m_more(named("more", new QToolButton(m_resourceView)))
     , m_document(new DocumentEditor(m_resourceView))
     , m_session(new EditSession(context, *m_document))
-    , m_hints(new EditorHints(context, *m_session))
+    , m_hints(named("hints", new EditorHints(context, *m_session)))
 {
     makeActions();
     createLayout();
@@ -98,12 +99,7 @@ void ResourceEditor::makeActions()
 
 void ResourceEditor::createLayout()
 {
-    m_stack->setObjectName(u"resourceStack"_s);
-    m_saveButton->setObjectName(u"save"_s);
-    m_discardButton->setObjectName(u"discard"_s);
-    m_more->setObjectName(u"more"_s);
     m_retry->setObjectName(u"retryRead"_s);
-    m_hints->setObjectName(u"hints"_s);
     m_saveButton->setAutoDefault(false);
     m_saveButton->setDefault(true); // Only for the appearance: outside of dialogs, Enter does not press it.
     m_discardButton->setAutoDefault(false);
@@ -159,8 +155,7 @@ void ResourceEditor::addTab(QWidget *widget, std::function<QString()> title)
 
 QWidget *ResourceEditor::addSchemaTab(EditSession::Proposer propose)
 {
-    auto *text = new DocumentEditor;
-    text->setObjectName(u"schema"_s);
+    auto *text = named("schema", new DocumentEditor);
     m_schema = new EditSession(m_context, *text, std::move(propose));
     m_schemaTab = new QWidget;
     boxColumn(8, {new EditorHints(m_context, *m_schema), {text, 1}}, m_schemaTab);

@@ -7,6 +7,7 @@
 #include "models/agetext.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 
 namespace nesoi
 {
@@ -16,28 +17,23 @@ using namespace std::chrono_literals;
 
 ResourceHeader::ResourceHeader(QWidget *parent)
     : QWidget(parent)
-    , m_name(new ElidedLabel(Label::Rank::Title, this))
-    , m_remark(new Label(Label::Rank::Warning, this))
-    , m_path(new ElidedLabel(Label::Rank::Hint, this))
-    , m_facts(new ElidedLabel(Label::Rank::Hint, this))
-    , m_updated(new Label(Label::Rank::Hint, this))
-    , m_tag(new ElidedLabel(Label::Rank::Hint, this))
+    , m_name(named("resourceName", new ElidedLabel(Label::Rank::Title, this)))
+    , m_remark(named("remark", new Label(Label::Rank::Warning, this)))
+    , m_path(named("path", new ElidedLabel(Label::Rank::Hint, this)))
+    , m_facts(named("facts", new ElidedLabel(Label::Rank::Hint, this)))
+    , m_updated(named("updated", new Label(Label::Rank::Hint, this)))
+    , m_tag(named("etag", new ElidedLabel(Label::Rank::Hint, this)))
     , m_buttons(boxRow(8, {}))
 {
-    m_name->setObjectName(u"resourceName"_s);
-    m_remark->setObjectName(u"remark"_s);
-    m_path->setObjectName(u"path"_s);
-    m_facts->setObjectName(u"facts"_s);
     m_facts->hide();
-    m_updated->setObjectName(u"updated"_s);
-    m_tag->setObjectName(u"etag"_s);
     m_tag->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     QHBoxLayout *title = boxRow(10, {m_name, m_remark, freeSpace});
     title->setAlignment(m_name, Qt::AlignBaseline);
     title->setAlignment(m_remark, Qt::AlignBaseline);
     // The ETag is elided before the others.
     boxColumn(4, {boxRow(12, {{title, 1}, m_buttons}), boxRow(18, {m_path, m_facts, m_updated, {m_tag, 1}})}, this);
-    m_tick.setInterval(1s);
+    m_tick.setSingleShot(true);
+    onEvents(*this, {QEvent::Show}, [this] { showState(); });
     connect(&m_tick, &QTimer::timeout, this, &ResourceHeader::showState);
     for (Label *label : {m_remark, m_updated})
         label->setWordWrap(false);
@@ -76,6 +72,8 @@ void ResourceHeader::addButton(QWidget *button, const QWidget *before)
 
 void ResourceHeader::showState()
 {
+    if (isVisible() && m_updatedAt != 0)
+        m_tick.start(1s);
     m_updated->setVisible(m_updatedAt != 0);
     if (m_updatedAt != 0) {
         //: When a resource was last written. %1: such as "3 minutes ago".
@@ -85,19 +83,6 @@ void ResourceHeader::showState()
     m_tag->setVisible(!m_etag.isEmpty());
     //: ETag is an HTTP term: it identifies the version of a resource.
     m_tag->setFullText(tr("ETag %1").arg(QString::fromLatin1(m_etag)));
-}
-
-void ResourceHeader::showEvent(QShowEvent *event)
-{
-    QWidget::showEvent(event);
-    showState();
-    m_tick.start();
-}
-
-void ResourceHeader::hideEvent(QHideEvent *event)
-{
-    QWidget::hideEvent(event);
-    m_tick.stop();
 }
 
 } // namespace nesoi

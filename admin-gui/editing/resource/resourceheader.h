@@ -32,10 +32,6 @@ public:
     void setFacts(const QString &facts);
     void addButton(QWidget *button, const QWidget *before = nullptr); ///< before: null adds it at the end.
 
-protected:
-    void showEvent(QShowEvent *event) override;
-    void hideEvent(QHideEvent *event) override;
-
 private:
     void showState();
 

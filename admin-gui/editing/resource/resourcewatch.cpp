@@ -12,21 +12,19 @@ ResourceWatch::ResourceWatch(ClusterClient &client, QObject *parent)
 {
     connect(&client, &ClusterClient::reloadNeeded, this, &ResourceWatch::readNow);
     connect(&client, &ClusterClient::changed, this, &ResourceWatch::changed);
-    connect(&client, &ClusterClient::collectionChanged, this, &ResourceWatch::collectionChanged);
+    connect(&client, &ClusterClient::collectionChanged, this, [this](const QByteArray &collection) {
+        const bool isHook = m_path && m_path->kind() == ResourcePath::Kind::Hook;
+        if (isHook ? collection == "/web-hooks" : m_path && m_path->text().startsWith(collection + '/'))
+            readNow();
+    });
 }
 
-void ResourceWatch::follow(const ResourcePath &path)
-{
-    stop();
-    m_path = path;
-    readNow();
-}
-
-void ResourceWatch::stop()
+void ResourceWatch::follow(const std::optional<ResourcePath> &path)
 {
     m_request.cancel();
-    m_path.reset();
+    m_path = path;
     m_knownEtag.clear();
+    readNow();
 }
 
 void ResourceWatch::readNow()
@@ -48,15 +46,6 @@ void ResourceWatch::changed(const ChangeEvent &event)
     } else if (!isSameEtag(event.etag, m_knownEtag)) {
         readNow();
     }
-}
-
-void ResourceWatch::collectionChanged(const QByteArray &collection)
-{
-    if (!m_path)
-        return;
-    const bool isHook = m_path->kind() == ResourcePath::Kind::Hook;
-    if (isHook ? collection == "/web-hooks" : m_path->text().startsWith(collection + '/'))
-        readNow();
 }
 
 void ResourceWatch::processResponse(const ApiResponse &response)

@@ -23,8 +23,7 @@ class ResourceWatch : public QObject
 public:
     explicit ResourceWatch(ClusterClient &client, QObject *parent = nullptr); ///< client: must outlive this object.
 
-    void follow(const ResourcePath &path);
-    void stop();
+    void follow(const std::optional<ResourcePath> &path); ///< Nothing stops it.
     void readNow();
     /// Sets the ETag of a version that the caller already has. It is not read again.
     void setKnownEtag(const QByteArray &etag) { m_knownEtag = etag; }
@@ -37,7 +36,6 @@ Q_SIGNALS:
 
 private:
     void changed(const ChangeEvent &event);
-    void collectionChanged(const QByteArray &collection);
     void processResponse(const ApiResponse &response);
 
     ClusterClient &m_client;
