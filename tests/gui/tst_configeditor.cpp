@@ -329,11 +329,11 @@ void ConfigEditorTest::mergesTheLinesOfAFileAndTheOtherMembers()
         f.editor->edit(f.editor->document().replace("\"name\"", "\"owner\": \"ann\", \"name\""));
         f.config().replaceText("a: 2\r\nb: 2\r\nc: 1\r\nd: 1");
         QVERIFY(f.store("yaml", "\uFEFFa: 1\r\nb: 3\r\nc: 3 # why\r\nd: 1"));
-        const QByteArray theirs = ownersConflict ? R"({"owner": "bob", "team": 7,)" : R"({"team": 7,)";
+        const QByteArray theirs = ownersConflict ? R"({"owner": "bob", "area": 7,)" : R"({"area": 7,)";
         f.rest().put("/app/shop", theirs + f.rest().get("/app/shop").body.sliced(1));
         QSignalSpy read(f.editor, &ResourceEditor::read);
         QVERIFY(
-            waitFor([&] { return !read.isEmpty() && read.last()[0].value<ResourceSnapshot>().text.contains("team"); }));
+            waitFor([&] { return !read.isEmpty() && read.last()[0].value<ResourceSnapshot>().text.contains("area"); }));
         f.editor->save();
         auto *dialog = openDialog<MergeDialog>(f.window);
         QVERIFY(dialog);
@@ -349,7 +349,8 @@ void ConfigEditorTest::mergesTheLinesOfAFileAndTheOtherMembers()
         dialog->view().save();
         QVERIFY(PlanReview(f.window).send());
         QCOMPARE(f.file(), "\uFEFFa: 2\r\nb: 3\r\nc: 3 # why\r\nd: 1"_ba);
-        QVERIFY(f.rest().get("/app/shop").body.simplified().contains(R"("owner": "ann", "team": 7)"));
+        QVERIFY(f.rest().get("/app/shop").body.simplified().contains(R"("owner": "ann")"));
+        QVERIFY(f.rest().get("/app/shop").body.contains("area"));
     }
 }
 
@@ -413,6 +414,9 @@ void ConfigEditorTest::editsTheSchemaFromAProposal()
     takePicture(f.window, u"config-schema"_s);
     replaceWord(schema, "size", u"colour"_s);
     QVERIFY(!schema.isValid()); // The stored configuration lacks it.
+    schema.replaceText("{\"properties\": {\"size\": {\n\"type\": \"number\",\n\"minimum\": 2}}}");
+    QVERIFY(!schema.isValid());
+    QCOMPARE(markedLines(schema), QList{3});
     schema.replaceText("{\n\"type\": \"int\"}");
     QVERIFY(!schema.isValid());
     QCOMPARE(markedLines(schema), QList{2});

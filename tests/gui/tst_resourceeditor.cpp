@@ -14,7 +14,6 @@
 #include "pagewindow.h"
 #include "planreview.h"
 #include "reservedport.h"
-#include "shell/banner/bannerstack.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -160,6 +159,7 @@ void ResourceEditorTest::reviewsAChangeBeforeSending()
     f.editor->action(ResourceEditor::Action::Save)->trigger();
     PlanDialog *dialog = openDialog<PlanDialog>(f.window);
     QVERIFY(dialog);
+    QVERIFY(PlanReview(f.window).canSend());
     QCOMPARE(dialog->findChild<DiffView *>()->changeCount(), 1);
     QTest::keyClick(dialog, Qt::Key_Escape);
     QVERIFY(f.editor->isEdited()); // The user continues to edit.
@@ -256,7 +256,7 @@ void ResourceEditorTest::changesElsewhereKeepEdits()
     QVERIFY(f.waitForBanner(u"It was changed elsewhere while you edited it"_s));
     QVERIFY(f.text().contains("green"));
     QVERIFY(waitFor([&] {
-        return std::ranges::any_of(f.editor->hints().findChildren<QLabel *>(),
+        return std::ranges::any_of(f.editor->findChildren<QLabel *>(),
                                    [](const QLabel *label) { return label->text().contains("by 127.0.0.1"_L1); });
     }));
     takePicture(f.window, u"editor-changed"_s);
@@ -403,9 +403,10 @@ void ResourceEditorTest::keepsTheTextWhileOffline()
     QVERIFY(f.begin());
     f.replaceWord("blue", u"green"_s);
     const quint16 port = f.node.port();
+    f.editor->save();
+    QVERIFY(PlanReview(f.window).canSend());
     f.node.kill();
     const ReservedPort reserved(port);
-    f.editor->save();
     QVERIFY(sendReviewed(f.window));
     QVERIFY(waitFor([&] {
         const QStringList texts = f.bannerTexts();

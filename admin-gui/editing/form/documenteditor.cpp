@@ -113,8 +113,10 @@ bool DocumentEditor::isValid() const
     if (!m_configuration)
         return m_json->isValid();
     // A configuration such as `1, "a": 2` is invalid, although the document around it is valid.
+    JsonEditor &configuration = m_configuration->json();
     m_configuration->flush();
-    return m_json->isValid() && m_configuration->json().isValid();
+    const bool isDocumentValid = m_json->isValid();
+    return (configuration.isValid() || !configuration.isChecking()) && isDocumentValid;
 }
 
 void DocumentEditor::select(const TextHit &hit)

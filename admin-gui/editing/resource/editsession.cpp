@@ -17,7 +17,10 @@
 #include "shell/banner/bannerstack.h"
 #include "shell/look/dialog.h"
 
+#include <QJsonDocument>
+#include <QJsonValue>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QScopedValueRollback>
 
 #include <utility>
@@ -26,6 +29,21 @@ namespace nesoi
 {
 
 using namespace Qt::StringLiterals;
+
+namespace
+{
+
+/// Returns the place at which a schema usually has the keyword of the first violation.
+QByteArray keywordPointerOf(const QByteArray &violations)
+{
+    static const QRegularExpression index(u"/properties/\\d+(?=/|$)"_s);
+    const QJsonValue first = QJsonDocument::fromJson(violations)[0];
+    QString place = first["pointer"_L1].toString().mid("/config"_L1.size());
+    place.replace(u'/', "/properties/"_L1).replace(index, u"/items"_s);
+    return (place + u'/' + first["keyword"_L1].toString()).toUtf8();
+}
+
+} // namespace
 
 EditSession::EditSession(PageContext &context, DocumentEditor &document, Proposer propose)
     : QObject(&document)
@@ -209,8 +227,8 @@ std::optional<Problem> EditSession::check(const QByteArray &text, const std::opt
     const auto application = parseDocument(m_state.path->subject(), isSchema ? m_partner : text, storedLimits);
     SchemaBudget budget;
     problem = application ? findViolations(*schema, application->path, application->text, budget) : std::nullopt;
-    if (problem && isSchema)
-        problem->errors.clear(); // Their places are not in this text.
+    if (problem && isSchema) // The places in `errors` are not in this text.
+        problem->pointer = keywordPointerOf(std::exchange(problem->errors, {}));
     return problem;
 }
 

@@ -61,7 +61,6 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     , m_more(named("more", new QToolButton(m_resourceView)))
     , m_document(new DocumentEditor(m_resourceView))
     , m_session(new EditSession(context, *m_document))
-    , m_hints(named("hints", new EditorHints(context, *m_session)))
 {
     makeActions();
     createLayout();
@@ -116,7 +115,7 @@ void ResourceEditor::createLayout()
     m_header->addButton(m_saveButton);
     m_header->addButton(m_more);
 
-    boxColumn(12, {m_header, m_hints, {m_document, 1}}, m_resourceView);
+    boxColumn(12, {m_header, named("hints", new EditorHints(m_context, *m_session)), {m_document, 1}}, m_resourceView);
     m_stack->addWidget(m_nothing);
     m_stack->addWidget(m_resourceView);
     boxColumn(0, {m_stack}, this);

@@ -66,7 +66,6 @@ public:
     [[nodiscard]] QAction *action(Action action) const { return m_actions.at(static_cast<size_t>(action)); }
     [[nodiscard]] JsonEditor &json() const; ///< The view with the whole document.
     [[nodiscard]] DocumentEditor &views() const { return *m_document; }
-    [[nodiscard]] BannerStack &hints() const { return *m_hints; } ///< Above the tabs.
     [[nodiscard]] bool isInText(const QWidget *widget) const; ///< Returns whether it is part of a text editor here.
     /// Adds actions to the menu of the button "More".
     void addMoreActions(const QList<QAction *> &actions);
@@ -116,7 +115,6 @@ private:
     QToolButton *m_more;
     DocumentEditor *m_document;
     EditSession *m_session;
-    BannerStack *m_hints;
     QWidget *m_schemaTab = nullptr;
     EditSession *m_schema = nullptr; ///< It has a path only while its tab is shown.
 };
