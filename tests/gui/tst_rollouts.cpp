@@ -139,6 +139,8 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     QVERIFY(f.waitForInstances(HostModel::Configuration, {u"current"_s, u"current"_s, u"old"_s}));
     QCOMPARE(f.rest().get("/app/shop/config").body, changed);
     takePicture(f.window, u"rollout-promoted"_s);
+    QVERIFY(f.waitForText(u"Before"_s));
+    QCOMPARE(f.page->findChild<DiffView *>()->changeCount(), 1);
 
     QVERIFY(f.clickSoon(u"undoRollout"_s));
     QVERIFY(PlanReview(f.window).send());

@@ -5,6 +5,7 @@
 
 #include "client/catalog/catalog.h"
 #include "client/jobs/applicationfile.h"
+#include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/plan/planeffects.h"
@@ -158,11 +159,13 @@ RolloutView::RolloutView(PageContext &context, ResourceEditor &editor)
     , m_signIn(addButton("signInForRollout", [this] { m_context.client.requestSignIn(); }))
     , m_failure(named("rolloutFailure", new Label(Label::Rank::Problem, this)))
     , m_details(named("rolloutDetails", new Label(Label::Rank::Body, this)))
+    , m_hints(new BannerStack(this))
     , m_instances(new HostList(context.client, context.catalog, context.drafts, u"instance"_s, this))
     , m_change(new DiffView(this))
 {
     createLayout();
     connectSignals();
+    onEvents(*this, {QEvent::Show}, [this] { showChange(); });
     keepTranslated(*this, [this] { retranslate(); });
 }
 
@@ -183,6 +186,8 @@ void RolloutView::createLayout()
     QLayout *top = boxRow(8, {{m_state, 1}, m_promote, m_abort, m_undo, m_edit, m_signIn});
     boxColumn(8, {top, m_failure, m_details, {splitter, 1}}, this)->setContentsMargins(0, 10, 0, 0);
     m_editor.addButton(m_startButton);
+    m_editor.views().addConfiguration();
+    static_cast<QBoxLayout *>(m_editor.views().configuration()->layout())->insertWidget(0, m_hints);
     //: Title of a tab: giving a change to the instances of an application, step by step.
     m_editor.addTab(this, [this] { return tr("Rollout") + (m_watch.reading().isRunning() ? u" ●"_s : QString()); });
 }
@@ -193,7 +198,6 @@ void RolloutView::connectSignals()
     connect(&m_watch, &RolloutWatch::changed, this, &RolloutView::showState);
     connect(&m_editor, &ResourceEditor::pathChanged, this, &RolloutView::showApplication);
     connect(&m_editor, &ResourceEditor::schemaChanged, this, &RolloutView::showChange);
-    connect(&m_editor.views(), &QTabWidget::currentChanged, this, &RolloutView::showState);
     connect(&m_editor, &ResourceEditor::editedChanged, this, &RolloutView::enableActions);
     connect(&m_editor, &ResourceEditor::read, this, [this](const ResourceSnapshot &now) {
         m_now = now;
@@ -222,15 +226,7 @@ void RolloutView::retranslate()
     m_abort->setText(tr("Abort…"));
     m_undo->setText(tr("Undo…"));
     m_edit->setText(tr("Edit This Change"));
-    m_shownChange.clear();
     showState();
-}
-
-void RolloutView::showEvent(QShowEvent *event)
-{
-    QWidget::showEvent(event);
-    m_watch.poll();
-    showChange();
 }
 
 void RolloutView::showApplication()
@@ -249,7 +245,7 @@ void RolloutView::showState()
     m_failure->setVisible(!texts.failure.isEmpty());
     m_details->setText(texts.details.join(u'\n'));
     m_editor.updateTabs();
-    showHint(m_watch.reading().isRunning() && m_editor.views().currentWidget() != this ? texts.state : QString());
+    showHint(m_watch.reading().isRunning() ? texts.state : QString());
     showChange();
     enableActions();
 }
@@ -260,12 +256,12 @@ void RolloutView::showHint(const QString &state)
         return;
     const QString key = u"rollout"_s;
     if (state.isEmpty())
-        return m_editor.hints().remove(key);
-    m_editor.hints().post({.text = state,
-                           .reason = tr("Some instances try another configuration. Saving a change ends the rollout."),
-                           .actions = {{tr("Show"), [this] { m_editor.showTab(this); }, false}},
-                           .key = key,
-                           .dismissible = false});
+        return m_hints->remove(key);
+    m_hints->post({.text = state,
+                   .reason = tr("Some instances try another configuration. Saving a change ends the rollout."),
+                   .actions = {{tr("Show"), [this] { m_editor.showTab(this); }, false}},
+                   .key = key,
+                   .dismissible = false});
 }
 
 void RolloutView::showChange()
@@ -274,9 +270,8 @@ void RolloutView::showChange()
     const QByteArray &before = reading.base.isNull() ? m_now.text : reading.base;
     const QByteArrayList texts{before, reading.candidate, m_editor.schema()};
     m_change->setVisible(reading.rollout && !before.isNull());
-    if (!m_change->isVisible() || std::exchange(m_shownChange, texts) == texts)
-        return;
-    m_change->setDocuments(reading.rollout->candidate.path, before, reading.candidate, m_editor.schema());
+    if (reading.rollout && m_change->isVisible() && std::exchange(m_shownChange, texts) != texts)
+        m_change->setDocuments(reading.rollout->candidate.path, before, reading.candidate, m_editor.schema());
     m_change->setTitles(reading.base.isNull() ? tr("Now") : tr("Before"), tr("With the rollout"));
 }
 

@@ -14,6 +14,7 @@ class QPushButton;
 namespace nesoi
 {
 
+class BannerStack;
 class DiffView;
 class HostList;
 class Label;
@@ -31,9 +32,6 @@ public:
 
     [[nodiscard]] QAction *startAction() const { return m_start; } ///< Rolls out the edited configuration.
     [[nodiscard]] const RolloutWatch &watch() const { return m_watch; }
-
-protected:
-    void showEvent(QShowEvent *event) override;
 
 private:
     void createLayout();
@@ -56,7 +54,7 @@ private:
     RolloutWatch m_watch;
     ResourceSnapshot m_now; ///< The newest version of the application. The editor may have an older one.
     QByteArrayList m_shownChange; ///< The texts in m_change. Setting them again would lose the user's place.
-    QString m_hintedState; ///< What the banner above the other tabs says. Empty: there is none.
+    QString m_hintedState; ///< What the banner in the tab "Configuration" says. Empty: there is none.
     QAction *m_start;
     QPushButton *m_startButton;
     Label *m_state;
@@ -67,6 +65,7 @@ private:
     QPushButton *m_signIn;
     Label *m_failure;
     Label *m_details;
+    BannerStack *m_hints;
     HostList *m_instances;
     DiffView *m_change;
 };

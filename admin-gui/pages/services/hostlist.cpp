@@ -140,9 +140,9 @@ ResourceList::Texts HostList::texts() const
         texts.name = tr("Instances");
         texts.count = tr("%Ln instance(s)", nullptr, m_model.rowCount());
         texts.nothing = {tr("No instance is registered"),
-                         //: %1: a command.
-                         tr("A rollout needs instances. Start them with: %1")
-                             .arg(u"nesoi run --app %1=FILE --srv SERVICE -- PROGRAM"_s.arg(application)),
+                         //: A command follows.
+                         tr("A rollout needs instances. Start them with:")
+                             + u"\nnesoi run --app %1=FILE --srv SERVICE …"_s.arg(application),
                          false};
     }
     return texts;

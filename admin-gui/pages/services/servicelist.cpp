@@ -48,15 +48,13 @@ ServiceList::ServiceList(ClusterClient &client, const Catalog &catalog, Drafts &
     view().header()->setSectionResizeMode(ServiceModel::Master, QHeaderView::Stretch); // Names may be long.
     view().setColumnHidden(ServiceModel::Master, true);
     // Shows the column for masters if one of these services has a master.
-    const auto showMasters = [this, &catalog](int first, int last) {
-        for (int row = first; row <= last && view().isColumnHidden(ServiceModel::Master); ++row)
+    const auto showMasters = [this, &catalog](qsizetype first, qsizetype last) {
+        for (qsizetype row = first; row <= last && view().isColumnHidden(ServiceModel::Master); ++row)
             view().setColumnHidden(ServiceModel::Master, catalog.services().at(row).master.isEmpty());
     };
     showMasters(0, m_model.rowCount() - 1);
-    connect(&m_model, &ServiceModel::rowsInserted, this,
-            [showMasters](const QModelIndex &, int first, int last) { showMasters(first, last); });
-    connect(&m_model, &ServiceModel::dataChanged, this,
-            [showMasters](const QModelIndex &first, const QModelIndex &last) { showMasters(first.row(), last.row()); });
+    for (const auto signal : {&TableSignals::inserted, &TableSignals::changed})
+        connect(&catalog.services(), signal, this, showMasters);
     retranslate();
 }
 

@@ -30,7 +30,6 @@
 #include <QTreeView>
 #include <QUrl>
 
-#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -91,18 +90,19 @@ ServicesPage::~ServicesPage()
 
 void ServicesPage::makeActions()
 {
-    const std::array names{u"new"_s,           u"export"_s,      u"delete"_s,
-                           u"openInBrowser"_s, u"showExpired"_s, u"deleteExpired"_s};
-    const std::array symbols{u"add"_s, u"export"_s, u"remove"_s, QString(), u"offline"_s, u"remove"_s};
-    const std::array does{&ServicesPage::create,        &ServicesPage::exportServices, &ServicesPage::deleteServices,
-                          &ServicesPage::openInBrowser, &ServicesPage::toggleExpired,  &ServicesPage::deleteExpired};
-    for (size_t i = 0; i < m_actions.size(); ++i) {
-        m_actions.at(i) = new QAction(this);
-        m_actions.at(i)->setObjectName(u"services."_s + names.at(i));
-        if (!symbols.at(i).isEmpty())
-            m_actions.at(i)->setIcon(symbol(symbols.at(i)));
-        connect(m_actions.at(i), &QAction::triggered, this, does.at(i));
-    }
+    const auto add = [this](Action one, const QString &name, const QIcon &icon, const std::function<void()> &run) {
+        m_actions.at(static_cast<size_t>(one)) = new QAction(icon, {}, this);
+        action(one)->setObjectName(u"services."_s + name);
+        connect(action(one), &QAction::triggered, this, run);
+    };
+    add(Action::New, u"new"_s, symbol(u"add"_s), [this] { create(); });
+    add(Action::Export, u"export"_s, symbol(u"export"_s),
+        [this] { m_browser->files().askToExport(hostsOf(m_services->selected())); });
+    add(Action::Delete, u"delete"_s, symbol(u"remove"_s), [this] { deleteServices(); });
+    add(Action::OpenInBrowser, u"openInBrowser"_s, {}, [this] { QDesktopServices::openUrl(webAddress()); });
+    add(Action::ShowExpired, u"showExpired"_s, symbol(u"offline"_s), [this] { toggleExpired(); });
+    add(Action::DeleteExpired, u"deleteExpired"_s, symbol(u"remove"_s),
+        [this] { m_browser->operations().remove(expiredHosts()); });
     action(Action::ShowExpired)->setCheckable(true);
     action(Action::New)->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_N);
     action(Action::Delete)->setShortcut(QKeySequence::Delete);
@@ -269,9 +269,7 @@ void ServicesPage::updateExpired()
     show.setEnabled(isUseful);
     //: Shows the expired hosts of all services. %1: their number.
     show.setText(tr("E&xpired Hosts (%1)").arg(QLocale().toString(count)));
-    const auto isDeletable = [this](const HostRow &host) { return isExpiredAndDeletable(host); };
-    action(Action::DeleteExpired)
-        ->setEnabled(count > 0 && std::ranges::any_of(m_context.catalog.hosts().rows(), isDeletable));
+    action(Action::DeleteExpired)->setEnabled(count > 0 && !expiredHosts(1).isEmpty());
     m_expired->setVisible(isUseful); // Not show.isEnabled(), which is false while the window shows another page.
     m_deleteExpired->setVisible(m_scope.isExpired);
 }
@@ -350,24 +348,14 @@ QList<ResourcePath> ServicesPage::hostsOf(const QList<ResourcePath> &services) c
     return paths;
 }
 
-bool ServicesPage::isExpiredAndDeletable(const HostRow &host) const
-{
-    return !host.isAlive && m_context.client.mayWrite(host.path());
-}
-
-QList<ResourcePath> ServicesPage::expiredHosts() const
+QList<ResourcePath> ServicesPage::expiredHosts(qsizetype max) const
 {
     QList<ResourcePath> paths;
     for (const HostRow &host : m_context.catalog.hosts().rows()) {
-        if (isExpiredAndDeletable(host))
+        if (!host.isAlive && paths.size() != max && m_context.client.mayWrite(host.path()))
             paths << host.path();
     }
     return paths;
-}
-
-void ServicesPage::deleteExpired()
-{
-    m_browser->operations().remove(expiredHosts());
 }
 
 void ServicesPage::deleteServices()
@@ -381,38 +369,24 @@ void ServicesPage::deleteServices()
 /// Shows the next service if services were deleted. If only hosts were deleted, the page still shows their service.
 void ServicesPage::deleted(const QList<ResourcePath> &gone)
 {
-    if (gone != m_hostsToDelete || !m_next)
-        return;
-    const ResourcePath next = *std::exchange(m_next, std::nullopt);
-    goTo(next);
+    if (gone == m_hostsToDelete && m_next)
+        goTo(*std::exchange(m_next, std::nullopt));
 }
 
-void ServicesPage::exportServices()
-{
-    m_browser->files().askToExport(hostsOf(m_services->selected()));
-}
-
-QString ServicesPage::webAddress() const
+QUrl ServicesPage::webAddress() const
 {
     const QList<ResourcePath> selected = m_hosts->selected();
-    if (selected.size() != 1)
-        return {};
     const SortedTable<HostRow> &hosts = m_context.catalog.hosts();
-    const qsizetype row = hosts.find({selected.first().collection().name(), selected.first().name()});
+    const qsizetype row = selected.size() == 1 ? hosts.find({selected[0].collection().name(), selected[0].name()}) : -1;
     if (row < 0)
         return {};
     const QJsonObject endpoints = QJsonDocument::fromJson(hosts.at(row).endpoints).object();
     for (const auto &endpoint : endpoints) {
-        const QUrl url(endpoint.toString(), QUrl::StrictMode);
+        QUrl url(endpoint.toString(), QUrl::StrictMode);
         if (url.isValid() && !url.host().isEmpty() && (url.scheme() == "http"_L1 || url.scheme() == "https"_L1))
-            return endpoint.toString();
+            return url;
     }
     return {};
-}
-
-void ServicesPage::openInBrowser()
-{
-    QDesktopServices::openUrl(QUrl(webAddress(), QUrl::StrictMode));
 }
 
 void ServicesPage::retranslate()

@@ -16,6 +16,7 @@
 class QSplitter;
 class QStackedWidget;
 class QToolButton;
+class QUrl;
 
 namespace nesoi
 {
@@ -71,19 +72,15 @@ private:
     void showExpired();
     void toggleExpired();
     void updateExpired();
-    [[nodiscard]] bool isExpiredAndDeletable(const HostRow &host) const;
-    [[nodiscard]] QList<ResourcePath> expiredHosts() const; ///< Returns those that the user may delete.
+    [[nodiscard]] QList<ResourcePath> expiredHosts(qsizetype max = -1) const; ///< Those that the user may delete.
     void showEditor();
     void hostsChanged(qsizetype first, qsizetype last);
     void showHint();
 
     void createHost();
     void deleteServices();
-    void deleteExpired();
     void deleted(const QList<ResourcePath> &gone);
-    void exportServices();
-    void openInBrowser();
-    [[nodiscard]] QString webAddress() const; ///< Returns an HTTP endpoint of the selected host; empty: it has none.
+    [[nodiscard]] QUrl webAddress() const; ///< Returns an HTTP endpoint of the selected host; empty: it has none.
 
     PageContext m_context;
     HostModel::Scope m_scope; ///< The hosts that are shown.
