@@ -201,6 +201,10 @@ private:
                 m_closing.clear();
             return true;
         }
+        // In JSON and in the flow style of YAML, a value on the next line need not be indented.
+        if (m_mayHaveValue && m_mayBeList && indentation == m_indentation && !text.starts_with('#')
+            && !text.ends_with(':') && !hasPart(text, ": ") && !hasPart(text, "\":"))
+            return true;
         if (text.starts_with('[') && text.ends_with(']')) {
             m_isInSection = isSecretName(text) || endOfListedName(text, names) != std::string_view::npos;
             if (!m_continues && indentation <= m_indentation)
