@@ -35,6 +35,20 @@ QString shortValue(const QString &value, const QString &other)
     return (begin > 0 ? u"…"_s : QString()) + part + (begin + maxSize < value.size() ? u"…"_s : QString());
 }
 
+/// A list that is as high as its first rows.
+class FittingList : public QTreeView
+{
+public:
+    using QTreeView::QTreeView;
+
+    [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
+    [[nodiscard]] QSize sizeHint() const override
+    {
+        constexpr int maxRows = 8;
+        return {0, std::min(model()->rowCount(), maxRows) * std::max(sizeHintForRow(0), 0) + 2 * frameWidth()};
+    }
+};
+
 } // namespace
 
 class ChangeListModel : public QAbstractTableModel
@@ -69,8 +83,14 @@ public:
             return change.isChosen ? Qt::Checked : Qt::Unchecked;
         if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
             return {};
+        constexpr qsizetype maxSize = 40; // Of the key and the old value. This leaves room for the new value.
+        const auto shorten = [role](const QString &text) {
+            return role == Qt::DisplayRole && text.size() > maxSize
+                ? text.first(maxSize / 2) + u'…' + text.last(maxSize / 2)
+                : text;
+        };
         if (index.column() == Key)
-            return change.label;
+            return shorten(change.label);
         if (index.column() == Note) {
             //: A note on a change: it has a password or a key.
             const QString secret = change.isSecret ? ChangeView::tr("secret") : QString();
@@ -81,9 +101,7 @@ public:
         const QString &after = showsSecrets ? change.after : change.maskedAfter;
         if (before.isNull() || after.isNull())
             return before.isNull() ? u"+ "_s + shortValue(after, {}) : u"− "_s + shortValue(before, {});
-        constexpr qsizetype maxOldSize = 40; // Leaves room for the new value.
-        const QString old = shortValue(before, after);
-        return (old.size() > maxOldSize ? old.first(maxOldSize) + u'…' : old) + u" → "_s + shortValue(after, before);
+        return shorten(shortValue(before, after)) + u" → "_s + shortValue(after, before);
     }
 
     bool setData(const QModelIndex &index, const QVariant &value, int role) override
@@ -97,7 +115,7 @@ public:
 
     void setAllChosen(bool isChosen)
     {
-        if (!canChoose || changes.changes().isEmpty())
+        if (!canChoose)
             return;
         changes.setAllChosen(isChosen);
         Q_EMIT dataChanged(index(0, Key), index(rowCount({}) - 1, Key), {Qt::CheckStateRole});
@@ -111,7 +129,7 @@ public:
 ChangeView::ChangeView(QWidget *parent)
     : QWidget(parent)
     , m_model(new ChangeListModel(this))
-    , m_list(named("changes", new QTreeView(this)))
+    , m_list(named("changes", new FittingList(this)))
     , m_problem(named("choiceProblem", new Label(Label::Rank::Problem, this)))
     , m_diff(new DiffView(this))
 {
@@ -119,8 +137,11 @@ ChangeView::ChangeView(QWidget *parent)
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setAllColumnsShowFocus(true);
+    m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_list->setHeaderHidden(true);
     m_list->header()->setStretchLastSection(false);
+    m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_list->header()->setResizeContentsPrecision(50);
     m_list->header()->setSectionResizeMode(ChangeListModel::Values, QHeaderView::Stretch);
     m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
     QAction *all = m_list->addAction({}, this, [this] { m_model->setAllChosen(true); });
@@ -148,17 +169,8 @@ ChangeView::ChangeView(QWidget *parent)
 void ChangeView::setChanges(const ChangeSet &changes, bool canChoose)
 {
     m_model->reset(changes, canChoose);
-    constexpr int maxRows = 8;
-    constexpr int maxKeyCharacters = 40;
-    const int rows = std::min(m_model->rowCount({}), maxRows);
-    m_list->setVisible(rows > 0);
-    m_list->setFixedHeight(rows * std::max(m_list->sizeHintForRow(0), 0) + 2 * m_list->frameWidth());
-    m_list->resizeColumnToContents(ChangeListModel::Key);
-    m_list->resizeColumnToContents(ChangeListModel::Note);
-    const int character = fontMetrics().averageCharWidth();
-    m_list->setColumnWidth(
-        ChangeListModel::Key,
-        std::min(m_list->columnWidth(ChangeListModel::Key) + 2 * character, maxKeyCharacters * character));
+    m_list->setVisible(!changes.changes().isEmpty());
+    m_list->updateGeometry();
     showResult();
 }
 

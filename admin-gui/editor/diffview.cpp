@@ -5,7 +5,6 @@
 
 #include "editor/pane/actionbutton.h"
 #include "editor/pane/panecolumn.h"
-#include "editor/text/versionpair.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
@@ -18,11 +17,9 @@
 #include <QLabel>
 #include <QLocale>
 #include <QSplitter>
-#include <QStackedWidget>
 #include <QToolButton>
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
 namespace nesoi
@@ -40,9 +37,10 @@ constexpr qsizetype contextBytes = 160; // The same within a line.
 
 using Look = PaneColumn::Look;
 
-QString coloured(const QString &text, const QColor &colour)
+/// The other members of a document have no numbers, because these would be taken for lines of the file.
+QString numberOfLine(const MaskedText &text, int line)
 {
-    return QStringLiteral("<span style=\"color: %1\">%2</span>").arg(colour.name(), text.toHtmlEscaped());
+    return line < 0 || (text.heading >= 0 && line >= text.heading) ? QString() : QString::number(line + 1);
 }
 
 } // namespace
@@ -54,85 +52,101 @@ DiffView::DiffView(QWidget *parent)
     , m_nothing(new QLabel(this))
     , m_secrets(named("showSecrets", new QCheckBox(this)))
     , m_allLines(named("allLines", new QCheckBox(this)))
-    , m_stack(new QStackedWidget(this))
-    , m_next(new QAction(this))
-    , m_previous(new QAction(this))
-    , m_toggle(new QAction(this))
+    , m_columns(new QSplitter(this))
+    , m_next(makeAction("down", {Qt::Key_F7, Qt::ALT | Qt::Key_Down}))
+    , m_previous(makeAction("up", {Qt::SHIFT | Qt::Key_F7, Qt::ALT | Qt::Key_Up}))
+    , m_toggle(makeAction("sidebyside", {Qt::CTRL | Qt::SHIFT | Qt::Key_D}))
 {
-    addActions();
+    m_toggle->setCheckable(true);
+    m_toggle->setChecked(true);
     m_summary->setTextFormat(Qt::RichText);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_nothing->setAlignment(Qt::AlignCenter);
-    m_nothing->setWordWrap(true);
-    m_nothing->setMargin(24);
-    QHBoxLayout *header = boxRow(6,
-                                 {{m_summary, 1},
-                                  m_secrets,
-                                  m_allLines,
-                                  m_counter,
-                                  makeActionButton(this, m_previous),
-                                  makeActionButton(this, m_next),
-                                  makeActionButton(this, m_toggle)});
+    QHBoxLayout *header = boxRow(6, {{m_summary, 1}, m_secrets, m_allLines, m_counter});
+    for (QAction *action : {m_previous, m_next, m_toggle})
+        header->addWidget(makeActionButton(this, action));
     header->setContentsMargins(10, 6, 6, 6);
-    boxColumn(0, {header, {m_stack, 1}}, this);
-    auto *splitter = new QSplitter(this);
+    boxColumn(0, {header, {m_columns, 1}, {m_nothing, 1}}, this);
     auto *group = new PaneGroup(this);
     for (Side *side : {&m_before, &m_after}) {
-        side->column = named(side == &m_before ? "before" : "after", new PaneColumn(this));
-        splitter->addWidget(side->column);
+        side->column = named(side == &m_before ? "before" : "after", new PaneColumn(m_columns));
         group->add(side->column->pane());
         connect(side->column, &PaneColumn::foldClicked, this, &DiffView::unfold, Qt::QueuedConnection);
     }
     m_before.column->wrapBeside(*m_after.column);
-    splitter->setChildrenCollapsible(false);
-    splitter->setHandleWidth(1);
-    splitter->setSizes({1000, 1000}); // Equal widths
-    m_stack->addWidget(splitter);
-    m_stack->addWidget(m_nothing);
+    m_columns->setChildrenCollapsible(false);
+    m_columns->setHandleWidth(1);
+    m_columns->setSizes({1000, 1000}); // Equal widths
     new FocusForwarder(*this, *m_after.column);
-    for (const QCheckBox *box : {m_secrets, m_allLines})
-        connect(box, &QCheckBox::toggled, this, [this] {
-            render();
-            goToChange(m_current);
-        });
+
+    connect(m_next, &QAction::triggered, this, [this] { goToChange(m_current + 1); });
+    connect(m_previous, &QAction::triggered, this, [this] { goToChange(m_current - 1); });
+    connect(m_toggle, &QAction::toggled, this, &DiffView::render);
+    connect(m_allLines, &QCheckBox::toggled, this, &DiffView::render);
+    connect(m_secrets, &QCheckBox::toggled, this, &DiffView::render);
     connect(m_secrets, &QCheckBox::toggled, this, &DiffView::showsSecretsChanged);
-    onEvents(*this, {QEvent::PaletteChange}, [this] { showSummary(); });
-    // The size of the view is known only when it is shown.
+    onEvents(*this, {QEvent::PaletteChange}, [this] { showHeader(); });
     filterEvents(*this, {QEvent::Show}, [this](const QEvent &event) {
-        if (!event.spontaneous())
+        if (!event.spontaneous()) // The size of the view is known only now.
             goToChange(m_current);
         return false;
     });
-    keepTranslated(*this, [this] {
-        retranslate();
-        render();
-        goToChange(m_current);
-    });
+    keepTranslated(*this, [this] { render(); });
 }
 
-DiffView::~DiffView() = default;
-
-void DiffView::addActions()
+QAction *DiffView::makeAction(const char *icon, const QList<QKeySequence> &keys)
 {
-    m_next->setShortcuts({Qt::Key_F7, Qt::ALT | Qt::Key_Down});
-    m_previous->setShortcuts({Qt::SHIFT | Qt::Key_F7, Qt::ALT | Qt::Key_Up});
-    m_toggle->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_D);
-    m_next->setIcon(symbol(QStringLiteral("down")));
-    m_previous->setIcon(symbol(QStringLiteral("up")));
-    m_toggle->setIcon(symbol(QStringLiteral("sidebyside")));
-    m_toggle->setCheckable(true);
-    m_toggle->setChecked(true);
-    for (QAction *action : {m_next, m_previous, m_toggle}) {
-        action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-        addAction(action);
-    }
-    connect(m_next, &QAction::triggered, this, &DiffView::goToNext);
-    connect(m_previous, &QAction::triggered, this, &DiffView::goToPrevious);
-    connect(m_toggle, &QAction::toggled, this,
-            [this](bool isSideBySide) { setMode(isSideBySide ? Mode::SideBySide : Mode::Unified); });
+    QAction *action = addAction(symbol(QString::fromLatin1(icon)), {});
+    action->setShortcuts(keys);
+    action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    return action;
 }
 
-void DiffView::retranslate()
+void DiffView::setTitles(const QString &before, const QString &after)
+{
+    m_before.title = before;
+    m_after.title = after;
+    showHeader();
+}
+
+void DiffView::setDocuments(const ResourcePath &path, const QByteArray &before, const QByteArray &after,
+                            const QByteArray &schemaText)
+{
+    if (std::exchange(m_path, path.text()) != path.text())
+        m_secrets->setChecked(false);
+    const VersionPair versions(path, before, after, schemaText);
+    const std::array texts = versions.shownTexts();
+    for (const VersionPair::Side index : {VersionPair::Before, VersionPair::After}) {
+        Side &side = index == VersionPair::Before ? m_before : m_after;
+        side.text = texts[index];
+        side.lines = splitLines(side.text.plain);
+        side.maskedLines = splitLines(side.text.masked);
+        side.format
+            = versions.version(after.isEmpty() ? VersionPair::Before : index).file.value_or(ConfigFile()).format;
+    }
+    m_changes = diffLines(m_before.lines, m_after.lines);
+    m_current = m_changes.empty() ? -1 : 0;
+    m_unfolded.clear();
+    render();
+}
+
+bool DiffView::showsSecrets() const
+{
+    return m_secrets->isChecked();
+}
+
+bool DiffView::isUnified() const
+{
+    return !m_toggle->isChecked();
+}
+
+int DiffView::removedLines() const
+{
+    return static_cast<int>(
+        std::ranges::count_if(m_rows, [](const Row &row) { return row.change >= 0 && row.before >= 0; }));
+}
+
+void DiffView::showHeader()
 {
     m_next->setText(tr("&Next Change"));
     m_previous->setText(tr("&Previous Change"));
@@ -144,144 +158,32 @@ void DiffView::retranslate()
     m_before.column->setTitle(m_before.title.isNull() ? tr("Before") : m_before.title);
     //: Title of the text after a change.
     m_after.column->setTitle(m_after.title.isNull() ? tr("After") : m_after.title);
-    if (m_mode == Mode::Unified)
+    if (isUnified())
         m_after.column->pane().setAccessibleName(tr("Changes"));
     m_secrets->setText(tr("Show secrets"));
     //: Shows the unchanged lines of a text, too.
     m_allLines->setText(tr("All lines"));
     m_nothing->setText(tr("Nothing has changed."));
-    showSummary();
-}
 
-void DiffView::setTitles(const QString &before, const QString &after)
-{
-    m_before.title = before;
-    m_after.title = after;
-    retranslate();
-}
-
-void DiffView::setTexts(const QByteArray &before, const QByteArray &after)
-{
-    m_before.format = m_after.format = ConfigFormat::Json;
-    setParts({{MaskedText{before, before}, MaskedText{after, after}}});
-}
-
-void DiffView::setDocuments(const ResourcePath &path, const QByteArray &before, const QByteArray &after,
-                            const QByteArray &schemaText)
-{
-    if (std::exchange(m_path, path.text()) != path.text())
-        m_secrets->setChecked(false);
-    const VersionPair versions(path, before, after, schemaText);
-    const auto formatOf
-        = [&](VersionPair::Side side) { return versions.version(side).file.value_or(ConfigFile()).format; };
-    m_before.format = formatOf(VersionPair::Before);
-    m_after.format = formatOf(after.isEmpty() ? VersionPair::Before : VersionPair::After);
-    const std::array members{versions.members(VersionPair::Before), versions.members(VersionPair::After)};
-    std::vector<std::array<MaskedText, 2>> parts;
-    if (versions.hasFile())
-        parts.push_back({versions.configuration(VersionPair::Before), versions.configuration(VersionPair::After)});
-    if (parts.empty() || members[0].plain != members[1].plain)
-        parts.push_back(members);
-    setParts(parts);
-}
-
-/// parts: one or two pairs of texts. Each pair is compared on its own, and a heading stands between them.
-void DiffView::setParts(const std::vector<std::array<MaskedText, 2>> &parts)
-{
-    m_changes.clear();
-    for (Side *side : {&m_before, &m_after}) {
-        side->text = side->maskedText = {};
-        for (const std::array<MaskedText, 2> &part : parts) {
-            side->heading = &part == parts.data() ? -1 : static_cast<int>(side->text.count('\n'));
-            const MaskedText &text = part[side == &m_after];
-            const char *start = side->heading < 0 ? "" : "\n";
-            const char *end = text.plain.isEmpty() || text.plain.endsWith('\n') ? "" : "\n";
-            side->text.append(start).append(text.plain).append(end);
-            side->maskedText.append(start).append(text.masked).append(end);
-        }
-        side->lines = splitLines(side->text);
-        side->maskedLines = splitLines(side->maskedText);
-    }
-    for (const std::array<MaskedText, 2> &part : parts) {
-        for (LineChange change : diffLines(splitLines(part[0].plain), splitLines(part[1].plain))) {
-            change.before.begin += &part == parts.data() ? 0 : m_before.heading + 1;
-            change.after.begin += &part == parts.data() ? 0 : m_after.heading + 1;
-            m_changes.push_back(change);
-        }
-    }
-    m_unfolded.clear();
-    render();
-    goToChange(m_changes.empty() ? -1 : 0);
-}
-
-bool DiffView::showsSecrets() const
-{
-    return m_secrets->isChecked();
-}
-
-void DiffView::setMode(Mode mode)
-{
-    if (mode == m_mode)
-        return;
-    m_mode = mode;
-    m_toggle->setChecked(mode == Mode::SideBySide);
-    retranslate();
-    render();
-    goToChange(m_current);
-    Q_EMIT modeChanged(mode);
-}
-
-int DiffView::addedLines() const
-{
-    return std::accumulate(m_changes.begin(), m_changes.end(), 0,
-                           [](int sum, const LineChange &change) { return sum + change.after.size; });
-}
-
-int DiffView::removedLines() const
-{
-    return std::accumulate(m_changes.begin(), m_changes.end(), 0,
-                           [](int sum, const LineChange &change) { return sum + change.before.size; });
-}
-
-QString DiffView::summary() const
-{
-    QString added = tr("%n line(s) added", "Of a text that was changed", addedLines());
-    QString removed = tr("%n line(s) removed", "Of a text that was changed", removedLines());
-    if (m_changes.empty())
-        return tr("No changes");
-    if (removedLines() == 0)
-        return added;
+    const EditorTheme theme = EditorTheme::from(palette());
+    const auto coloured = [this](const QString &text, const QColor &colour) {
+        return u"<span style=\"color: %1\">%2</span>"_s.arg(readable(colour, palette().color(QPalette::Window)).name(),
+                                                            text.toHtmlEscaped());
+    };
+    const int removed = removedLines();
+    const int added = removed + static_cast<int>(std::ssize(m_after.lines) - std::ssize(m_before.lines));
+    const QString plus = coloured(tr("%n line(s) added", "Of a text that was changed", added), theme.added);
+    const QString minus = coloured(tr("%n line(s) removed", "Of a text that was changed", removed), theme.removed);
     //: "3 lines added, 1 line removed"
-    return addedLines() == 0 ? removed : tr("%1, %2").arg(added, removed);
-}
-
-void DiffView::showSummary()
-{
-    const EditorTheme &theme = m_after.column->pane().theme();
-    const QColor window = palette().color(QPalette::Window);
-    const QString added = tr("%n line(s) added", "Of a text that was changed", addedLines());
-    const QString removed = tr("%n line(s) removed", "Of a text that was changed", removedLines());
-    QString text = summary().toHtmlEscaped();
-    text.replace(added, coloured(added, readable(theme.added, window)));
-    text.replace(removed, coloured(removed, readable(theme.removed, window)));
-    m_summary->setText(text);
-    if (m_current < 0)
-        m_counter->clear();
-    else
-        //: The selected change in a text: "Change 2 of 5".
-        m_counter->setText(
-            tr("Change %1 of %2").arg(locale().toString(m_current + 1), locale().toString(changeCount())));
+    const QString summary = removed == 0 ? plus : added == 0 ? minus : tr("%1, %2").arg(plus, minus);
+    m_summary->setText(m_changes.empty() ? tr("No changes") : summary);
+    //: The selected change in a text: "Change 2 of 5".
+    const QString counter
+        = tr("Change %1 of %2").arg(locale().toString(m_current + 1), locale().toString(changeCount()));
+    m_counter->setText(m_changes.empty() ? QString() : counter);
     m_next->setEnabled(m_current + 1 < changeCount());
     m_previous->setEnabled(m_current > 0);
     m_toggle->setEnabled(!m_changes.empty());
-}
-
-// ---- Rows
-
-/// The other members of a document have no numbers, because these would be taken for lines of the file.
-QString DiffView::Side::number(int line) const
-{
-    return line < 0 || (heading >= 0 && line >= heading) ? QString() : QString::number(line + 1);
 }
 
 void DiffView::appendUnchanged(int before, int after, int count)
@@ -289,7 +191,7 @@ void DiffView::appendUnchanged(int before, int after, int count)
     const int head = before == 0 && after == 0 ? 0 : contextLines;
     const bool isLast = before + count == std::ssize(m_before.lines) && after + count == std::ssize(m_after.lines);
     const int end = count - (isLast ? 0 : contextLines); // Of the lines that may be folded
-    const int heading = m_before.heading - before;
+    const int heading = m_before.text.heading - before;
     for (int i = 0; i < count; ++i) {
         const int size = (i <= heading ? std::min(heading, end) : end) - i;
         const bool begins = i >= head && (i == head || i == heading + 1);
@@ -303,34 +205,33 @@ void DiffView::appendChange(int index)
 {
     const std::vector<LinePair> pairs = pairLines(m_before.lines, m_after.lines, m_changes[static_cast<size_t>(index)]);
     for (const LinePair &pair : pairs) {
-        if (m_mode == Mode::SideBySide || pair.before >= 0)
-            m_rows.push_back({pair.before, m_mode == Mode::SideBySide ? pair.after : -1, pair, index});
+        if (!isUnified() || pair.before >= 0)
+            m_rows.push_back({pair.before, isUnified() ? -1 : pair.after, pair, index});
     }
     for (const LinePair &pair : pairs) {
-        if (m_mode == Mode::Unified && pair.after >= 0)
+        if (isUnified() && pair.after >= 0)
             m_rows.push_back({-1, pair.after, pair, index});
     }
 }
 
 void DiffView::unfold(int row)
 {
-    if (row >= std::ssize(m_rows))
-        return;
     CodePane &pane = m_after.column->pane();
     const int top = pane.firstVisibleLine();
-    m_unfolded.insert(m_rows[static_cast<size_t>(row)].before);
+    if (row < std::ssize(m_rows))
+        m_unfolded.insert(m_rows[static_cast<size_t>(row)].before);
     render();
-    goToChange(m_current);
     pane.setFirstVisibleLine(top);
 }
 
 void DiffView::render()
 {
-    m_stack->setCurrentIndex(m_changes.empty() ? 1 : 0);
-    m_secrets->setVisible(m_before.text != m_before.maskedText || m_after.text != m_after.maskedText);
+    m_nothing->setVisible(m_changes.empty());
+    m_columns->setVisible(!m_changes.empty());
+    m_secrets->setVisible(m_before.text.plain != m_before.text.masked || m_after.text.plain != m_after.text.masked);
     m_allLines->setVisible(!m_changes.empty());
-    m_before.column->setVisible(m_mode == Mode::SideBySide);
-    m_after.column->setTitleVisible(m_mode == Mode::SideBySide);
+    m_before.column->setVisible(!isUnified());
+    m_after.column->setTitleVisible(!isUnified());
     m_rows.clear();
     LinePair next{0, 0};
     for (int i = 0; i < changeCount(); ++i) {
@@ -340,9 +241,10 @@ void DiffView::render()
         next = {change.before.end(), change.after.end()};
     }
     appendUnchanged(next.before, next.after, static_cast<int>(m_before.lines.size()) - next.before);
-    if (m_mode == Mode::SideBySide)
+    if (!isUnified())
         renderColumn(m_before);
     renderColumn(m_after);
+    goToChange(m_current);
 }
 
 /// Returns two lines as they are shown. Of long lines, what both have at their beginning and their end is shortened.
@@ -378,27 +280,26 @@ std::array<QByteArray, 2> DiffView::shownLines(const LinePair &pair) const
 
 void DiffView::renderColumn(const Side &side)
 {
-    const bool isUnified = m_mode == Mode::Unified;
     const qsizetype width = QString::number(std::max({m_before.lines.size(), m_after.lines.size(), size_t{10}})).size();
     std::vector<PaneColumn::Row> shown;
     int pairs = 0;
     for (const Row &row : m_rows) {
-        const bool isBefore = isUnified ? row.after < 0 : &side == &m_before;
+        const bool isBefore = isUnified() ? row.after < 0 : &side == &m_before;
         const int line = isBefore ? row.before : row.after;
         if (row.folded > 0) {
-            shown.push_back({u"⋯ %1"_s.arg(tr("%Ln unchanged line(s)", nullptr, row.folded)).toUtf8(), Look::Fold});
+            shown.push_back({u"⋯ %1"_s.arg(tr("%Ln unchanged line(s)", nullptr, row.folded)).toUtf8(), Look::Note});
         } else if (line < 0) {
             shown.push_back({{}, Look::Filler});
-        } else if (line == (isBefore ? m_before : m_after).heading) {
-            shown.push_back({tr("Other members of the document").toUtf8(), Look::Heading});
+        } else if (line == (isBefore ? m_before : m_after).text.heading) {
+            shown.push_back({tr("Other members of the document").toUtf8(), Look::Note});
         } else {
             const auto [from, to] = shownLines(row.pair);
             const bool comparesWords = row.change >= 0 && row.pair.before >= 0 && row.pair.after >= 0
                 && std::max(from.size(), to.size()) <= maxLineBytes && ++pairs <= maxPairs;
             const WordDiff words = comparesWords ? diffWords(from, to) : WordDiff();
-            const QString number = isUnified ? m_before.number(row.before).rightJustified(width) + u' '
-                    + m_after.number(row.after).rightJustified(width)
-                                             : side.number(line);
+            const QString number = isUnified() ? numberOfLine(m_before.text, row.before).rightJustified(width) + u' '
+                    + numberOfLine(m_after.text, row.after).rightJustified(width)
+                                               : numberOfLine(side.text, line);
             const Look changed = isBefore ? Look::Removed : Look::Added;
             shown.push_back({isBefore ? from : to, row.change < 0 ? Look::Plain : changed, number,
                              isBefore ? words.before : words.after});
@@ -406,21 +307,7 @@ void DiffView::renderColumn(const Side &side)
     }
     if (side.column->pane().format() != side.format)
         side.column->pane().setFormat(side.format);
-    side.column->setRows(shown, QString(isUnified ? 2 * width + 1 : width, u'9'));
-}
-
-// ---- Navigation between changes
-
-void DiffView::goToNext()
-{
-    if (m_current + 1 < changeCount())
-        goToChange(m_current + 1);
-}
-
-void DiffView::goToPrevious()
-{
-    if (m_current > 0)
-        goToChange(m_current - 1);
+    side.column->setRows(shown, QString(isUnified() ? 2 * width + 1 : width, u'9'));
 }
 
 void DiffView::goToChange(int index)
@@ -431,7 +318,7 @@ void DiffView::goToChange(int index)
     if (index >= 0)
         markRows({static_cast<int>(begin - m_rows.begin()),
                   static_cast<int>(std::find_if_not(begin, m_rows.end(), isOfChange) - begin)});
-    showSummary();
+    showHeader();
 }
 
 void DiffView::goToLines(const LineRange &lines, bool isBefore)
@@ -460,7 +347,7 @@ void DiffView::goToLines(const LineRange &lines, bool isBefore)
 
 void DiffView::markRows(const LineRange &rows)
 {
-    if (m_mode == Mode::SideBySide)
+    if (!isUnified())
         m_before.column->setCurrent(rows);
     m_after.column->setCurrent(rows);
 }

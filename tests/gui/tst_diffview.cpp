@@ -58,7 +58,10 @@ private Q_SLOTS:
 private:
     [[nodiscard]] CodePane &before() const { return m_view->findChild<PaneColumn *>(u"before"_s)->pane(); }
     [[nodiscard]] CodePane &after() const { return m_view->findChild<PaneColumn *>(u"after"_s)->pane(); }
+    void setTexts(const QByteArray &beforeText, const QByteArray &afterText);
     void show(const QByteArray &beforeText, const QByteArray &afterText);
+    [[nodiscard]] QString header() const;
+    [[nodiscard]] int currentChange() const; ///< Returns −1 if there is none.
 
     std::unique_ptr<DiffView> m_view;
 };
@@ -169,9 +172,30 @@ void DiffViewTest::cleanup()
     m_view.reset();
 }
 
+void DiffViewTest::setTexts(const QByteArray &beforeText, const QByteArray &afterText)
+{
+    const auto withText = [](const QByteArray &text) {
+        return replaceConfigFile(shop(), {}, *parseFileMembers(ConfigFormat::Text, text, {}))->text;
+    };
+    m_view->setDocuments(shop(), withText(beforeText), withText(afterText));
+}
+
+QString DiffViewTest::header() const
+{
+    QString text;
+    for (const QLabel *label : m_view->findChildren<QLabel *>())
+        text += label->text() + u'\n';
+    return text;
+}
+
+int DiffViewTest::currentChange() const
+{
+    return QRegularExpression(u"Change (\\d+) of"_s).match(header()).captured(1).toInt() - 1;
+}
+
 void DiffViewTest::show(const QByteArray &beforeText, const QByteArray &afterText)
 {
-    m_view->setTexts(beforeText, afterText);
+    setTexts(beforeText, afterText);
     m_view->show();
     m_view->setFocus();
     QVERIFY(QTest::qWaitForWindowActive(m_view.get(), testPatienceMs));
@@ -192,7 +216,7 @@ void DiffViewTest::alignsCorrespondingLines()
 void DiffViewTest::showsUnifiedDiff()
 {
     show(oldText, newText);
-    m_view->setMode(DiffView::Mode::Unified);
+    m_view->actions().at(2)->trigger();
     QVERIFY(!before().isVisible());
     QCOMPARE(after().bytes(),
              QByteArray("{\n  \"a\": 1,\n  \"gone\": true,\n  \"limit\": 100\n  \"limit\": 250,\n  \"x\": []\n}"));
@@ -208,19 +232,16 @@ void DiffViewTest::showsUnifiedDiff()
 void DiffViewTest::changingTheModeKeepsTheCurrentChange()
 {
     show("a\nb\nc\nd\ne\n", "A\nb\nC\nd\nE\n");
-    m_view->goToNext();
-    const QSignalSpy modeChanged(m_view.get(), &DiffView::modeChanged);
+    m_view->actions().at(0)->trigger();
     QTest::keyClick(&after(), Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(m_view->mode(), DiffView::Mode::Unified);
-    QCOMPARE(modeChanged.count(), 1);
-    QCOMPARE(m_view->currentChange(), 1);
+    QVERIFY(!before().isVisible());
+    QCOMPARE(currentChange(), 1);
     QVERIFY(hasMarker(after(), 3, CodePane::CurrentSign));
     const QList<QToolButton *> buttons = m_view->findChildren<QToolButton *>();
     const auto toggle
         = std::find_if(buttons.begin(), buttons.end(), [](const QToolButton *button) { return button->isCheckable(); });
     QVERIFY(toggle != buttons.end());
     QTest::mouseClick(*toggle, Qt::LeftButton);
-    QCOMPARE(m_view->mode(), DiffView::Mode::SideBySide);
     QVERIFY(before().isVisible());
 }
 
@@ -249,28 +270,28 @@ void DiffViewTest::showsChangesByNumbersAndSigns()
 void DiffViewTest::countsAddedAndRemovedLines()
 {
     show(oldText, newText);
-    QCOMPARE(m_view->addedLines(), 2);
+    QVERIFY(header().contains(u">2 line"_s) && header().contains(u"added"_s));
     QCOMPARE(m_view->removedLines(), 2);
-    m_view->setTexts("a\n", "a\nb\n");
+    setTexts("a\n", "a\nb\n");
     QCOMPARE(m_view->removedLines(), 0);
-    QVERIFY(!m_view->summary().contains(u"removed"_s));
-    QVERIFY(m_view->summary().contains(u"added"_s));
+    QVERIFY(!header().contains(u"removed"_s));
+    QVERIFY(header().contains(u"added"_s));
 }
 
 void DiffViewTest::showsThatNothingChanged()
 {
     show(oldText, oldText);
     QCOMPARE(m_view->changeCount(), 0);
-    QCOMPARE(m_view->currentChange(), -1);
+    QCOMPARE(currentChange(), -1);
     QVERIFY(!after().isVisible());
     const QList<QLabel *> labels = m_view->findChildren<QLabel *>();
     QVERIFY(std::any_of(labels.begin(), labels.end(), [](const QLabel *label) {
         return label->isVisible() && label->text() == u"Nothing has changed."_s;
     }));
-    m_view->goToNext();
-    m_view->goToPrevious();
-    QCOMPARE(m_view->currentChange(), -1);
-    m_view->setTexts(oldText, newText);
+    m_view->actions().at(0)->trigger();
+    m_view->actions().at(1)->trigger();
+    QCOMPARE(currentChange(), -1);
+    setTexts(oldText, newText);
     QVERIFY(after().isVisible());
 }
 
@@ -278,19 +299,19 @@ void DiffViewTest::selectsChangesByKeyboard()
 {
     show("a\nb\nc\nd\ne\n", "A\nb\nC\nd\nE\n");
     QCOMPARE(m_view->changeCount(), 3);
-    QCOMPARE(m_view->currentChange(), 0);
+    QCOMPARE(currentChange(), 0);
     QTest::keyClick(&after(), Qt::Key_F7);
-    QCOMPARE(m_view->currentChange(), 1);
+    QCOMPARE(currentChange(), 1);
     QVERIFY(hasMarker(after(), 2, CodePane::CurrentSign));
     QVERIFY(hasMarker(before(), 2, CodePane::CurrentSign));
     QVERIFY(!hasMarker(after(), 0, CodePane::CurrentSign));
     QTest::keyClick(&before(), Qt::Key_Down, Qt::AltModifier);
-    QCOMPARE(m_view->currentChange(), 2);
+    QCOMPARE(currentChange(), 2);
     QTest::keyClick(&after(), Qt::Key_F7); // There is no next change.
-    QCOMPARE(m_view->currentChange(), 2);
+    QCOMPARE(currentChange(), 2);
     QTest::keyClick(&after(), Qt::Key_F7, Qt::ShiftModifier);
     QTest::keyClick(&after(), Qt::Key_Up, Qt::AltModifier);
-    QCOMPARE(m_view->currentChange(), 0);
+    QCOMPARE(currentChange(), 0);
 }
 
 void DiffViewTest::selectsChangesByMouse()
@@ -299,10 +320,10 @@ void DiffViewTest::selectsChangesByMouse()
     const QList<QToolButton *> buttons = m_view->findChildren<QToolButton *>();
     QVERIFY(!buttons.at(0)->isEnabled());
     QTest::mouseClick(buttons.at(1), Qt::LeftButton);
-    QCOMPARE(m_view->currentChange(), 1);
+    QCOMPARE(currentChange(), 1);
     QVERIFY(!buttons.at(1)->isEnabled());
     QTest::mouseClick(buttons.at(0), Qt::LeftButton);
-    QCOMPARE(m_view->currentChange(), 0);
+    QCOMPARE(currentChange(), 0);
 }
 
 void DiffViewTest::scrollsToTheFirstChange()
@@ -332,12 +353,12 @@ void DiffViewTest::synchronizesScrollingAndZooming()
 void DiffViewTest::showsEmptyTexts()
 {
     show("", "{\n}\n");
-    QCOMPARE(m_view->addedLines(), 2);
+    QVERIFY(header().contains(u">2 line"_s) && header().contains(u"added"_s));
     QVERIFY(hasMarker(after(), 0, CodePane::AddedLine));
     QVERIFY(hasMarker(before(), 1, CodePane::FillerLine));
-    m_view->setTexts("{\n}\n", "");
+    setTexts("{\n}\n", "");
     QCOMPARE(m_view->removedLines(), 2);
-    m_view->setMode(DiffView::Mode::Unified);
+    m_view->actions().at(2)->trigger();
     QCOMPARE(after().bytes(), QByteArray("{\n}"));
 }
 
@@ -389,7 +410,7 @@ void DiffViewTest::foldsUnchangedLinesUntilClicked()
 void DiffViewTest::wrappedRowsStaySideBySide()
 {
     const QByteArray words = QByteArray("word ").repeated(40);
-    show("a\nsame\n" + words + "\nend\n", words + "\nsame\nb\nend\n");
+    show("a\nsame\n" + words + "\nend\n", words.toUpper() + "\nsame\nb\nend\n");
     QTRY_VERIFY(topOf(after(), 1) > 1);
     QTRY_COMPARE(topOf(before(), 1), topOf(after(), 1));
     QTRY_COMPARE(topOf(before(), 3), topOf(after(), 3));
@@ -448,6 +469,9 @@ void DiffViewTest::listsSevenChangesAtOnce()
     const QAbstractItemModel &model = *list->model();
     QCOMPARE(model.rowCount(), 7);
     QVERIFY(list->viewport()->rect().contains(list->visualRect(model.index(6, 0))));
+    const int height = list->height();
+    view.setStyleSheet(u"QTreeView::item { padding: 6px; }"_s);
+    QTRY_VERIFY(list->height() > height && list->viewport()->rect().contains(list->visualRect(model.index(6, 0))));
     QVERIFY(!list->accessibleName().isEmpty());
     QCOMPARE(model.index(2, 0).data().toString(), u"database.pool.max"_s);
     QCOMPARE(model.index(2, 1).data().toString(), u"200 → 30"_s);

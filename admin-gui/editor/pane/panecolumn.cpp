@@ -3,13 +3,14 @@
 
 #include "editor/pane/panecolumn.h"
 
+#include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 
 #include <QLabel>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace nesoi
@@ -26,26 +27,16 @@ struct LookParts {
     char16_t sign;
 };
 
-LookParts partsOf(PaneColumn::Look look)
-{
-    switch (look) {
-    case PaneColumn::Look::Plain:
-        return {-1, CodePane::PlainNumber, u' '};
-    case PaneColumn::Look::Added:
-        return {CodePane::AddedLine, CodePane::AddedNumber, u'+'};
-    case PaneColumn::Look::Removed:
-        return {CodePane::RemovedLine, CodePane::RemovedNumber, u'\u2212'};
-    case PaneColumn::Look::Conflict:
-        return {CodePane::ConflictLine, CodePane::ConflictNumber, u'!'};
-    case PaneColumn::Look::Resolved:
-        return {-1, CodePane::PlainNumber, u'\u2713'};
-    case PaneColumn::Look::Filler:
-    case PaneColumn::Look::Fold:
-    case PaneColumn::Look::Heading:
-        return {CodePane::FillerLine, CodePane::PlainNumber, u' '};
-    }
-    return {-1, CodePane::PlainNumber, u' '};
-}
+/// In the order of PaneColumn::Look.
+constexpr std::array<LookParts, 7> partsOfLooks{{
+    {-1, CodePane::PlainNumber, u' '},
+    {CodePane::AddedLine, CodePane::AddedNumber, u'+'},
+    {CodePane::RemovedLine, CodePane::RemovedNumber, u'\u2212'},
+    {CodePane::ConflictLine, CodePane::ConflictNumber, u'!'},
+    {-1, CodePane::PlainNumber, u'\u2713'},
+    {CodePane::FillerLine, CodePane::PlainNumber, u' '},
+    {CodePane::FillerLine, CodePane::PlainNumber, u' '},
+}};
 
 } // namespace
 
@@ -65,11 +56,7 @@ PaneColumn::PaneColumn(QWidget *parent)
     m_pane->setCaretWidth(0);
     m_pane->setMarginWidth(CodePane::SignMargin, 4);
     m_pane->SendScintilla(QsciScintillaBase::SCI_SETMARGINLEFT, 0UL, 2L);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(m_title);
-    column->addWidget(m_pane, 1);
+    boxColumn(0, {m_title, {m_pane, 1}}, this);
     setFocusProxy(m_pane);
     m_pane->indicatorDefine(QsciScintilla::TextColorIndicator, noteMark);
     const auto colourNotes
@@ -104,7 +91,7 @@ void PaneColumn::setLook(int row, Look look, const QString &number)
 {
     for (const int marker : {CodePane::AddedLine, CodePane::RemovedLine, CodePane::ConflictLine, CodePane::FillerLine})
         m_pane->markerDelete(row, marker);
-    const LookParts parts = partsOf(look);
+    const LookParts parts = partsOfLooks.at(static_cast<size_t>(look));
     if (parts.marker >= 0)
         m_pane->markerAdd(row, parts.marker);
     if (look != Look::Filler)
@@ -132,7 +119,7 @@ void PaneColumn::setRows(const std::vector<Row> &rows, const QString &widestNumb
     for (const Row &row : rows) {
         setLook(index, row.look, row.number);
         markWords(index, row.look, row.words);
-        if (row.look == Look::Fold || row.look == Look::Heading)
+        if (row.look == Look::Note)
             m_pane->fillIndicatorRange(index, 0, index, static_cast<int>(QString::fromUtf8(row.text).size()), noteMark);
         ++index;
     }

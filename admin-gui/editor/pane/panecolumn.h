@@ -19,8 +19,8 @@ class PaneColumn : public QWidget
     Q_OBJECT
 
 public:
-    /// The look of a line: its background and sign.
-    enum class Look : quint8 { Plain, Added, Removed, Conflict, Resolved, Filler, Fold, Heading };
+    /// The look of a line: its background and sign. A note, such as a fold, can be clicked.
+    enum class Look : quint8 { Plain, Added, Removed, Conflict, Resolved, Filler, Note };
 
     struct Row {
         QByteArray text{};

@@ -6,7 +6,7 @@
 #include <dtl/dtl.hpp>
 
 #include <algorithm>
-#include <cstdint>
+#include <array>
 #include <string_view>
 #include <unordered_map>
 
@@ -16,7 +16,7 @@ namespace nesoi
 namespace
 {
 
-using Ids = std::vector<uint32_t>;
+using Ids = std::vector<size_t>;
 
 QByteArrayView lineOf(const Lines &lines, int line)
 {
@@ -24,54 +24,36 @@ QByteArrayView lineOf(const Lines &lines, int line)
 }
 
 /// Gives equal texts equal numbers, because numbers are faster to compare.
-class Numbering
+std::array<Ids, 2> numberTexts(const Lines &before, const Lines &after)
 {
-public:
-    [[nodiscard]] Ids operator()(const Lines &texts)
-    {
-        Ids ids;
-        ids.reserve(texts.size());
-        for (const QByteArrayView text : texts) {
-            const auto next = static_cast<uint32_t>(m_ids.size());
-            ids.push_back(
-                m_ids.try_emplace(std::string_view(text.data(), static_cast<size_t>(text.size())), next).first->second);
-        }
-        return ids;
+    std::unordered_map<std::string_view, size_t> numbers;
+    std::array<Ids, 2> ids;
+    for (size_t side = 0; side < ids.size(); ++side) {
+        for (const QByteArrayView text : side == 0 ? before : after)
+            ids[side].push_back(numbers.try_emplace({text.begin(), text.end()}, numbers.size()).first->second);
     }
-
-private:
-    std::unordered_map<std::string_view, uint32_t> m_ids;
-};
+    return ids;
+}
 
 /// Returns the changes between two sequences without their common beginning and end. offset: length of this beginning.
 std::vector<LineChange> diffMiddle(const Ids &before, const Ids &after, int offset)
 {
-    dtl::Diff<uint32_t, Ids> diff(before, after);
+    dtl::Diff<size_t, Ids> diff(before, after);
     diff.onHuge(); // Allocates memory once. This also limits memory and time.
     diff.compose();
     std::vector<LineChange> changes;
-    int b = offset;
-    int a = offset;
-    bool isOpen = false;
+    LineChange open{{offset, 0}, {offset, 0}};
     for (const auto &[id, info] : diff.getSes().getSequence()) {
-        if (info.type == dtl::SES_COMMON) {
-            ++b;
-            ++a;
-            isOpen = false;
+        if (info.type != dtl::SES_COMMON) {
+            ++(info.type == dtl::SES_DELETE ? open.before : open.after).size;
             continue;
         }
-        if (!isOpen)
-            changes.push_back({{b, 0}, {a, 0}});
-        isOpen = true;
-        LineChange &change = changes.back();
-        if (info.type == dtl::SES_DELETE) {
-            ++change.before.size;
-            ++b;
-        } else {
-            ++change.after.size;
-            ++a;
-        }
+        if (open.before.size + open.after.size > 0)
+            changes.push_back(open);
+        open = {{open.before.end() + 1, 0}, {open.after.end() + 1, 0}};
     }
+    if (open.before.size + open.after.size > 0)
+        changes.push_back(open);
     return changes;
 }
 
@@ -167,77 +149,29 @@ constexpr double minSimilarity = 0.5;
 // Maximum number of line pairs. If a change has more, its lines are paired in their order.
 constexpr int maxComparisons = 4096;
 
-/// Pairs lines so that the sum of their similarities is highest, by dynamic programming.
-class Alignment
+/// Returns the pairs of similar lines whose sum of similarities is highest, by dynamic programming.
+std::vector<LinePair> findSimilarLines(const Lines &before, const Lines &after, const LineChange &change)
 {
-public:
-    Alignment(const Lines &before, const Lines &after, const LineChange &change)
-        : m_change(change)
-        , m_width(static_cast<size_t>(change.after.size) + 1)
-        , m_best(m_width * (static_cast<size_t>(change.before.size) + 1))
-        , m_similarity(m_best.size())
-    {
-        for (int b = change.before.size - 1; b >= 0; --b) {
-            for (int a = change.after.size - 1; a >= 0; --a) {
-                const double similar
-                    = similarity(lineOf(before, change.before.begin + b), lineOf(after, change.after.begin + a));
-                m_similarity[at(b, a)] = similar;
-                m_best[at(b, a)] = std::max({m_best[at(b + 1, a)], m_best[at(b, a + 1)], matched(b, a)});
-            }
-        }
+    std::vector<double> sums(static_cast<size_t>((change.before.size + 1) * (change.after.size + 1)));
+    const auto best = [&](int b, int a) -> double & {
+        return sums[static_cast<size_t>((b - change.before.begin) * (change.after.size + 1) + a - change.after.begin)];
+    };
+    const auto matched = [&](int b, int a) {
+        const double similar = similarity(lineOf(before, b), lineOf(after, a));
+        return similar >= minSimilarity ? similar + best(b + 1, a + 1) : -1;
+    };
+    for (int b = change.before.end() - 1; b >= change.before.begin; --b) {
+        for (int a = change.after.end() - 1; a >= change.after.begin; --a)
+            best(b, a) = std::max({best(b + 1, a), best(b, a + 1), matched(b, a)});
     }
-
-    [[nodiscard]] std::vector<LinePair> pairs() const
-    {
-        std::vector<LinePair> pairs;
-        int b = 0;
-        int a = 0;
-        while (b < m_change.before.size || a < m_change.after.size) {
-            const bool bothLeft = b < m_change.before.size && a < m_change.after.size;
-            if (bothLeft && isSimilar(b, a) && m_best[at(b, a)] <= matched(b, a))
-                pairs.push_back({m_change.before.begin + b++, m_change.after.begin + a++});
-            else if (b < m_change.before.size && (!bothLeft || m_best[at(b, a)] <= m_best[at(b + 1, a)]))
-                pairs.push_back({m_change.before.begin + b++, -1});
-            else
-                pairs.push_back({-1, m_change.after.begin + a++});
-        }
-        return pairs;
+    std::vector<LinePair> pairs;
+    for (int b = change.before.begin, a = change.after.begin; b < change.before.end() && a < change.after.end();) {
+        if (best(b, a) <= matched(b, a))
+            pairs.push_back({b++, a++});
+        else
+            ++(best(b, a) <= best(b + 1, a) ? b : a);
     }
-
-private:
-    [[nodiscard]] size_t at(int b, int a) const { return static_cast<size_t>(b) * m_width + static_cast<size_t>(a); }
-    [[nodiscard]] bool isSimilar(int b, int a) const { return m_similarity[at(b, a)] >= minSimilarity; }
-    [[nodiscard]] double matched(int b, int a) const
-    {
-        return isSimilar(b, a) ? m_similarity[at(b, a)] + m_best[at(b + 1, a + 1)] : 0;
-    }
-
-    LineChange m_change;
-    size_t m_width;
-    std::vector<double> m_best;
-    std::vector<double> m_similarity;
-};
-
-/// Puts adjacent removed and added lines into the same row to save space.
-std::vector<LinePair> withoutGaps(const std::vector<LinePair> &pairs)
-{
-    std::vector<LinePair> closed;
-    for (size_t i = 0; i < pairs.size();) {
-        Ids removed;
-        Ids added;
-        for (; i < pairs.size() && (pairs[i].before < 0 || pairs[i].after < 0); ++i) {
-            if (pairs[i].before >= 0)
-                removed.push_back(static_cast<uint32_t>(pairs[i].before));
-            else
-                added.push_back(static_cast<uint32_t>(pairs[i].after));
-        }
-        for (size_t row = 0; row < std::max(removed.size(), added.size()); ++row)
-            closed.push_back({row < removed.size() ? static_cast<int>(removed[row]) : -1,
-                              row < added.size() ? static_cast<int>(added[row]) : -1});
-        for (; i < pairs.size() && pairs[i].before >= 0 && pairs[i].after >= 0; ++i)
-            closed.push_back(pairs[i]);
-    }
-    return closed;
+    return pairs;
 }
 
 // ---- Words
@@ -289,9 +223,7 @@ Lines splitLines(QByteArrayView text)
 
 std::vector<LineChange> diffLines(const Lines &before, const Lines &after)
 {
-    Numbering number;
-    const Ids beforeIds = number(before);
-    const Ids afterIds = number(after);
+    const auto [beforeIds, afterIds] = numberTexts(before, after);
     std::vector<LineChange> changes = diffIds(beforeIds, afterIds);
     slideAll(changes, before, beforeIds, after, afterIds);
     return changes;
@@ -299,14 +231,19 @@ std::vector<LineChange> diffLines(const Lines &before, const Lines &after)
 
 std::vector<LinePair> pairLines(const Lines &before, const Lines &after, const LineChange &change)
 {
-    if (static_cast<qint64>(change.before.size) * change.after.size <= maxComparisons)
-        return withoutGaps(Alignment(before, after, change).pairs());
+    const bool isSmall = static_cast<qint64>(change.before.size) * change.after.size <= maxComparisons;
+    std::vector<LinePair> similar = isSmall ? findSimilarLines(before, after, change) : std::vector<LinePair>();
+    similar.push_back({change.before.end(), change.after.end()});
     std::vector<LinePair> pairs;
-    const int rows = std::max(change.before.size, change.after.size);
-    pairs.reserve(static_cast<size_t>(rows));
-    for (int i = 0; i < rows; ++i)
-        pairs.push_back({i < change.before.size ? change.before.begin + i : -1,
-                         i < change.after.size ? change.after.begin + i : -1});
+    LinePair next{change.before.begin, change.after.begin};
+    for (const LinePair &end : similar) {
+        // The removed and added lines between two similar ones share their rows, to save space.
+        while (next != end)
+            pairs.push_back(
+                {next.before < end.before ? next.before++ : -1, next.after < end.after ? next.after++ : -1});
+        pairs.push_back({next.before++, next.after++});
+    }
+    pairs.pop_back();
     return pairs;
 }
 
@@ -314,9 +251,7 @@ WordDiff diffWords(QByteArrayView before, QByteArrayView after)
 {
     const std::vector<QByteArrayView> beforeWords = wordsOf(before);
     const std::vector<QByteArrayView> afterWords = wordsOf(after);
-    Numbering number;
-    const Ids beforeIds = number(beforeWords);
-    const Ids afterIds = number(afterWords);
+    const auto [beforeIds, afterIds] = numberTexts(beforeWords, afterWords);
     WordDiff diff;
     for (const LineChange &change : diffIds(beforeIds, afterIds)) {
         append(diff.before, beforeWords, change.before, before);

@@ -60,15 +60,26 @@ VersionPair::VersionPair(const ResourcePath &path, const QByteArray &before, con
     }
 }
 
-MaskedText VersionPair::members(Side side) const
+std::array<MaskedText, 2> VersionPair::shownTexts() const
 {
-    const ParsedVersion &version = m_versions[side];
-    const auto print = [&](ConfigValue document) {
+    const auto print = [this](Side side, ConfigValue document) {
         if (hasFile())
             std::erase_if(document.children, [](const ConfigValue &member) { return member.key == "config"; });
-        return toByteArray(version.isValid ? printIndented(document) : document.text);
+        return toByteArray(m_versions[side].isValid ? printIndented(document) : document.text);
     };
-    return {print(version.document), print(m_masker.maskedDocument(version))};
+    const std::array rests{print(Before, m_versions[Before].document), print(After, m_versions[After].document)};
+    std::array texts = m_configurations;
+    for (const Side side : {Before, After}) {
+        if (hasFile() && rests[Before] == rests[After])
+            break;
+        MaskedText &text = texts[side];
+        // The heading stands for a line that both sides have, and hardly any file.
+        const char *heading = !hasFile() ? "" : text.plain.isEmpty() || text.plain.endsWith('\n') ? "\1\n" : "\n\1\n";
+        text.heading = static_cast<int>(text.plain.append(heading).count('\n')) - 1;
+        text.plain += rests[side];
+        text.masked += heading + print(side, m_masker.maskedDocument(m_versions[side]));
+    }
+    return texts;
 }
 
 ConfigFile VersionPair::joinFile(const Lines &lines, const ConfigValue &description)

@@ -15,6 +15,7 @@ namespace nesoi
 struct MaskedText {
     QByteArray plain{};
     QByteArray masked{};
+    int heading = -1; ///< The line between a configuration and the rest of the document. −1: none.
 };
 
 /// Two versions of a resource, prepared for comparing.
@@ -37,8 +38,8 @@ public:
     [[nodiscard]] bool hasFile() const { return m_versions[Before].file || m_versions[After].file; }
     /// Returns the file, or `config` if only the other version has a file. It is empty unless hasFile().
     [[nodiscard]] const MaskedText &configuration(Side side) const { return m_configurations[side]; }
-    /// Returns the rest of the document as JSON.
-    [[nodiscard]] MaskedText members(Side side) const;
+    /// Returns what a DiffView shows: the configuration, and the rest of the documents as JSON if it differs.
+    [[nodiscard]] std::array<MaskedText, 2> shownTexts() const;
 
     /// Returns the file that has these lines, and is stored as a `config_file` of these documents says.
     [[nodiscard]] static ConfigFile joinFile(const Lines &lines, const ConfigValue &description);

@@ -235,7 +235,7 @@ void ChangesPage::compare(const ResourcePath &path, const QByteArrayList &versio
 /// Shows this text instead of a difference.
 void ChangesPage::showProblem(const QString &problem)
 {
-    m_diff->setTexts({}, {});
+    m_diff->setDocuments(ResourcePath::applications(), {}, {});
     m_diff->hide();
     m_problem->setText(problem);
     m_problem->show();
