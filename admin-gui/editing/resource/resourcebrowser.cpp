@@ -51,7 +51,7 @@ ResourceBrowser::ResourceBrowser(PageContext &context, ResourceList *list, Texts
     , m_texts(std::move(texts))
     , m_prefix(prefix)
     , m_list(list)
-    , m_editor(new ResourceEditor(context, this))
+    , m_editor(new ResourceEditor(context))
     , m_operations(new ResourceOperations(
           context, [list](const ResourcePath &path) { return list->has(path); }, *this))
     , m_files(new FileExchange(context, *this))
@@ -115,9 +115,9 @@ void ResourceBrowser::createLayout()
     beside->addWidget(m_right);
     m_right->setObjectName(m_prefix + u"Detail"_s);
     m_right->setChildrenCollapsible(false);
-    m_right->addWidget(m_editor);
+    m_splitter->insertWidget(0, m_list);
+    m_right->addWidget(m_editor); // After the list, because this is the order of the Tab key.
     m_right->setStretchFactor(0, 1);
-    m_splitter->addWidget(m_list);
     m_splitter->addWidget(right);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setStretchFactor(0, 2);

@@ -138,6 +138,7 @@ void ResourceEditor::setHint(const QString &title, const QString &hint)
 void ResourceEditor::addButton(QWidget *button)
 {
     m_header->addButton(button, m_saveButton);
+    setTabOrder(m_discardButton, button);
 }
 
 // ---- Tabs

@@ -187,6 +187,7 @@ void RolloutView::createLayout()
     boxColumn(8, {top, m_failure, m_details, {splitter, 1}}, this)->setContentsMargins(0, 10, 0, 0);
     m_editor.addButton(m_startButton);
     m_editor.views().addConfiguration();
+    m_hints->setContentsMargins(0, 8, 0, 8);
     static_cast<QBoxLayout *>(m_editor.views().configuration()->layout())->insertWidget(0, m_hints);
     //: Title of a tab: giving a change to the instances of an application, step by step.
     m_editor.addTab(this, [this] { return tr("Rollout") + (m_watch.reading().isRunning() ? u" ●"_s : QString()); });
