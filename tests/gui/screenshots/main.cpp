@@ -21,6 +21,7 @@
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
+#include "planreview.h"
 #include "runninginstance.h"
 #include "signin.h"
 
@@ -241,7 +242,13 @@ bool Photographer::takeComparing()
     const auto isRead = [comparison] { return comparison->list().topLevelItemCount() > 0; };
     if (!comparison || !ConsoleFixture::waitUntil(isRead))
         return false;
-    const bool isGood = take(u"compare"_s);
+    bool isGood = take(u"compare"_s);
+    comparison->list().selectAll();
+    comparison->findChild<QPushButton *>(u"copyToRight"_s)->click();
+    const PlanReview review(*comparison);
+    isGood = review.isOpen() && review.select(u"/app/shop"_s) && take(u"copy"_s) && isGood;
+    if (review.isOpen())
+        review.cancel();
     comparison->reject();
     return isGood;
 }
