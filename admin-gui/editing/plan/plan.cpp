@@ -72,7 +72,7 @@ void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &
     const int missed = count([](const PlanItem &item) {
         return item.isChosen && !item.isDone() && item.state != PlanItem::State::Unchanged;
     });
-    const bool hasOwnText = plan.doneText && !(plan.isIndivisible && missed > 0);
+    const bool hasOwnText = plan.doneText && (!plan.isIndivisible || missed == 0);
     const QString keptText
         = kept == 0 ? QString() : PlanDialog::tr("%Ln host(s) came back and were kept", nullptr, kept);
     if (done == 0 && kept > 0)

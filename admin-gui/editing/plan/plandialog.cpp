@@ -287,7 +287,7 @@ void PlanDialog::updateTexts()
     const Plan &plan = m_run.plan();
     m_summary->setText(summary());
     showNotices();
-    const bool canSend = count(&PlanItem::isToSend) > 0 && !(plan.isIndivisible && count(isBlocked) > 0);
+    const bool canSend = count(&PlanItem::isToSend) > 0 && (!plan.isIndivisible || count(isBlocked) == 0);
     m_send->setEnabled(m_phase == Phase::Failed || (m_phase == Phase::Reviewing && canSend));
     //: Button: sends the displayed changes to the node.
     const QString send = plan.button.isEmpty() ? tr("&Send") : plan.button;

@@ -249,7 +249,7 @@ Plan renamePlan(const ResourcePath &from, const ResourcePath &to)
         plan.notes << Planners::tr("Web-hooks, the rules of tokens and the history stay with the old name.");
     }
     //: %1: the old name of a resource, %2: the new one.
-    const QString done = Planners::tr("%1 is now called %2").arg(shownName(from), shownName(to));
+    QString done = Planners::tr("%1 is now called %2").arg(shownName(from), shownName(to));
     plan.doneText = [done](int) { return done; };
     plan.decide = [count = plan.paths.size()](const PlanStep &step) {
         decideRename(step, step.item(count - 1 - step.index()), step.index() < count / 2);

@@ -31,8 +31,6 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-using Kind = WriteOutcome::Kind;
-
 CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection, const QByteArray &content,
                            Texts texts, NameField::Taken taken, QWidget *parent)
     : Dialog(parent)
@@ -189,24 +187,24 @@ void CreateDialog::finished(const ResourcePath &path, const WriteOutcome &outcom
     m_writer = nullptr;
     showState();
     switch (outcome.kind) {
-    case Kind::Written:
+    case WriteOutcome::Kind::Written:
         Q_EMIT created(path, outcome.now);
         accept();
         showSecret(path, outcome.secret, parentWidget());
         return;
-    case Kind::Conflict:
+    case WriteOutcome::Kind::Conflict:
         //: %1: the name that the user entered for a new resource.
         m_name->showProblem(tr("“%1” already exists. Choose another name.").arg(m_name->text()));
         m_name->setFocus();
         return;
-    case Kind::Refused:
+    case WriteOutcome::Kind::Refused:
         if (outcome.problem && !outcome.problem->pointer.isNull()) {
             m_content->showProblem(*outcome.problem);
             m_document->goToError();
         }
         break;
-    case Kind::Gone: // Deleted between two responses. The user can try again.
-    case Kind::Unreached:
+    case WriteOutcome::Kind::Gone: // Deleted between two responses. The user can try again.
+    case WriteOutcome::Kind::Unreached:
         break;
     }
     //: %1: a sentence with the reason.

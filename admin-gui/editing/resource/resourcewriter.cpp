@@ -11,8 +11,6 @@
 namespace nesoi
 {
 
-using Kind = WriteOutcome::Kind;
-
 ResourceWriter::ResourceWriter(RequestQueue &queue, ResourceWrite write)
     : QObject(&queue)
     , m_queue(&queue)
@@ -45,7 +43,7 @@ void ResourceWriter::written(const ApiResponse &response)
         return;
     }
     if ((text().isNull() && (response.ok() || response.status == 404)) || (m_write.request && response.ok())) {
-        Q_EMIT finished({.kind = Kind::Written});
+        Q_EMIT finished({.kind = WriteOutcome::Kind::Written});
         return;
     }
     const std::optional<ResourceSnapshot> now = response.ok() ? parseSnapshot(path(), response) : std::nullopt;
@@ -55,13 +53,13 @@ void ResourceWriter::written(const ApiResponse &response)
     }
     const QByteArray secret
         = path().traits().hasIssuedSecret ? plainText(topLevelMember(response.body, "token")) : QByteArray();
-    Q_EMIT finished({.kind = Kind::Written, .now = *now, .secret = QString::fromLatin1(secret)});
+    Q_EMIT finished({.kind = WriteOutcome::Kind::Written, .now = *now, .secret = QString::fromLatin1(secret)});
 }
 
 void ResourceWriter::theirsRead(const ApiResponse &response)
 {
     if (response.status == 404) {
-        Q_EMIT finished({.kind = text().isNull() ? Kind::Written : Kind::Gone});
+        Q_EMIT finished({.kind = text().isNull() ? WriteOutcome::Kind::Written : WriteOutcome::Kind::Gone});
         return;
     }
     const std::optional<ResourceSnapshot> theirs = response.ok() ? parseSnapshot(path(), response) : std::nullopt;
@@ -70,19 +68,19 @@ void ResourceWriter::theirsRead(const ApiResponse &response)
     if (!theirs) {
         fail(response);
     } else if (theirs->text == canonicalJson(text(), path().text()) && !isSecretLost) {
-        Q_EMIT finished({.kind = Kind::Written, .now = *theirs});
+        Q_EMIT finished({.kind = WriteOutcome::Kind::Written, .now = *theirs});
     } else if (theirs->text == m_write.base.text && m_attempts < maxAttempts && !m_write.isExact && !m_write.request) {
         m_write.base = *theirs;
         start();
     } else {
-        Q_EMIT finished({.kind = Kind::Conflict, .now = *theirs});
+        Q_EMIT finished({.kind = WriteOutcome::Kind::Conflict, .now = *theirs});
     }
 }
 
 void ResourceWriter::fail(const ApiResponse &response)
 {
     WriteOutcome outcome;
-    outcome.kind = response.error ? Kind::Unreached : Kind::Refused;
+    outcome.kind = response.error ? WriteOutcome::Kind::Unreached : WriteOutcome::Kind::Refused;
     outcome.problem = response.problem;
     outcome.reason = response.reason();
     outcome.mayBeWritten = response.error && response.error->mayBeProcessed();
