@@ -255,7 +255,7 @@ void PlansTest::namesInstancesAndWarnsOfPatches()
     review.cancel();
 
     const PlanReview note = f.open(planOf({{"/app/shop", applicationBody("shop", R"({"theme": "old"}, "note": 1)")}}));
-    VERIFY_SHOWN(note, u"No instance that has a host is affected."_s);
+    VERIFY_SHOWN(note, u"No registered instance is affected."_s);
     note.cancel();
     for (const Plan &plan :
          {deletePlan({pathOf("/app/shop")}, f.catalog), renamePlan(pathOf("/app/shop"), pathOf("/app/till"))}) {

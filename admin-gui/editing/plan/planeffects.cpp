@@ -152,7 +152,7 @@ QString PlanEffects::instancesText(const QList<PlanItem> &items) const
                     static_cast<int>(orphaned.size()))
                      .arg(joinFirst(orphaned, u", "_s, maxNamedInstances));
     if (hasApplications && (texts.isEmpty() || !m_gap.isEmpty()))
-        texts << (m_gap.isEmpty() ? tr("No instance that has a host is affected.") : m_gap);
+        texts << (m_gap.isEmpty() ? tr("No registered instance is affected.") : m_gap);
     return texts.join(u'\n');
 }
 
