@@ -47,6 +47,12 @@ public:
         constexpr int maxRows = 8;
         return {0, std::min(model()->rowCount(), maxRows) * std::max(sizeHintForRow(0), 0) + 2 * frameWidth()};
     }
+
+protected:
+    [[nodiscard]] int sizeHintForColumn(int column) const override
+    {
+        return QTreeView::sizeHintForColumn(column) + 3 * fontMetrics().averageCharWidth();
+    }
 };
 
 } // namespace
