@@ -1,14 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Checks the speed limits of the console's client, catalog and plots, and prints a Markdown table. The exit code is 1
-// if a limit is missed, and 2 if something could not be measured. README.md has the commands.
+// Checks the speed limits of the console's client, catalog, plots and editor, and prints a Markdown table. The exit
+// code is 1 if a limit is missed, and 2 if something could not be measured. README.md has the commands.
 
 #include "charts/plots/clusterhistory.h"
 #include "charts/plots/timeplot.h"
 #include "charts/plots/timeplots.h"
 #include "client/catalog/catalog.h"
 #include "client/transport/clusterclient.h"
+#include "editor/pane/codepane.h"
 #include "loopwatch.h"
 #include "manyresources.h"
 #include "nodeprocess.h"
@@ -227,6 +228,25 @@ void measureHighDpiPlots()
     exitCode = std::max(exitCode, code);
 }
 
+void measureLongLine()
+{
+    QByteArray json = "{";
+    for (int i = 0; json.size() < 400'000; ++i)
+        json += "\"key" + QByteArray::number(i) + "\":" + QByteArray::number(i * 7) + ',';
+    CodePane pane;
+    pane.resize(900, 500);
+    pane.setBytes(json + "\"last\":1}");
+    pane.goTo(3);
+    pane.grab();
+    constexpr int keys = 5;
+    const double before = threadMs();
+    for (int i = 0; i < keys; ++i) {
+        QTest::keyClick(&pane, Qt::Key_X);
+        pane.grab();
+    }
+    report("a key in 400 kB of JSON on one line, mean of 5, ms of CPU", 450, (threadMs() - before) / keys);
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -247,6 +267,7 @@ int main(int argc, char **argv)
         measureLongPolling();
         measurePlots();
         measureHighDpiPlots();
+        measureLongLine();
     } catch (const std::runtime_error &error) {
         std::fprintf(stderr, "bench-console-parts: %s\n", error.what());
         return 2;

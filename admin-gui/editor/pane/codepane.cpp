@@ -111,12 +111,12 @@ CodePane::CodePane(QWidget *parent)
     connect(this, &QsciScintilla::linesChanged, this, [this] {
         fitMargins();
         if (lines() > 1)
-            adoptLineEnd(QsciScintilla::bytes(static_cast<int>(sendQuery(SCI_GETLINEENDPOSITION, 0)),
+            adoptLineEnd(QsciScintilla::bytes(static_cast<int>(send(SCI_GETLINEENDPOSITION, 0)),
                                               static_cast<int>(lineBegin(1))));
     });
     connect(this, &QsciScintillaBase::SCN_ZOOM, this, [this] {
         fitMargins();
-        Q_EMIT zoomed(static_cast<int>(sendQuery(SCI_GETZOOM)));
+        Q_EMIT zoomed(static_cast<int>(send(SCI_GETZOOM)));
     });
 }
 
@@ -251,15 +251,18 @@ void CodePane::setBytes(const QByteArray &utf8)
     setIndentationsUseTabs(utf8.contains("\n\t"));
     send(SCI_SETSCROLLWIDTH, 1);
     send(SCI_SETXOFFSET, 0);
+    // After each key, Scintilla measures all words of the line that are not in this cache. A line may be the whole
+    // text.
+    send(SCI_SETPOSITIONCACHE, static_cast<quintptr>(std::clamp<qsizetype>(utf8.size() / 6, 1024, 1 << 16)));
     goTo(0);
     setReadOnly(wasReadOnly);
 }
 
 QByteArray CodePane::bytes() const
 {
-    const auto size = static_cast<qsizetype>(sendQuery(SCI_GETLENGTH));
+    const auto size = static_cast<qsizetype>(send(SCI_GETLENGTH));
     QByteArray utf8(size + 1, '\0'); // Scintilla appends a NUL character.
-    static_cast<void>(sendQuery(SCI_GETTEXT, static_cast<quintptr>(size + 1), reinterpret_cast<qintptr>(utf8.data())));
+    send(SCI_GETTEXT, static_cast<quintptr>(size + 1), reinterpret_cast<qintptr>(utf8.data()));
     utf8.truncate(size);
     return utf8;
 }
@@ -302,7 +305,7 @@ void CodePane::insertBytes(qsizetype offset, const QByteArray &utf8)
 
 qsizetype CodePane::caret() const
 {
-    return sendQuery(SCI_GETCURRENTPOS);
+    return send(SCI_GETCURRENTPOS);
 }
 
 void CodePane::goTo(qsizetype offset)
@@ -317,9 +320,9 @@ void CodePane::select(const TextRange &range)
     send(SCI_ENSUREVISIBLE, line);
     // If the line is outside the view or close to its edge, scrolls it to the middle.
     constexpr long edge = 2;
-    const auto first = sendQuery(SCI_GETFIRSTVISIBLELINE);
-    const auto rows = sendQuery(SCI_LINESONSCREEN);
-    const auto row = sendQuery(SCI_VISIBLEFROMDOCLINE, line);
+    const auto first = send(SCI_GETFIRSTVISIBLELINE);
+    const auto rows = send(SCI_LINESONSCREEN);
+    const auto row = send(SCI_VISIBLEFROMDOCLINE, line);
     if (row < first + edge || row >= first + rows - edge)
         send(SCI_SETFIRSTVISIBLELINE, static_cast<quintptr>(std::max(0L, row - rows / 2)));
     send(SCI_SETSEL, static_cast<quintptr>(there.begin), there.begin + there.size);
@@ -327,31 +330,31 @@ void CodePane::select(const TextRange &range)
 
 TextRange CodePane::selection() const
 {
-    const qsizetype begin = sendQuery(SCI_GETSELECTIONSTART);
-    return {begin, sendQuery(SCI_GETSELECTIONEND) - begin};
+    const qsizetype begin = send(SCI_GETSELECTIONSTART);
+    return {begin, send(SCI_GETSELECTIONEND) - begin};
 }
 
 qsizetype CodePane::matchingBracket(qsizetype offset) const
 {
     // Scintilla only matches brackets of the same style. Text that was just typed has no style yet.
-    if (const long styled = sendQuery(SCI_GETENDSTYLED); styled <= offset)
-        static_cast<void>(sendQuery(SCI_COLOURISE, static_cast<quintptr>(styled), offset + 1));
-    return sendQuery(SCI_BRACEMATCH, static_cast<quintptr>(offset));
+    if (const long styled = send(SCI_GETENDSTYLED); styled <= offset)
+        send(SCI_COLOURISE, static_cast<quintptr>(styled), offset + 1);
+    return send(SCI_BRACEMATCH, static_cast<quintptr>(offset));
 }
 
 int CodePane::lineAt(qsizetype offset) const
 {
-    return static_cast<int>(sendQuery(SCI_LINEFROMPOSITION, static_cast<quintptr>(offset)));
+    return static_cast<int>(send(SCI_LINEFROMPOSITION, static_cast<quintptr>(offset)));
 }
 
 int CodePane::columnAt(qsizetype offset) const
 {
-    return static_cast<int>(sendQuery(SCI_COUNTCHARACTERS, static_cast<quintptr>(lineBegin(lineAt(offset))), offset));
+    return static_cast<int>(send(SCI_COUNTCHARACTERS, static_cast<quintptr>(lineBegin(lineAt(offset))), offset));
 }
 
 qsizetype CodePane::lineBegin(int line) const
 {
-    return sendQuery(SCI_POSITIONFROMLINE, static_cast<quintptr>(line));
+    return send(SCI_POSITIONFROMLINE, static_cast<quintptr>(line));
 }
 
 std::vector<TextRange> CodePane::findAll(const QString &query, bool matchCase, size_t maxCount) const
@@ -395,7 +398,7 @@ void CodePane::unmark(Indicator indicator, const TextRange &range)
 /// Limits a range to the text, because Scintilla ends the process if a position is invalid.
 TextRange CodePane::clamped(const TextRange &range) const
 {
-    const qsizetype length = sendQuery(SCI_GETLENGTH);
+    const qsizetype length = send(SCI_GETLENGTH);
     const qsizetype begin = std::clamp<qsizetype>(range.begin, 0, length);
     return {begin, std::clamp<qsizetype>(range.size, 0, length - begin)};
 }
@@ -410,8 +413,7 @@ void CodePane::showFolding()
 
 void CodePane::clearMarks(Indicator indicator)
 {
-    send(SCI_SETINDICATORCURRENT, indicator);
-    send(SCI_INDICATORCLEARRANGE, 0, sendQuery(SCI_GETLENGTH));
+    unmark(indicator, {0, length()});
 }
 
 void CodePane::setLineNumberTexts(const QString &widest)
@@ -429,12 +431,7 @@ void CodePane::fitMargins()
     setMarginWidth(NumberMargin, u' ' + widest + u' ');
 }
 
-void CodePane::send(unsigned int message, quintptr wParam, qintptr lParam)
-{
-    SendScintilla(message, static_cast<unsigned long>(wParam), static_cast<long>(lParam));
-}
-
-long CodePane::sendQuery(unsigned int message, quintptr wParam, qintptr lParam) const
+long CodePane::send(unsigned int message, quintptr wParam, qintptr lParam) const
 {
     return SendScintilla(message, static_cast<unsigned long>(wParam), static_cast<long>(lParam));
 }

@@ -96,8 +96,7 @@ private:
     void adoptLineEnd(QByteArrayView text) const;
     void fitMargins();
     [[nodiscard]] TextRange clamped(const TextRange &range) const;
-    void send(unsigned int message, quintptr wParam = 0, qintptr lParam = 0);
-    [[nodiscard]] long sendQuery(unsigned int message, quintptr wParam = 0, qintptr lParam = 0) const;
+    long send(unsigned int message, quintptr wParam = 0, qintptr lParam = 0) const; // NOLINT(*-use-nodiscard)
 
     ConfigFormat m_format = ConfigFormat::Json;
     EditorTheme m_theme;
