@@ -11,11 +11,11 @@
 namespace nesoi
 {
 
-FlowLayout::FlowLayout(QWidget *parent)
+FlowLayout::FlowLayout(QWidget *parent, QSize gaps)
     : QLayout(parent)
+    , m_gaps(gaps)
 {
     setContentsMargins(0, 0, 0, 0);
-    setSpacing(14);
 }
 
 FlowLayout::~FlowLayout()
@@ -39,47 +39,46 @@ QLayoutItem *FlowLayout::takeAt(int index)
 
 int FlowLayout::heightForWidth(int width) const
 {
-    return arrange({0, 0, width, 0}, Mode::Measure);
+    const auto rows = static_cast<int>((shownItems().size() + columnsFor(width) - 1) / columnsFor(width));
+    return std::max(0, rows * (cellSize().height() + m_gaps.height()) - m_gaps.height());
 }
 
-QSize FlowLayout::minimumSize() const
+QList<QLayoutItem *> FlowLayout::shownItems() const
 {
-    QSize size;
-    for (const QLayoutItem *item : m_items)
-        size = size.expandedTo(item->minimumSize());
-    const QMargins margins = contentsMargins();
-    return size + QSize(margins.left() + margins.right(), margins.top() + margins.bottom());
+    QList<QLayoutItem *> shown = m_items;
+    shown.removeIf([](const QLayoutItem *item) { return item->isEmpty(); });
+    return shown;
+}
+
+QSize FlowLayout::cellSize() const
+{
+    QSize size(1, 0);
+    for (const QLayoutItem *item : shownItems())
+        size = size.expandedTo(item->sizeHint());
+    return size;
+}
+
+/// Uses as few rows as possible, and distributes the items evenly over them.
+int FlowLayout::columnsFor(int width) const
+{
+    const int items = std::max(1, static_cast<int>(shownItems().size()));
+    const int fitting = std::max(1, (width + m_gaps.width()) / (cellSize().width() + m_gaps.width()));
+    const int rows = (items + fitting - 1) / fitting;
+    return (items + rows - 1) / rows;
 }
 
 void FlowLayout::setGeometry(const QRect &rect)
 {
     QLayout::setGeometry(rect);
-    (void)arrange(rect, Mode::Place);
-}
-
-int FlowLayout::arrange(const QRect &rect, Mode mode) const
-{
-    const QRect room = rect.marginsRemoved(contentsMargins());
-    const Qt::LayoutDirection direction = parentWidget() ? parentWidget()->layoutDirection() : Qt::LeftToRight;
-    int widest = 0; // All items get this width, so that they form columns.
-    for (const QLayoutItem *item : m_items)
-        widest = std::max(widest, item->isEmpty() ? 0 : item->sizeHint().width());
-    QPoint place = room.topLeft();
-    int lineHeight = 0;
-    for (QLayoutItem *item : m_items) {
-        if (item->isEmpty()) // Hidden items take no space.
-            continue;
-        const QSize size(widest, item->sizeHint().height());
-        if (place.x() > room.left() && place.x() + size.width() > room.right() + 1) {
-            place = {room.left(), place.y() + lineHeight + spacing() / 3};
-            lineHeight = 0;
-        }
-        if (mode == Mode::Place)
-            item->setGeometry(QStyle::visualRect(direction, room, {place, size}));
-        place.rx() += size.width() + spacing();
-        lineHeight = std::max(lineHeight, size.height());
+    const int columns = columnsFor(rect.width());
+    const QList<QLayoutItem *> items = shownItems();
+    QSize step = cellSize() + m_gaps;
+    if (!items.isEmpty() && items.first()->expandingDirections().testFlag(Qt::Horizontal))
+        step.setWidth((rect.width() + m_gaps.width()) / columns);
+    for (int i = 0; i < items.size(); ++i) {
+        const QPoint place = rect.topLeft() + QPoint(i % columns * step.width(), i / columns * step.height());
+        items[i]->setGeometry(QStyle::visualRect(parentWidget()->layoutDirection(), rect, {place, step - m_gaps}));
     }
-    return place.y() + lineHeight - rect.top() + contentsMargins().bottom();
 }
 
 } // namespace nesoi

@@ -8,12 +8,12 @@
 namespace nesoi
 {
 
-/// Arranges widgets in lines, like words in a text, but in columns. If a line is full, the next one begins. It follows
-/// the layout direction of the language.
+/// Arranges widgets of equal size in as few rows as possible, in the direction of the language. Widgets that can expand
+/// fill the whole width.
 class FlowLayout : public QLayout
 {
 public:
-    explicit FlowLayout(QWidget *parent);
+    FlowLayout(QWidget *parent, QSize gaps); ///< gaps: between columns and between rows.
     ~FlowLayout() override;
 
     void addItem(QLayoutItem *item) override;
@@ -24,15 +24,16 @@ public:
     [[nodiscard]] Qt::Orientations expandingDirections() const override { return {}; }
     [[nodiscard]] bool hasHeightForWidth() const override { return true; }
     [[nodiscard]] int heightForWidth(int width) const override;
-    [[nodiscard]] QSize minimumSize() const override;
+    [[nodiscard]] QSize minimumSize() const override { return cellSize(); }
     [[nodiscard]] QSize sizeHint() const override { return minimumSize(); }
     void setGeometry(const QRect &rect) override;
 
 private:
-    enum class Mode : quint8 { Measure, Place };
+    [[nodiscard]] QList<QLayoutItem *> shownItems() const;
+    [[nodiscard]] QSize cellSize() const;
+    [[nodiscard]] int columnsFor(int width) const;
 
-    [[nodiscard]] int arrange(const QRect &rect, Mode mode) const; ///< Returns the required height.
-
+    QSize m_gaps;
     QList<QLayoutItem *> m_items; ///< Owned by the layout.
 };
 

@@ -20,7 +20,7 @@ SeriesLegend::SeriesLegend(QWidget *parent)
     : QWidget(parent)
     , m_showAll(new QPushButton(this))
 {
-    auto *layout = new FlowLayout(this);
+    auto *layout = new FlowLayout(this, {14, 4});
     layout->addWidget(m_showAll);
     m_showAll->setFlat(true);
     m_showAll->hide();

@@ -14,6 +14,7 @@
 #include <QEvent>
 #include <QLocale>
 #include <QScrollArea>
+#include <QScrollBar>
 
 #include <algorithm>
 
@@ -43,7 +44,7 @@ TimePlots::TimePlots(QWidget *parent)
     });
     connect(m_legend, &SeriesLegend::highlightedChanged, this, &TimePlots::update);
     onEvents(*this, {QEvent::Show}, [this] { update(); });
-    onEvents(*this, {QEvent::FontChange}, [this] { fitLegend(); });
+    onEvents(*this, {QEvent::Resize, QEvent::FontChange}, [this] { fitLegend(); });
     keepTranslated(*this, [this] { retranslate(); });
     fitLegend(); // Otherwise, a splitter would reserve too much space.
 }
@@ -83,23 +84,17 @@ void TimePlots::setHistory(const ClusterHistory &history, qint64 nowMs)
 
 QList<int> TimePlots::colorsOf(const QList<TimeSeries> &series)
 {
+    QSet<int> taken;
+    for (const TimeSeries &member : series)
+        taken.insert(m_colors.value(member.key, -1));
     QHash<QByteArray, int> kept;
-    for (const TimeSeries &member : series) {
-        if (const auto color = m_colors.constFind(member.key); color != m_colors.constEnd())
-            kept.insert(member.key, *color);
-    }
-    const QList<int> used = kept.values();
-    QSet<int> taken(used.begin(), used.end());
     QList<int> colors;
     int next = 0;
     for (const TimeSeries &member : series) {
-        if (!kept.contains(member.key)) {
-            while (taken.contains(next))
-                ++next;
-            taken.insert(next);
-            kept.insert(member.key, next);
-        }
-        colors << kept.value(member.key);
+        while (taken.contains(next))
+            ++next;
+        colors << (m_colors.contains(member.key) ? m_colors.value(member.key) : next++);
+        kept.insert(member.key, colors.last());
     }
     m_colors = kept;
     return colors;
@@ -136,17 +131,12 @@ void TimePlots::update()
 /// Limits the height of the legend, so that most of the space remains for the plots.
 void TimePlots::fitLegend()
 {
-    const int wanted = m_legend->heightForWidth(std::max(m_legendArea->viewport()->width(), 60));
+    const int wanted
+        = m_legend->heightForWidth(std::max(width() - m_legendArea->verticalScrollBar()->sizeHint().width(), 60));
     const int line = m_legend->fontMetrics().height() + 10;
     const int limit = 7 * line / 2; // Half a line shows the user that the legend can be scrolled.
     m_legendArea->setVerticalScrollBarPolicy(wanted > limit ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
     m_legendArea->setFixedHeight(std::min(wanted, limit));
-}
-
-void TimePlots::resizeEvent(QResizeEvent *event)
-{
-    QWidget::resizeEvent(event);
-    fitLegend();
 }
 
 } // namespace nesoi

@@ -33,9 +33,6 @@ public:
     [[nodiscard]] TimePlot *writes() const { return m_writes; }
     [[nodiscard]] SeriesLegend *legend() const { return m_legend; }
 
-protected:
-    void resizeEvent(QResizeEvent *event) override;
-
 private:
     void retranslate();
     void update();

@@ -3,6 +3,7 @@
 
 #include "pages/overview/overviewtiles.h"
 
+#include "charts/plots/flowlayout.h"
 #include "charts/tiles/stattile.h"
 #include "editing/places.h"
 #include "shell/language/keeptranslated.h"
@@ -18,7 +19,8 @@ using namespace Qt::StringLiterals;
 using Status = StatTile::Status;
 
 OverviewTiles::OverviewTiles(QWidget *parent)
-    : TileRow(parent)
+    : QWidget(parent)
+    , m_layout(new FlowLayout(this, {12, 12}))
     , m_members(createTile(pageId::members, u"memberCount"_s))
     , m_applications(createTile(pageId::applications, u"applicationCount"_s))
     , m_services(createTile(pageId::services, u"serviceCount"_s))
@@ -30,7 +32,8 @@ OverviewTiles::OverviewTiles(QWidget *parent)
 
 StatTile *OverviewTiles::createTile(const QString &page, const QString &name)
 {
-    StatTile *tile = addTile();
+    auto *tile = new StatTile(this);
+    m_layout->addWidget(tile);
     tile->setObjectName(name);
     connect(tile, &QAbstractButton::clicked, this, [this, page] { Q_EMIT chosen(page); });
     return tile;
@@ -61,7 +64,6 @@ void OverviewTiles::refresh()
     showRight(*m_hooks, m_content.hooks);
     for (StatTile *tile : {m_members, m_applications, m_services, m_hosts, m_hooks})
         tile->setStale(m_content.isStale);
-    arrange();
 }
 
 void OverviewTiles::showRight(StatTile &tile, Readable readable)

@@ -5,14 +5,17 @@
 
 #include "client/catalog/catalog.h"
 #include "client/transport/clusterclient.h"
-#include "pages/overview/tilerow.h"
+
+#include <QWidget>
 
 namespace nesoi
 {
 
+class StatTile;
+
 /// Shows the numbers and states of members, applications, services, hosts and web-hooks. A click on a tile opens the
 /// page with the details.
-class OverviewTiles : public TileRow
+class OverviewTiles : public QWidget
 {
     Q_OBJECT
 
@@ -43,6 +46,7 @@ private:
     static void showRight(StatTile &tile, Readable readable);
 
     Content m_content{};
+    QLayout *m_layout;
     StatTile *m_members;
     StatTile *m_applications;
     StatTile *m_services;
