@@ -66,14 +66,6 @@ double distance(const OkLab &first, const OkLab &second)
 
 } // namespace
 
-QColor mixed(const QColor &first, const QColor &second, double share)
-{
-    const auto part = static_cast<float>(share);
-    return QColor::fromRgbF(
-        std::lerp(first.redF(), second.redF(), part), std::lerp(first.greenF(), second.greenF(), part),
-        std::lerp(first.blueF(), second.blueF(), part), std::lerp(first.alphaF(), second.alphaF(), part));
-}
-
 double difference(const QColor &first, const QColor &second)
 {
     return distance(toOkLab(first), toOkLab(second));

@@ -48,9 +48,6 @@ struct ChartTheme {
 [[nodiscard]] QFont statusFont(const QFont &font); ///< Returns the smaller font of numbers and remarks.
 [[nodiscard]] QFont nameFont(const QFont &font); ///< Returns the bold font of names and titles.
 
-/// Mixes two colours. share: 0 returns first, 1 returns second.
-[[nodiscard]] QColor mixed(const QColor &first, const QColor &second, double share);
-
 /// Returns how different two colours look: their distance in OKLab. 0.02 is just noticeable.
 [[nodiscard]] double difference(const QColor &first, const QColor &second);
 

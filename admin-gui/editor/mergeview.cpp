@@ -9,7 +9,7 @@
 #include "editor/text/jsontext.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
-#include "shell/look/focusforwarder.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
@@ -96,7 +96,7 @@ MergeView::MergeView(QWidget *parent)
     m_previous->setIcon(symbol(QStringLiteral("up")));
     m_state->setWordWrap(false);
     createLayout();
-    new FocusForwarder(*this, *m_result);
+    forwardFocus(*this, *m_result);
     connect(m_save, &QPushButton::clicked, this, &MergeView::save);
     connect(m_cancel, &QPushButton::clicked, this, &MergeView::cancelled);
     connect(&m_refreshTimer, &QTimer::timeout, this, &MergeView::refresh);

@@ -67,11 +67,6 @@ void FilterModel::setCondition(std::function<bool(int row)> condition)
     rebuild();
 }
 
-void FilterModel::setAccessibleText(std::function<QVariant(const QModelIndex &index)> accessibleText)
-{
-    m_accessibleText = std::move(accessibleText);
-}
-
 QVariant FilterModel::data(const QModelIndex &index, int role) const
 {
     QVariant accessible = role == Qt::AccessibleTextRole && m_accessibleText ? m_accessibleText(index) : QVariant();
@@ -252,11 +247,6 @@ QModelIndex FilterModel::index(int row, int column, const QModelIndex &parent) c
     return isThere ? createIndex(row, column) : QModelIndex();
 }
 
-QModelIndex FilterModel::parent(const QModelIndex & /*index*/) const
-{
-    return {};
-}
-
 QModelIndex FilterModel::sibling(int row, int column, const QModelIndex & /*index*/) const
 {
     return index(row, column);
@@ -265,11 +255,6 @@ QModelIndex FilterModel::sibling(int row, int column, const QModelIndex & /*inde
 int FilterModel::rowCount(const QModelIndex &parent) const
 {
     return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-bool FilterModel::hasChildren(const QModelIndex &parent) const
-{
-    return rowCount(parent) > 0;
 }
 
 int FilterModel::columnCount(const QModelIndex &parent) const

@@ -63,18 +63,18 @@ public:
 
     /// Sets a function that returns the text of a cell for screen readers, or an invalid QVariant to use its normal
     /// text. Call it before the model is shown.
-    void setAccessibleText(std::function<QVariant(const QModelIndex &index)> accessibleText);
+    void setAccessibleText(std::function<QVariant(const QModelIndex &)> text) { m_accessibleText = std::move(text); }
 
     [[nodiscard]] int sortColumn() const { return m_sortColumn; }
 
     [[nodiscard]] QModelIndex mapToSource(const QModelIndex &index) const override;
     [[nodiscard]] QModelIndex mapFromSource(const QModelIndex &sourceIndex) const override;
     [[nodiscard]] QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
-    [[nodiscard]] QModelIndex parent(const QModelIndex &index) const override;
+    [[nodiscard]] QModelIndex parent(const QModelIndex & /*index*/) const override { return {}; }
     [[nodiscard]] QModelIndex sibling(int row, int column, const QModelIndex &index) const override;
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] bool hasChildren(const QModelIndex &parent = {}) const override;
+    [[nodiscard]] bool hasChildren(const QModelIndex &parent = {}) const override { return rowCount(parent) > 0; }
     [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     /// Returns the same flags for all rows: this must be fast, because views call it for each row.

@@ -41,7 +41,6 @@ public:
 protected:
     /// Makes the rows of this model follow those of the table. table: must outlive the model.
     void follow(const TableSignals &table);
-    void setAgeColumns(QList<int> columns) { m_ageColumns = std::move(columns); }
 
     QList<int> m_ageColumns; ///< Their texts are updated as time passes.
 

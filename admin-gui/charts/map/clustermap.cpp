@@ -57,6 +57,12 @@ ClusterMap::ClusterMap(QWidget *parent)
     connect(m_zoomIn, &QToolButton::clicked, this, [this] { setZoom(m_zoom * 1.5); });
     connect(m_zoomOut, &QToolButton::clicked, this, [this] { setZoom(m_zoom / 1.5); });
     connect(m_fit, &QToolButton::clicked, this, [this] { setZoom(1); });
+    filterEvents(*this, {QEvent::NativeGesture}, [this](const QEvent &event) {
+        const auto &gesture = dynamic_cast<const QNativeGestureEvent &>(event);
+        if (gesture.gestureType() == Qt::ZoomNativeGesture)
+            zoomAround(gesture.position(), m_zoom * (1 + gesture.value()));
+        return gesture.gestureType() == Qt::ZoomNativeGesture;
+    });
     keepTranslated(*this, [this] { retranslate(); });
     onEvents(*this,
              {QEvent::Resize, QEvent::LanguageChange, QEvent::LocaleChange, QEvent::LayoutDirectionChange,
@@ -279,18 +285,6 @@ void ClusterMap::updatePicture(Transition transition)
         m_shown = m_picture;
     }
     update();
-}
-
-bool ClusterMap::event(QEvent *event)
-{
-    if (event->type() == QEvent::NativeGesture) {
-        const auto *gesture = static_cast<const QNativeGestureEvent *>(event);
-        if (gesture->gestureType() == Qt::ZoomNativeGesture) {
-            zoomAround(gesture->position(), m_zoom * (1 + gesture->value()));
-            return true;
-        }
-    }
-    return QWidget::event(event);
 }
 
 void ClusterMap::focusInEvent(QFocusEvent *event)

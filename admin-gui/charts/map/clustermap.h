@@ -70,7 +70,6 @@ Q_SIGNALS:
     void memberActivated(const QByteArray &id); ///< Emitted after a double click, Enter or Space.
 
 protected:
-    bool event(QEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
     void focusOutEvent(QFocusEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;

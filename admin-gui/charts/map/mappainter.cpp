@@ -19,20 +19,6 @@ namespace nesoi
 namespace
 {
 
-/// The texts of the legend.
-class MapLegend
-{
-    Q_DECLARE_TR_FUNCTIONS(nesoi::MapLegend)
-
-public:
-    //: Above a colour scale. Phi shows how likely it is that a member has failed.
-    static QString title() { return tr("Phi"); }
-    //: The low end of a scale: no problem
-    static QString calm() { return tr("0, calm"); }
-    //: The high end of a scale: a member has almost certainly failed
-    static QString alarm() { return tr("8, alarm"); }
-};
-
 void paintSea(QPainter &painter, const MapFrame &frame)
 {
     const ChartTheme &theme = frame.theme;
@@ -57,7 +43,6 @@ void paintLink(QPainter &painter, const LinkPicture &link)
     painter.setPen(pen);
     painter.setBrush(Qt::NoBrush);
     painter.drawPath(way);
-    painter.setOpacity(1);
 }
 
 void paintLinkLabel(QPainter &painter, const LinkPicture &link, const MapFrame &frame)
@@ -71,7 +56,6 @@ void paintLinkLabel(QPainter &painter, const LinkPicture &link, const MapFrame &
     painter.setPen(frame.stale ? frame.theme.mutedText : frame.theme.warning);
     painter.setFont(statusFont(frame.font));
     painter.drawText(*link.label, Qt::AlignCenter, link.text);
-    painter.setOpacity(1);
 }
 
 QColor gold(const ChartTheme &theme)
@@ -178,7 +162,6 @@ void paintSigns(QPainter &painter, const IslandPicture &island, const MapFrame &
     if (island.entry)
         paintBadge(painter, island.place + QPointF(island.radius, island.radius) * 0.68, size * 0.9,
                    frame.stale ? frame.theme.mutedText : frame.theme.accent, frame.theme);
-    painter.setOpacity(1);
 }
 
 void paintText(QPainter &painter, const QRectF &rect, const QString &text, const QColor &color)
@@ -206,7 +189,6 @@ void paintLabel(QPainter &painter, const IslandPicture &island, const MapFrame &
     const double nameHeight = QFontMetricsF(painter.font()).height();
     painter.setFont(statusFont(frame.font));
     paintText(painter, island.label->adjusted(0, nameHeight, 0, 0), island.status, island.statusColor);
-    painter.setOpacity(1);
 }
 
 } // namespace
@@ -257,8 +239,10 @@ void paintLegend(QPainter &painter, const QRectF &strip, const MapFrame &frame)
     };
     const auto hasRoom
         = [&](const QString &text) { return used + 16 + metrics.horizontalAdvance(text) + 24 < strip.width(); };
-    write(MapLegend::title(), theme.text);
-    write(MapLegend::calm(), theme.mutedText);
+    //: Above a colour scale. Phi shows how likely it is that a member has failed.
+    write(QCoreApplication::translate("nesoi::MapLegend", "Phi"), theme.text);
+    //: The low end of a scale: no problem
+    write(QCoreApplication::translate("nesoi::MapLegend", "0, calm"), theme.mutedText);
     const QRectF scale = next(std::clamp(strip.width() * 0.16, 40.0, 120.0)).adjusted(0, 3, 0, -3);
     QLinearGradient colors(mirrored ? scale.topRight() : scale.topLeft(),
                            mirrored ? scale.topLeft() : scale.topRight());
@@ -267,7 +251,8 @@ void paintLegend(QPainter &painter, const QRectF &strip, const MapFrame &frame)
     painter.setPen(Qt::NoPen);
     painter.setBrush(colors);
     painter.drawRoundedRect(scale, scale.height() / 2, scale.height() / 2);
-    write(MapLegend::alarm(), theme.mutedText);
+    //: The high end of a scale: a member has almost certainly failed
+    write(QCoreApplication::translate("nesoi::MapLegend", "8, alarm"), theme.mutedText);
 
     if (hasRoom(MemberTexts::leader())) {
         used += 14;

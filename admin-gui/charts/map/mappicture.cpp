@@ -117,8 +117,7 @@ private:
     /// Exchanges the entry node with the member in the middle. All others keep their places if the entry node changes.
     void moveEntryToMiddle(MapLayout &layout) const
     {
-        const auto entry = std::find_if(m_cluster.members.begin(), m_cluster.members.end(),
-                                        [&](const MemberStatus &member) { return member.id == m_cluster.self; });
+        const auto entry = std::ranges::find(m_cluster.members, m_cluster.self, &MemberStatus::id);
         const qsizetype middle = middlePlace(layout, m_frame.area.center());
         if (entry != m_cluster.members.end() && middle < layout.places.size())
             layout.places.swapItemsAt(entry - m_cluster.members.begin(), middle);
@@ -178,8 +177,7 @@ private:
 
     void addLinks()
     {
-        const auto entry = std::find_if(m_picture.islands.begin(), m_picture.islands.end(),
-                                        [](const IslandPicture &island) { return island.entry; });
+        const auto entry = std::ranges::find_if(m_picture.islands, &IslandPicture::entry);
         if (entry == m_picture.islands.end())
             return;
         for (qsizetype i = 0; i < m_picture.islands.size(); ++i) {
@@ -243,12 +241,9 @@ private:
 
     [[nodiscard]] bool isFreeForLink(const QRectF &rect) const
     {
-        if (!sea().contains(rect))
+        const auto isInTheWay = [&rect](const QRectF &taken) { return taken.intersects(rect); };
+        if (!sea().contains(rect) || std::ranges::any_of(m_linkLabels, isInTheWay))
             return false;
-        for (const QRectF &taken : m_linkLabels) {
-            if (taken.intersects(rect))
-                return false;
-        }
         // The islands, and the most likely places of their labels.
         return std::none_of(m_picture.islands.begin(), m_picture.islands.end(), [&](const IslandPicture &island) {
             const double reach = islandReach(island.radius) + 4;
@@ -265,8 +260,7 @@ private:
         for (qsizetype i = 0; i < m_picture.islands.size(); ++i) {
             IslandPicture &island = m_picture.islands[i];
             const MemberStatus &member = m_cluster.members.at(i);
-            const auto link = std::find_if(m_picture.links.begin(), m_picture.links.end(),
-                                           [&](const LinkPicture &way) { return way.to == island.id; });
+            const auto link = std::ranges::find(m_picture.links, island.id, &LinkPicture::to);
             const bool hasLinkText = link != m_picture.links.end() && link->label;
             island.status = statusOf(member, !hasLinkText);
             if (hasLinkText && member.state == MemberStatus::State::Alive)
@@ -294,20 +288,14 @@ private:
     MapPicture m_picture;
 };
 
-template <typename T>
-T mix(const T &first, const T &second, double share)
-{
-    return first + (second - first) * share;
-}
-
 IslandPicture mix(const IslandPicture &first, const IslandPicture &second, double share)
 {
     IslandPicture island = second;
-    island.place = mix(first.place, second.place, share);
-    island.radius = mix(first.radius, second.radius, share);
+    island.place = first.place + (second.place - first.place) * share;
+    island.radius = first.radius + (second.radius - first.radius) * share;
     island.land = mixed(first.land, second.land, share);
     island.coast = mixed(first.coast, second.coast, share);
-    island.opacity = mix(first.opacity, second.opacity, share);
+    island.opacity = first.opacity + (second.opacity - first.opacity) * share;
     if (island.label)
         island.label->translate(island.place - second.place);
     return island;
@@ -316,12 +304,12 @@ IslandPicture mix(const IslandPicture &first, const IslandPicture &second, doubl
 LinkPicture mix(const LinkPicture &first, const LinkPicture &second, double share)
 {
     LinkPicture link = second;
-    link.start = mix(first.start, second.start, share);
-    link.bend = mix(first.bend, second.bend, share);
-    link.end = mix(first.end, second.end, share);
+    link.start = first.start + (second.start - first.start) * share;
+    link.bend = first.bend + (second.bend - first.bend) * share;
+    link.end = first.end + (second.end - first.end) * share;
     link.color = mixed(first.color, second.color, share);
-    link.width = mix(first.width, second.width, share);
-    link.opacity = mix(first.opacity, second.opacity, share);
+    link.width = first.width + (second.width - first.width) * share;
+    link.opacity = first.opacity + (second.opacity - first.opacity) * share;
     return link;
 }
 
@@ -329,18 +317,15 @@ LinkPicture mix(const LinkPicture &first, const LinkPicture &second, double shar
 template <typename T, typename Key>
 QList<T> mixLists(const QList<T> &first, const QList<T> &second, double share, Key key)
 {
-    const auto find = [&](const QList<T> &list, const QByteArray &id) {
-        return std::find_if(list.begin(), list.end(), [&](const T &item) { return item.*key == id; });
-    };
     QList<T> list;
     for (const T &item : first) {
-        if (find(second, item.*key) == second.end()) {
+        if (std::ranges::find(second, item.*key, key) == second.end()) {
             list << item;
             list.last().opacity *= 1 - share;
         }
     }
     for (const T &item : second) {
-        const auto before = find(first, item.*key);
+        const auto before = std::ranges::find(first, item.*key, key);
         if (before != first.end()) {
             list << mix(*before, item, share);
         } else {
@@ -374,9 +359,8 @@ bool differsNoticeably(const MapPicture &first, const MapPicture &second)
             && difference(a.land, b.land) < 0.06;
     };
     const auto sameLink = [](const LinkPicture &a, const LinkPicture &b) { return a.to == b.to && a.line == b.line; };
-    return !std::equal(first.islands.begin(), first.islands.end(), second.islands.begin(), second.islands.end(),
-                       sameIsland)
-        || !std::equal(first.links.begin(), first.links.end(), second.links.begin(), second.links.end(), sameLink);
+    return !std::ranges::equal(first.islands, second.islands, sameIsland)
+        || !std::ranges::equal(first.links, second.links, sameLink);
 }
 
 } // namespace nesoi

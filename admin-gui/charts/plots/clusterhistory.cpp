@@ -89,11 +89,6 @@ void ClusterHistory::addGap(qint64 nowMs)
     removeOldSamples();
 }
 
-void ClusterHistory::clear()
-{
-    *this = {};
-}
-
 void ClusterHistory::removeOldSamples()
 {
     const qint64 oldest = m_newestMs - std::chrono::milliseconds(span).count();
@@ -106,16 +101,6 @@ void ClusterHistory::removeOldSamples()
             dropOlder(*samples, oldest);
         track = track->phi.last().atMs < oldest ? m_tracks.erase(track) : std::next(track);
     }
-}
-
-QList<TimeSeries> ClusterHistory::phi() const
-{
-    return series(&Track::phi);
-}
-
-QList<TimeSeries> ClusterHistory::compared() const
-{
-    return series(&Track::compared);
 }
 
 QList<TimeSeries> ClusterHistory::series(QList<Sample> Track::*samples) const

@@ -41,14 +41,16 @@ public:
     void addLoad(const QByteArray &member, const NodeLoad &load, qint64 nowMs);
     /// Begins a gap in all lines. The next add() ends it.
     void addGap(qint64 nowMs);
-    void clear();
+    void clear() { *this = {}; }
 
     [[nodiscard]] bool isEmpty() const { return m_newestMs == 0; }
     /// Returns the time of the newest sample or gap. 0: there is none.
     [[nodiscard]] qint64 newestMs() const { return m_newestMs; }
 
-    [[nodiscard]] QList<TimeSeries> phi() const; ///< Returns one series per member, ordered by id.
-    [[nodiscard]] QList<TimeSeries> compared() const; ///< Seconds since the last comparison of each member.
+    /// Returns one series per member, ordered by id.
+    [[nodiscard]] QList<TimeSeries> phi() const { return series(&Track::phi); }
+    /// Returns the seconds since the last comparison of each member.
+    [[nodiscard]] QList<TimeSeries> compared() const { return series(&Track::compared); }
     [[nodiscard]] QList<Sample> writes() const { return m_writes; }
     [[nodiscard]] LoadSamples loadOf(const QByteArray &member) const { return m_tracks.value(member).load; }
 

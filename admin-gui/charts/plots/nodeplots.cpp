@@ -8,8 +8,6 @@
 
 #include <QGridLayout>
 
-#include <algorithm>
-
 namespace nesoi
 {
 

@@ -6,7 +6,6 @@
 #include "charts/plots/sample.h"
 
 #include <QColor>
-#include <QPointF>
 #include <QPolygonF>
 #include <QRectF>
 

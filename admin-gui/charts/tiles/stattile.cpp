@@ -7,6 +7,7 @@
 #include <QPainter>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace nesoi
@@ -82,28 +83,6 @@ QSize StatTile::sizeHint() const
             static_cast<int>(std::ceil(2 * metrics.height() + QFontMetricsF(numberFont()).height() + 8 + 2 * padding))};
 }
 
-QSize StatTile::minimumSizeHint() const
-{
-    return sizeHint();
-}
-
-QColor StatTile::colorOf(Status status, const ChartTheme &theme) const
-{
-    if (m_stale)
-        return theme.mutedText;
-    switch (status) {
-    case Status::Neutral:
-        return theme.mutedText;
-    case Status::Good:
-        return theme.good;
-    case Status::Warning:
-        return theme.warning;
-    case Status::Critical:
-        return theme.critical;
-    }
-    return theme.mutedText;
-}
-
 void StatTile::paintEvent(QPaintEvent *)
 {
     const ChartTheme theme = ChartTheme::of(palette());
@@ -137,7 +116,8 @@ void StatTile::paintStatus(QPainter &painter, const QRectF &line, const ChartThe
     if (m_statusText.isEmpty())
         return;
     const bool mirrored = layoutDirection() == Qt::RightToLeft;
-    const QColor color = colorOf(m_status, theme);
+    const std::array colors{theme.mutedText, theme.good, theme.warning, theme.critical}; // In the order of Status.
+    const QColor color = m_stale ? theme.mutedText : colors.at(static_cast<size_t>(m_status));
     const QPointF middle(mirrored ? line.right() - sign / 2 : line.left() + sign / 2, line.center().y());
     painter.setPen(Qt::NoPen);
     painter.setBrush(color);

@@ -28,14 +28,13 @@ public:
     void setStale(bool stale); ///< Draws in grey, because the number is not current.
 
     [[nodiscard]] QSize sizeHint() const override;
-    [[nodiscard]] QSize minimumSizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
 
 protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
     [[nodiscard]] QFont numberFont() const;
-    [[nodiscard]] QColor colorOf(Status status, const ChartTheme &theme) const;
     void refresh();
     void paintStatus(QPainter &painter, const QRectF &line, const ChartTheme &theme) const;
 

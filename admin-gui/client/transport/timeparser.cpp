@@ -3,6 +3,7 @@
 
 #include "client/transport/timeparser.h"
 
+#include <algorithm>
 #include <chrono>
 
 namespace nesoi
@@ -21,24 +22,13 @@ int number(QByteArrayView text, qsizetype at, qsizetype length)
     return value;
 }
 
-bool isOfPattern(QByteArrayView text)
-{
-    if (text.size() != pattern.size())
-        return false;
-    for (qsizetype i = 0; i < text.size(); ++i) {
-        const bool isDigit = text[i] >= '0' && text[i] <= '9';
-        if (pattern[i] == 'd' ? !isDigit : text[i] != pattern[i])
-            return false;
-    }
-    return true;
-}
-
 } // namespace
 
 std::optional<qint64> parseTime(QByteArrayView updatedAt)
 {
     using namespace std::chrono;
-    if (!isOfPattern(updatedAt))
+    const auto fits = [](char c, char wanted) { return wanted == 'd' ? c >= '0' && c <= '9' : c == wanted; };
+    if (!std::ranges::equal(updatedAt, pattern, fits))
         return std::nullopt;
     const year_month_day date(year(number(updatedAt, 0, 4)), month(static_cast<unsigned>(number(updatedAt, 5, 2))),
                               day(static_cast<unsigned>(number(updatedAt, 8, 2))));

@@ -12,7 +12,7 @@
 #include "editing/resource/resourceoperations.h"
 #include "editor/jsoneditor.h"
 #include "shell/language/keeptranslated.h"
-#include "shell/look/focusforwarder.h"
+#include "shell/look/controls.h"
 #include "shell/look/symbol.h"
 
 #include <QApplication>
@@ -126,7 +126,7 @@ void ResourceBrowser::createLayout()
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_splitter);
-    new FocusForwarder(*this, *m_list);
+    forwardFocus(*this, *m_list);
 }
 
 void ResourceBrowser::setForm(const ResourceForm::Maker &makeForm)

@@ -13,21 +13,13 @@ namespace
 
 constexpr double minimum = 4.5; // Minimum contrast of WCAG 2.1, level AA.
 
-/// Mixes a colour into a background. part: 0 to 1, share of the colour.
-QColor mixed(const QColor &background, const QColor &colour, float part)
-{
-    const auto mix = [part](float under, float over) { return under + (over - under) * part; };
-    return QColor::fromRgbF(mix(background.redF(), colour.redF()), mix(background.greenF(), colour.greenF()),
-                            mix(background.blueF(), colour.blueF()));
-}
-
 /// Makes the colour lighter or darker until it has enough contrast to all backgrounds.
 QColor readableOn(const std::vector<QColor> &backgrounds, const QColor &colour, bool isDark)
 {
     const QColor end = isDark ? Qt::white : Qt::black;
     constexpr int steps = 40;
     for (int step = 0; step < steps; ++step) {
-        const QColor moved = mixed(colour, end, static_cast<float>(step) / steps);
+        const QColor moved = mixed(colour, end, static_cast<double>(step) / steps);
         if (std::all_of(backgrounds.begin(), backgrounds.end(),
                         [&](const QColor &background) { return contrast(moved, background) >= minimum; }))
             return moved;
@@ -40,19 +32,19 @@ void setBackgrounds(EditorTheme &theme, const QPalette &palette)
     const QColor green = theme.isDark ? QColor(46, 160, 67) : QColor(46, 190, 90);
     const QColor red = theme.isDark ? QColor(248, 81, 73) : QColor(255, 90, 80);
     const QColor amber = theme.isDark ? QColor(210, 153, 34) : QColor(235, 170, 20);
-    const float faint = theme.isDark ? 0.16F : 0.13F;
-    const float clear = theme.isDark ? 0.34F : 0.32F;
+    const double faint = theme.isDark ? 0.16 : 0.13;
+    const double clear = theme.isDark ? 0.34 : 0.32;
     theme.paper = palette.color(QPalette::Base);
-    theme.caretLine = mixed(theme.paper, palette.color(QPalette::Text), 0.045F);
+    theme.caretLine = mixed(theme.paper, palette.color(QPalette::Text), 0.045);
     theme.margin = theme.paper;
-    theme.brace = mixed(theme.paper, palette.color(QPalette::Highlight), 0.28F);
-    theme.match = mixed(theme.paper, amber, 0.35F);
+    theme.brace = mixed(theme.paper, palette.color(QPalette::Highlight), 0.28);
+    theme.match = mixed(theme.paper, amber, 0.35);
     theme.addedLine = mixed(theme.paper, green, faint);
     theme.addedWord = mixed(theme.paper, green, clear);
     theme.removedLine = mixed(theme.paper, red, faint);
     theme.removedWord = mixed(theme.paper, red, clear);
     theme.conflictLine = mixed(theme.paper, amber, faint);
-    theme.filler = mixed(theme.paper, palette.color(QPalette::Text), 0.05F);
+    theme.filler = mixed(theme.paper, palette.color(QPalette::Text), 0.05);
 }
 
 void setTexts(EditorTheme &theme, const QPalette &palette)
@@ -63,7 +55,7 @@ void setTexts(EditorTheme &theme, const QPalette &palette)
     };
     const QColor text = palette.color(QPalette::Text);
     theme.text = readableOn(backgrounds, text, theme.isDark);
-    theme.muted = readableOn(backgrounds, mixed(theme.paper, text, 0.55F), theme.isDark);
+    theme.muted = readableOn(backgrounds, mixed(theme.paper, text, 0.55), theme.isDark);
     theme.name = chosen(QColor(5, 80, 174), QColor(121, 192, 255));
     theme.string = chosen(QColor(10, 90, 60), QColor(150, 220, 160));
     theme.number = chosen(QColor(149, 56, 0), QColor(255, 180, 110));
@@ -89,7 +81,7 @@ EditorTheme EditorTheme::from(const QPalette &palette)
     theme.isDark = luminance(palette.color(QPalette::Base)) < luminance(palette.color(QPalette::Text));
     setBackgrounds(theme, palette);
     setTexts(theme, palette);
-    theme.guide = mixed(theme.paper, palette.color(QPalette::Text), 0.18F);
+    theme.guide = mixed(theme.paper, palette.color(QPalette::Text), 0.18);
     theme.current = palette.color(QPalette::Highlight);
     return theme;
 }

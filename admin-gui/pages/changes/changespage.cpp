@@ -15,7 +15,6 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
-#include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "store/hybridclock.h"
@@ -144,7 +143,7 @@ void ChangesPage::createLayout()
     auto *head = boxColumn(4, {boxRow(8, {{m_title, 1}, m_pause, m_export}), m_hint});
     auto *fields = boxRow(24, {{boxRow(8, {m_path, m_filter}), 1}, boxRow(8, {m_time, m_compareTime})});
     boxColumn(10, {head, fields, m_rights, {splitter, 1}}, this)->setContentsMargins(20, 16, 20, 16);
-    new FocusForwarder(*this, *m_versions);
+    forwardFocus(*this, *m_versions);
 }
 
 void ChangesPage::connectSignals()

@@ -8,6 +8,7 @@
 #include "editor/diffview.h"
 #include "shell/connection/connectionband.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QCheckBox>
@@ -38,13 +39,13 @@ CompareDialog::CompareDialog(Sides sides, QWidget *parent)
     : Dialog(parent)
     , m_sides(std::move(sides))
     , m_job(new ComparisonJob({m_sides[0].content, m_sides[1].content}, this))
-    , m_kinds(new QComboBox(this))
-    , m_filter(new QLineEdit(this))
-    , m_hosts(new QCheckBox(this))
-    , m_list(new QTreeWidget(this))
-    , m_summary(new Label(Label::Rank::Hint, this))
-    , m_problem(new Label(Label::Rank::Problem, this))
-    , m_copied(new Label(Label::Rank::Body, this))
+    , m_kinds(named("kinds", new QComboBox(this)))
+    , m_filter(named("filter", new QLineEdit(this)))
+    , m_hosts(named("hosts", new QCheckBox(this)))
+    , m_list(named("differences", new QTreeWidget(this)))
+    , m_summary(named("summary", new Label(Label::Rank::Hint, this)))
+    , m_problem(named("problem", new Label(Label::Rank::Problem, this)))
+    , m_copied(named("copied", new Label(Label::Rank::Body, this)))
     , m_diff(new DiffView(this))
     , m_copy{addButton(u"copyToLeft"_s), addButton(u"copyToRight"_s)}
 {
@@ -78,13 +79,6 @@ CompareDialog::CompareDialog(Sides sides, QWidget *parent)
 
 void CompareDialog::createLayout()
 {
-    m_kinds->setObjectName(u"kinds"_s);
-    m_filter->setObjectName(u"filter"_s);
-    m_hosts->setObjectName(u"hosts"_s);
-    m_list->setObjectName(u"differences"_s);
-    m_summary->setObjectName(u"summary"_s);
-    m_problem->setObjectName(u"problem"_s);
-    m_copied->setObjectName(u"copied"_s);
     m_copied->hide();
     m_kinds->addItems({{}, {}, {}, {}}); // In the order of Kind.
     m_filter->setClearButtonEnabled(true);

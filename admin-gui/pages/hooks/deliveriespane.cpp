@@ -13,7 +13,6 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
-#include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
@@ -151,7 +150,7 @@ void DeliveriesPane::createLayout()
     area->setFocusPolicy(Qt::NoFocus);
     boxColumn(8, {m_result, m_state, m_advice, {m_stack, 1}, m_reason, m_responseView}, area->widget());
     boxColumn(8, {boxRow(8, {m_icon, {m_title, 1}, m_test}), {area, 1}}, this)->setContentsMargins(0, 8, 0, 0);
-    new FocusForwarder(*this, *m_table);
+    forwardFocus(*this, *m_table);
 }
 
 void DeliveriesPane::connectSignals()

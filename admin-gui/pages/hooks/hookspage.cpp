@@ -14,7 +14,7 @@
 #include "pages/hooks/hooklist.h"
 #include "pages/hooks/subjectfield.h"
 #include "shell/look/boxes.h"
-#include "shell/look/focusforwarder.h"
+#include "shell/look/controls.h"
 #include "shell/look/symbol.h"
 
 #include <QSplitter>
@@ -54,7 +54,7 @@ HooksPage::HooksPage(PageContext context, QWidget *parent)
     m_browser->splitter().setSizes({580, 400});
     m_list->view().addAction(m_deliveries->testAction());
     boxColumn(0, {m_browser}, this)->setContentsMargins(16, 14, 16, 12);
-    new FocusForwarder(*this, *m_browser);
+    forwardFocus(*this, *m_browser);
     connect(m_browser, &ResourceBrowser::createRequested, this, &HooksPage::create);
     ResourceEditor &editor = m_browser->editor();
     connect(&editor, &ResourceEditor::pathChanged, m_deliveries,

@@ -22,7 +22,6 @@
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
-#include "shell/look/focusforwarder.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
@@ -121,7 +120,7 @@ TokensPage::TokensPage(PageContext context, QWidget *parent)
     , m_nothing(new EmptyState(symbol(pageId::tokens), this))
     , m_createFirst(m_nothing->addButton())
     , m_signIn(m_nothing->addButton())
-    , m_list(new QTreeWidget(this))
+    , m_list(named("tokens", new QTreeWidget(this)))
     , m_editor(new ResourceEditor(m_context, this))
     , m_operations(new ResourceOperations(
           m_context,
@@ -157,7 +156,6 @@ void TokensPage::createLayout()
     action(Action::New)->setShortcut(QKeySequence::New);
     action(Action::Delete)->setShortcut(QKeySequence::Delete);
     action(Action::Delete)->setShortcutContext(Qt::WidgetShortcut); // In the text, Del deletes characters.
-    m_list->setObjectName(u"tokens"_s);
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setAllColumnsShowFocus(true);
@@ -179,8 +177,7 @@ void TokensPage::createLayout()
         buttons->addWidget(button);
     }
     buttons->addStretch();
-    auto *splitter = new QSplitter(Qt::Vertical, this);
-    splitter->setObjectName(u"tokensSplitter"_s);
+    auto *splitter = named("tokensSplitter", new QSplitter(Qt::Vertical, this));
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_list);
     splitter->addWidget(m_editor);
@@ -190,7 +187,7 @@ void TokensPage::createLayout()
     m_stack->addWidget(m_nothing);
     m_stack->addWidget(content);
     boxColumn(12, {boxColumn(4, {m_title, m_hint}), {m_stack, 1}}, this)->setContentsMargins(20, 16, 20, 16);
-    new FocusForwarder(*this, *m_list);
+    forwardFocus(*this, *m_list);
 }
 
 void TokensPage::connectSignals()

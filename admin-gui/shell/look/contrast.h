@@ -11,7 +11,14 @@
 namespace nesoi
 {
 
-// Inline functions, so that independent libraries can use them without linking to each other.
+/// Mixes two colours. share: 0 returns first, 1 returns second.
+[[nodiscard]] inline QColor mixed(const QColor &first, const QColor &second, double share)
+{
+    const auto part = static_cast<float>(share);
+    return QColor::fromRgbF(
+        std::lerp(first.redF(), second.redF(), part), std::lerp(first.greenF(), second.greenF(), part),
+        std::lerp(first.blueF(), second.blueF(), part), std::lerp(first.alphaF(), second.alphaF(), part));
+}
 
 /// Returns the relative luminance: 0 (black) to 1 (white; WCAG 2.1).
 [[nodiscard]] inline double luminance(const QColor &colour)

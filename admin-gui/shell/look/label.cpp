@@ -11,27 +11,6 @@
 namespace nesoi
 {
 
-namespace
-{
-
-double sizeOf(Label::Rank rank)
-{
-    switch (rank) {
-    case Label::Rank::Title:
-        return 1.6;
-    case Label::Rank::Heading:
-        return 1.15;
-    case Label::Rank::Body:
-    case Label::Rank::Hint:
-    case Label::Rank::Warning:
-    case Label::Rank::Problem:
-        break;
-    }
-    return 1;
-}
-
-} // namespace
-
 Label::Label(Rank rank, QWidget *parent)
     : QLabel(parent)
     , m_rank(rank)
@@ -57,10 +36,11 @@ void Label::applyStyle()
 {
     m_isStyling = true;
     QFont font = QApplication::font();
-    if (font.pointSizeF() > 0)
-        font.setPointSizeF(font.pointSizeF() * sizeOf(m_rank));
-    if (m_rank == Rank::Title || m_rank == Rank::Heading)
+    if (m_rank == Rank::Title || m_rank == Rank::Heading) {
         font.setWeight(QFont::DemiBold);
+        if (font.pointSizeF() > 0)
+            font.setPointSizeF(font.pointSizeF() * (m_rank == Rank::Title ? 1.6 : 1.15));
+    }
     setFont(font);
     QPalette colours = QApplication::palette();
     if (m_rank == Rank::Hint)

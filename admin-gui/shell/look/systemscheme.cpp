@@ -36,17 +36,13 @@ QVariant unwrapped(QVariant value)
 
 } // namespace
 
-SystemScheme::SystemScheme(const QDBusConnection &bus, bool initiallyDark, QObject *parent)
+SystemScheme::SystemScheme(QDBusConnection bus, bool initiallyDark, QObject *parent)
     : QObject(parent)
     , m_darkByDefault(initiallyDark)
     , m_isDark(initiallyDark)
 {
-    if (bus.isConnected())
-        requestScheme(bus);
-}
-
-void SystemScheme::requestScheme(QDBusConnection bus)
-{
+    if (!bus.isConnected())
+        return;
     // Accepts the signal from any sender. Otherwise, QtDBus would ask for the owner of the name and wait for the
     // response.
     bus.connect(QString(), object, interface, u"SettingChanged"_s, this, SLOT(processSettingChange(QDBusMessage)));

@@ -19,7 +19,7 @@ class SystemScheme : public QObject
 public:
     /// Sends a request on this bus without waiting for the response. initiallyDark: the value until there is a
     /// response, and if the desktop has no preference.
-    SystemScheme(const QDBusConnection &bus, bool initiallyDark, QObject *parent = nullptr);
+    SystemScheme(QDBusConnection bus, bool initiallyDark, QObject *parent = nullptr);
 
     [[nodiscard]] bool isDark() const { return m_isDark; }
 
@@ -29,7 +29,6 @@ Q_SIGNALS:
 private:
     Q_SLOT void processSettingChange(const QDBusMessage &change);
     void setScheme(const QVariant &scheme);
-    void requestScheme(QDBusConnection bus);
 
     bool m_darkByDefault = false;
     bool m_isDark = false;

@@ -5,8 +5,6 @@
 
 #include <QGuiApplication>
 
-#include <cmath>
-
 namespace nesoi
 {
 
@@ -14,12 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-
-QColor blend(const QColor &one, const QColor &other, double share)
-{
-    const auto mixed = [share](int a, int b) { return static_cast<int>(std::lround(a + (b - a) * share)); };
-    return {mixed(one.red(), other.red()), mixed(one.green(), other.green()), mixed(one.blue(), other.blue())};
-}
 
 // The style sheet adds padding, thin borders and a visible focus to the Fusion style. It sets no fonts: the zoom
 // changes the application's font, and this must affect all widgets.
@@ -177,7 +169,7 @@ QPalette Theme::palette() const
     palette.setColor(QPalette::Window, window);
     palette.setColor(QPalette::WindowText, text);
     palette.setColor(QPalette::Base, surface);
-    palette.setColor(QPalette::AlternateBase, blend(surface, window, 0.6));
+    palette.setColor(QPalette::AlternateBase, mixed(surface, window, 0.6));
     palette.setColor(QPalette::Text, text);
     palette.setColor(QPalette::PlaceholderText, mutedText);
     palette.setColor(QPalette::Button, raised);
@@ -194,7 +186,7 @@ QPalette Theme::palette() const
     palette.setColor(QPalette::Mid, border);
     palette.setColor(QPalette::Dark, outline);
     palette.setColor(QPalette::Shadow, isDark ? QColor(Qt::black) : outline);
-    const QColor faint = blend(mutedText, window, 0.35);
+    const QColor faint = mixed(mutedText, window, 0.35);
     for (const QPalette::ColorRole role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
         palette.setColor(QPalette::Disabled, role, faint);
     return palette;
@@ -204,19 +196,19 @@ QString Theme::styleSheet() const
 {
     const std::pair<QLatin1StringView, QColor> colours[] = {
         // If a name begins with another one, the longer one must come first.
-        {"%accentHover"_L1, blend(accent, text, 0.15)},
+        {"%accentHover"_L1, mixed(accent, text, 0.15)},
         {"%accent"_L1, accent},
-        {"%alternate"_L1, blend(surface, window, 0.6)},
+        {"%alternate"_L1, mixed(surface, window, 0.6)},
         {"%bad"_L1, bad},
         {"%border"_L1, border},
-        {"%disabled"_L1, blend(mutedText, window, 0.35)},
+        {"%disabled"_L1, mixed(mutedText, window, 0.35)},
         {"%hover"_L1, hover},
         {"%mutedText"_L1, mutedText},
         {"%onAccent"_L1, onAccent},
         {"%onSelection"_L1, onSelection},
         {"%outline"_L1, outline},
         {"%raised"_L1, raised},
-        {"%scroll"_L1, blend(outline, window, 0.4)},
+        {"%scroll"_L1, mixed(outline, window, 0.4)},
         {"%selection"_L1, selection},
         {"%sidebar"_L1, sidebar},
         {"%surface"_L1, surface},

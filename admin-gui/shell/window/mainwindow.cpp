@@ -10,9 +10,9 @@
 #include "shell/connection/connectiondialog.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/connection/welcomepage.h"
-#include "shell/help/aboutdialog.h"
 #include "shell/help/shortcutsdialog.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/symbol.h"
 #include "shell/window/offlinenotice.h"
@@ -24,6 +24,7 @@
 #include <QDialog>
 #include <QGridLayout>
 #include <QMenuBar>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QSettings>
 #include <QStackedWidget>
@@ -74,6 +75,11 @@ MainWindow::MainWindow(QSettings &settings, Appearance &appearance, LanguageSwit
     m_welcome->setSaved(savedConnections(settings));
     if (!restoreWindow(settings, *this))
         resize(1180, 760);
+    onEvents(*this, {QEvent::LanguageChange}, [this] {
+        m_menus->retranslate();
+        m_offline->refresh();
+        retranslate();
+    });
     retranslate();
     showCentre();
 }
@@ -123,7 +129,7 @@ void MainWindow::connectSignals()
     connect(m_menus, &WindowMenus::forwardChosen, this, &MainWindow::goForward);
     connect(m_menus, &WindowMenus::paletteChosen, m_palette, &CommandPalette::open);
     connect(m_menus, &WindowMenus::shortcutsChosen, this, [this] { openOnce(new ShortcutsDialog(*menuBar(), this)); });
-    connect(m_menus, &WindowMenus::aboutChosen, this, [this] { openOnce(new AboutDialog(this)); });
+    connect(m_menus, &WindowMenus::aboutChosen, this, &MainWindow::openAbout);
 
     connect(m_sidebar, &Sidebar::pageChosen, this, &MainWindow::choosePage);
     connect(m_sidebar, &Sidebar::findChosen, m_palette, &CommandPalette::open);
@@ -340,22 +346,26 @@ void MainWindow::openConnections()
     openOnce(dialog);
 }
 
+void MainWindow::openAbout()
+{
+    auto *box = new QMessageBox(QMessageBox::NoIcon, tr("About Nesoi"), tr("Nesoi Console"), QMessageBox::Close, this);
+    box->setIconPixmap(logo().pixmap(QSize(96, 96), devicePixelRatioF()));
+    const QStringList paragraphs{
+        //: %1 is this program's version, %2 that of the Qt library.
+        tr("Version %1, with Qt %2").arg(QApplication::applicationVersion(), QLatin1StringView(qVersion())),
+        tr("Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their "
+           "hosts, web-hooks. Nesoi is Greek for islands."),
+        tr("Free software under the Apache License 2.0.")};
+    box->setInformativeText(paragraphs.join(u"\n\n"_s));
+    openOnce(box);
+}
+
 bool MainWindow::eventFilter(QObject *watched, QEvent *event)
 {
     auto *dialog = event->type() == QEvent::Show ? qobject_cast<QDialog *>(watched) : nullptr;
     if (dialog && m_pageStack->isAncestorOf(dialog->parentWidget()))
         ConnectionBand::addTo(*dialog, m_state);
     return QMainWindow::eventFilter(watched, event);
-}
-
-void MainWindow::changeEvent(QEvent *event)
-{
-    QMainWindow::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    m_menus->retranslate();
-    m_offline->refresh();
-    retranslate();
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)

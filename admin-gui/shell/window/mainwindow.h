@@ -90,7 +90,6 @@ Q_SIGNALS:
 protected:
     /// Adds the band of the connection to each dialog of a page, so that users see which cluster they change.
     bool eventFilter(QObject *watched, QEvent *event) override;
-    void changeEvent(QEvent *event) override;
     void closeEvent(QCloseEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
@@ -110,6 +109,7 @@ private:
     void updateNavigation();
     void openConnections();
     void disconnectNow();
+    void openAbout();
     void showCentre();
     void retranslate();
     [[nodiscard]] const Page *page(const QString &id) const;

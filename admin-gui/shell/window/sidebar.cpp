@@ -7,7 +7,6 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
-#include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
@@ -54,24 +53,15 @@ void Sidebar::addPage(const Page &page)
     retranslate();
 }
 
-SidebarButton *Sidebar::button(const QString &page) const
-{
-    for (const Item &item : m_items) {
-        if (item.page == page)
-            return item.button;
-    }
-    return nullptr;
-}
-
 void Sidebar::setCurrent(const QString &page)
 {
-    if (SidebarButton *current = button(page))
+    if (SidebarButton *current = findChild<SidebarButton *>(page))
         current->setChecked(true);
 }
 
 void Sidebar::setBadge(const QString &page, const Badge &badge)
 {
-    if (SidebarButton *shown = button(page))
+    if (SidebarButton *shown = findChild<SidebarButton *>(page))
         shown->setBadge(badge);
 }
 

@@ -49,7 +49,6 @@ private:
 
     void retranslate();
     void showToken();
-    [[nodiscard]] SidebarButton *button(const QString &page) const;
 
     QPushButton *m_find;
     QVBoxLayout *m_pages;

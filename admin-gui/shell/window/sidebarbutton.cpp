@@ -4,7 +4,6 @@
 #include "shell/window/sidebarbutton.h"
 
 #include "shell/language/keeptranslated.h"
-#include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
 #include <QLocale>
