@@ -302,8 +302,8 @@ void CompareDialog::copyTo(size_t to)
     plan.changed = [owner = side.owner] {}; // The banner with "Undo" keeps it.
     plan.finished = [this, doneText = plan.doneText](const PlanResult &result) {
         const auto count = static_cast<int>(std::ranges::count_if(result, &PlanItem::isDone));
-        //: %1: what was done. The message with the button "Undo" is behind this dialog.
-        m_copied->setText(tr("%1. To undo it, close this window.").arg(doneText(count)));
+        //: %1: what was done.
+        m_copied->setText(tr("%1. The button “Undo” is in the main window.").arg(doneText(count)));
         m_copied->setVisible(count > 0);
         read();
     };
