@@ -8,7 +8,6 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
-#include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
 #include <QAction>
@@ -77,7 +76,7 @@ DiffView::DiffView(QWidget *parent)
     m_columns->setChildrenCollapsible(false);
     m_columns->setHandleWidth(1);
     m_columns->setSizes({1000, 1000}); // Equal widths
-    new FocusForwarder(*this, *m_after.column);
+    forwardFocus(*this, *m_after.column);
 
     connect(m_next, &QAction::triggered, this, [this] { goToChange(m_current + 1); });
     connect(m_previous, &QAction::triggered, this, [this] { goToChange(m_current - 1); });

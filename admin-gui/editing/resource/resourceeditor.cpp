@@ -15,7 +15,6 @@
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
-#include "shell/look/focusforwarder.h"
 #include "shell/look/symbol.h"
 
 #include <QAction>
@@ -119,7 +118,7 @@ void ResourceEditor::createLayout()
     m_stack->addWidget(m_nothing);
     m_stack->addWidget(m_resourceView);
     boxColumn(0, {m_stack}, this);
-    new FocusForwarder(*this, *m_document);
+    forwardFocus(*this, *m_document);
 }
 
 void ResourceEditor::addMoreActions(const QList<QAction *> &actions)

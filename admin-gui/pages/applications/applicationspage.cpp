@@ -17,7 +17,7 @@
 #include "schema/proposal.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
-#include "shell/look/focusforwarder.h"
+#include "shell/look/controls.h"
 #include "shell/look/symbol.h"
 
 #include <QAction>
@@ -85,7 +85,7 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &ApplicationsPage::enableActions);
     boxColumn(0, {m_browser}, this)->setContentsMargins(16, 14, 16, 12);
     acceptConfigurations(*m_browser, m_context);
-    new FocusForwarder(*this, *m_browser);
+    forwardFocus(*this, *m_browser);
     connect(m_browser, &ResourceBrowser::createRequested, this, &ApplicationsPage::create);
     keepTranslated(*this, [this] { retranslate(); });
     enableActions();

@@ -16,6 +16,7 @@
 #include "pages/overview/overviewtiles.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
@@ -65,12 +66,12 @@ OverviewPage::OverviewPage(PageContext context, const ClusterRecorder &recorder,
     , m_changesTitle(new Label(Label::Rank::Heading, this))
     , m_rate(new Label(Label::Rank::Hint, m_changesPanel))
     , m_rateLine(new Sparkline(m_changesPanel))
-    , m_noChanges(new Label(Label::Rank::Hint, this))
+    , m_noChanges(named("noChanges", new Label(Label::Rank::Hint, this)))
     , m_changes(new ChangeModel(this))
-    , m_table(new QTableView(this))
+    , m_table(named("changes", new QTableView(this)))
     , m_mapPanel(new QWidget(this))
     , m_mapTitle(new Label(Label::Rank::Heading, this))
-    , m_map(new ClusterMap(this))
+    , m_map(named("map", new ClusterMap(this)))
 {
     createLayout();
     connectSignals();
@@ -80,9 +81,6 @@ OverviewPage::OverviewPage(PageContext context, const ClusterRecorder &recorder,
 
 void OverviewPage::createLayout()
 {
-    m_map->setObjectName(u"map"_s);
-    m_noChanges->setObjectName(u"noChanges"_s);
-    m_table->setObjectName(u"changes"_s);
     m_table->setModel(m_changes);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -112,8 +110,7 @@ void OverviewPage::createLayout()
     boxColumn(24, {boxColumn(8, {m_healthTitle, m_health}), {m_below, 1}}, textPanel);
     boxColumn(8, {m_mapTitle, {m_map, 1}}, m_mapPanel);
 
-    auto *beside = new QSplitter(Qt::Horizontal, this);
-    beside->setObjectName(u"beside"_s);
+    auto *beside = named("beside", new QSplitter(Qt::Horizontal, this));
     beside->setHandleWidth(20);
     beside->addWidget(textPanel);
     beside->addWidget(m_mapPanel);
