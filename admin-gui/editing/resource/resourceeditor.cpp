@@ -23,6 +23,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QStackedWidget>
+#include <QTabBar>
 #include <QToolButton>
 
 #include <utility>
@@ -119,6 +120,7 @@ void ResourceEditor::createLayout()
     m_stack->addWidget(m_resourceView);
     boxColumn(0, {m_stack}, this);
     forwardFocus(*this, *m_document);
+    setTabOrder(m_more, m_document->tabBar()); // Otherwise, the Tab key would skip the tabs.
 }
 
 void ResourceEditor::addMoreActions(const QList<QAction *> &actions)
