@@ -329,11 +329,13 @@ void ConfigEditorTest::mergesTheLinesOfAFileAndTheOtherMembers()
         f.editor->edit(f.editor->document().replace("\"name\"", "\"owner\": \"ann\", \"name\""));
         f.config().replaceText("a: 2\r\nb: 2\r\nc: 1\r\nd: 1");
         QVERIFY(f.store("yaml", "\uFEFFa: 1\r\nb: 3\r\nc: 3 # why\r\nd: 1"));
-        const QByteArray theirs = ownersConflict ? R"({"owner": "bob", "area": 7,)" : R"({"area": 7,)";
+        const QByteArray theirs = ownersConflict ? R"({"owner": "bob",)" : R"({"area": 7,)";
         f.rest().put("/app/shop", theirs + f.rest().get("/app/shop").body.sliced(1));
         QSignalSpy read(f.editor, &ResourceEditor::read);
-        QVERIFY(
-            waitFor([&] { return !read.isEmpty() && read.last()[0].value<ResourceSnapshot>().text.contains("area"); }));
+        QVERIFY(waitFor([&] {
+            return !read.isEmpty()
+                && read.last()[0].value<ResourceSnapshot>().text.contains(ownersConflict ? "bob" : "area");
+        }));
         f.editor->save();
         auto *dialog = openDialog<MergeDialog>(f.window);
         QVERIFY(dialog);
@@ -350,7 +352,7 @@ void ConfigEditorTest::mergesTheLinesOfAFileAndTheOtherMembers()
         QVERIFY(PlanReview(f.window).send());
         QCOMPARE(f.file(), "\uFEFFa: 2\r\nb: 3\r\nc: 3 # why\r\nd: 1"_ba);
         QVERIFY(f.rest().get("/app/shop").body.simplified().contains(R"("owner": "ann")"));
-        QVERIFY(f.rest().get("/app/shop").body.contains("area"));
+        QCOMPARE(f.rest().get("/app/shop").body.contains("area"), !ownersConflict);
     }
 }
 
