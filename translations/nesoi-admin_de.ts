@@ -94,16 +94,94 @@
     </message>
     <message>
         <source>A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.</source>
-        <translation>Ein Geheimnis hat 16 bis 256 Zeichen. Das Geheimnis eines anderen Web-Hooks lässt sich nicht kopieren.</translation>
+        <translation>Ein Secret hat 16 bis 256 Zeichen. Das Secret eines anderen Web-Hooks lässt sich nicht kopieren.</translation>
     </message>
     <message>
         <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
         <translation>Eine Regel braucht den Pfad einer Anwendung oder eines Dienstes wie /app/shop, eine ganze Sammlung wie /srv oder einen Anfang wie /app/shop*.</translation>
     </message>
     <message>
-        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
-        <extracomment>Do not translate the words in quotes.</extracomment>
-        <translation>Diese Anwendung hat eine Datei, und „config“ muss deren Werte enthalten. Ändern Sie die Datei mit dem Befehl „nesoi edit“.</translation>
+        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <extracomment>Do not translate the word in quotes.</extracomment>
+        <translation>Die Konfiguration gehört in das Feld „config“, das hier fehlt.</translation>
+    </message>
+    <message>
+        <source>Add the member “%1”.</source>
+        <translation>Fügen Sie das Feld „%1“ hinzu.</translation>
+    </message>
+    <message>
+        <source>This must be the name of the resource. To change it, use More → Rename.</source>
+        <translation>Hier muss der Name der Ressource stehen. Ändern können Sie ihn mit Mehr → Umbenennen.</translation>
+    </message>
+    <message>
+        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Endpunkte sind Namen mit Texten, etwa {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+    </message>
+    <message>
+        <source>Only true or false belongs here.</source>
+        <translation>Hier ist nur true oder false erlaubt.</translation>
+    </message>
+    <message>
+        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>Hier gehört eine Zeit in UTC hin, etwa &quot;2027-01-31 12:00:00&quot;.</translation>
+    </message>
+    <message>
+        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <extracomment>Do not translate &quot;config&quot;.</extracomment>
+        <translation>„config“ muss dieselben Werte enthalten wie die Datei der Anwendung. Bearbeiten Sie die Datei im Tab „Konfiguration“.</translation>
+    </message>
+    <message>
+        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <extracomment>Do not translate &quot;for&quot;.</extracomment>
+        <translation>Die Patches in „for“ funktionieren nur mit JSON. Entfernen Sie sie, oder wählen Sie dieses Format.</translation>
+    </message>
+    <message>
+        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
+        <translation>Die Datei enthält ein Zeichen, das es in ihrer Kodierung Latin-1 nicht gibt. Entfernen Sie es, oder setzen Sie „encoding“ im Tab „Dokument“ auf utf-8.</translation>
+    </message>
+    <message>
+        <source>%1 To keep the text as it is, choose the format “%2”.</source>
+        <extracomment>%1: a sentence that says what is wrong. %2: such as &quot;YAML&quot;.</extracomment>
+        <translation>%1 Um den Text unverändert zu behalten, wählen Sie das Format „%2“.</translation>
+    </message>
+    <message>
+        <source>This is %1, not JSON.</source>
+        <translation>Das ist %1, nicht JSON.</translation>
+    </message>
+    <message>
+        <source>JSON has no comments.</source>
+        <translation>JSON erlaubt keine Kommentare.</translation>
+    </message>
+    <message>
+        <source>Not valid as %1: %2.</source>
+        <extracomment>%1: such as &quot;YAML&quot;. %2: the cause, in English.</extracomment>
+        <translation>Ungültig als %1: %2.</translation>
+    </message>
+    <message>
+        <source>Schema, with the patch “%1” in “for”: %2.</source>
+        <extracomment>%1: name of a patch. %2: in English, such as &quot;pool.max must be at most 100&quot;. Do not translate &quot;for&quot;.</extracomment>
+        <translation>Schema, mit dem Patch „%1“ in „for“: %2.</translation>
+    </message>
+    <message>
+        <source>Schema: %1. In this format, all values are strings.</source>
+        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
+        <translation>Schema: %1. In diesem Format sind alle Werte Strings.</translation>
+    </message>
+    <message>
+        <source>Schema: %1.</source>
+        <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
+        <translation>Schema: %1.</translation>
+    </message>
+    <message>
+        <source>JSON file</source>
+        <extracomment>A format. It keeps comments and white space, unlike the format &quot;JSON&quot;.</extracomment>
+        <translation>JSON-Datei</translation>
+    </message>
+    <message>
+        <source>Plain text</source>
+        <extracomment>A format: any text.</extracomment>
+        <translation>Reiner Text</translation>
     </message>
 </context>
 <context>
@@ -142,12 +220,12 @@
     <message>
         <source>Idle</source>
         <extracomment>State of a web-hook, as a title: nothing has been delivered to it yet.</extracomment>
-        <translation>Untätig</translation>
+        <translation>Im Leerlauf</translation>
     </message>
     <message>
         <source>Healthy</source>
         <extracomment>State of a web-hook, as a title.</extracomment>
-        <translation>Gesund</translation>
+        <translation>In Ordnung</translation>
     </message>
     <message>
         <source>Last Attempt Failed</source>
@@ -205,11 +283,11 @@
     </message>
     <message>
         <source>The receiver demands a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
-        <translation>Der Empfänger verlangt eine Signatur oder ein Passwort. Vergleichen Sie das Geheimnis mit dem des Empfängers, oder ergänzen Sie in der Adresse Benutzer und Passwort.</translation>
+        <translation>Der Empfänger verlangt eine Signatur oder ein Passwort. Vergleichen Sie das Secret mit dem des Empfängers, oder ergänzen Sie in der Adresse Benutzer und Passwort.</translation>
     </message>
     <message>
         <source>The receiver answers, but not at this address. Correct the path in the address.</source>
-        <translation>Der Empfänger antwortet, aber nicht unter dieser Adresse. Berichtigen Sie den Pfad in der Adresse.</translation>
+        <translation>Der Empfänger antwortet, aber nicht unter dieser Adresse. Korrigieren Sie den Pfad in der Adresse.</translation>
     </message>
     <message>
         <source>The receiver was reached, but had a problem. Look at its answer below, and at its log.</source>
@@ -271,37 +349,7 @@
     <message>
         <source>“%1” is not understood: see --help.</source>
         <extracomment>%1 is an unexpected argument on the command line.</extracomment>
-        <translation>„%1“ ist nicht verständlich: siehe --help.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::AboutDialog</name>
-    <message>
-        <source>About Nesoi</source>
-        <translation>Über Nesoi</translation>
-    </message>
-    <message>
-        <source>Nesoi Console</source>
-        <extracomment>Name of the program. Do not translate &quot;Nesoi&quot;.</extracomment>
-        <translation>Nesoi-Konsole</translation>
-    </message>
-    <message>
-        <source>Version %1, with Qt %2</source>
-        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
-        <translation>Version %1, mit Qt %2</translation>
-    </message>
-    <message>
-        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
-        <translation>Zeigt und bearbeitet, was ein Nesoi-Cluster enthält: Anwendungen und ihre Konfiguration, Dienste und ihre Hosts, Web-Hooks. Nesoi ist griechisch für Inseln.</translation>
-    </message>
-    <message>
-        <source>Free software under the Apache License 2.0.</source>
-        <translation>Freie Software unter der Apache-Lizenz 2.0.</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <extracomment>Button: closes a window that only shows information.</extracomment>
-        <translation>Schließen</translation>
+        <translation>„%1“ ist ungültig: siehe --help.</translation>
     </message>
 </context>
 <context>
@@ -420,7 +468,7 @@
     </message>
     <message>
         <source>An application has a name, and a configuration that its programs read and watch.</source>
-        <translation>Eine Anwendung hat einen Namen und eine Konfiguration, die ihre Programme lesen und beobachten.</translation>
+        <translation>Eine Anwendung hat einen Namen und eine Konfiguration, die ihre Programme lesen und überwachen.</translation>
     </message>
     <message>
         <source>Only names are searched; in each, all the words have to be found.</source>
@@ -444,6 +492,7 @@
     </message>
     <message>
         <source>Updated</source>
+        <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Aktualisiert</translation>
     </message>
 </context>
@@ -479,6 +528,10 @@
     <message>
         <source>New &amp;Token for This Application…</source>
         <translation>Neues T&amp;oken für diese Anwendung…</translation>
+    </message>
+    <message>
+        <source>Delete Schema…</source>
+        <translation>Schema löschen…</translation>
     </message>
 </context>
 <context>
@@ -516,190 +569,6 @@
     <message>
         <source>Dismiss</source>
         <translation>Ausblenden</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkChange</name>
-    <message>
-        <source>This connection is read-only.</source>
-        <translation>Diese Verbindung ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Ihrem Token fehlt das Recht, sie zu ändern.</translation>
-    </message>
-    <message>
-        <source>Its earlier content is no longer known.</source>
-        <translation>Ihr früherer Inhalt ist nicht mehr bekannt.</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it.</source>
-        <translation>Jemand hat sie gerade geändert.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkDialog</name>
-    <message>
-        <source>Reading the resources. Nothing has been changed yet.</source>
-        <translation>Die Ressourcen werden gelesen. Noch wurde nichts geändert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) will be changed on %1.</source>
-        <extracomment>%1: address of a node.</extracomment>
-        <translation>
-            <numerusform>%Ln Ressource wird auf %1 geändert.</numerusform>
-            <numerusform>%Ln Ressourcen werden auf %1 geändert.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Sende…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed. The others are in the list.</source>
-        <translation>
-            <numerusform>%Ln Ressource geändert. Die anderen stehen in der Liste.</numerusform>
-            <numerusform>%Ln Ressourcen geändert. Die anderen stehen in der Liste.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln cannot be changed: the list says why.</source>
-        <translation>
-            <numerusform>%Ln kann nicht geändert werden: der Grund steht in der Liste.</numerusform>
-            <numerusform>%Ln können nicht geändert werden: die Gründe stehen in der Liste.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Review Again</source>
-        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
-        <translation>Erneut &amp;prüfen</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>&amp;Senden</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
-        <translation>&amp;Stoppen</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Schließen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Review the Changes</source>
-        <translation>Änderungen prüfen</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Titles of two columns: path of a resource, and whether it was changed, or why not.</extracomment>
-        <translation>Ressource</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Resources</source>
-        <translation>Ressourcen</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Fortschritt</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Jetzt</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>Nach dem Senden</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkOperations</name>
-    <message>
-        <source>Replace “%1” with “%2”</source>
-        <extracomment>%1 and %2 are texts in resources.</extracomment>
-        <translation>„%1“ durch „%2“ ersetzen</translation>
-    </message>
-    <message>
-        <source>It has been deleted.</source>
-        <translation>Sie wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>Change the rights of a token on the page Tokens.</source>
-        <translation>Ändern Sie die Rechte eines Tokens auf der Seite „Token“.</translation>
-    </message>
-    <message>
-        <source>Only its name or its time contains the text.</source>
-        <translation>Nur ihr Name oder ihre Zeit enthält den Text.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Undo %Ln change(s)</source>
-        <translation>
-            <numerusform>%Ln Änderung rückgängig machen</numerusform>
-            <numerusform>%Ln Änderungen rückgängig machen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its earlier content is not known.</source>
-        <translation>Ihr früherer Inhalt ist nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>Restore it alone: its secret will be new, and is shown only once.</source>
-        <translation>Stellen Sie es einzeln wieder her: sein Geheimnis ist dann neu und wird nur einmal angezeigt.</translation>
-    </message>
-    <message>
-        <source>It has been changed since.</source>
-        <translation>Sie wurde seitdem geändert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed</source>
-        <translation>
-            <numerusform>%Ln Ressource geändert</numerusform>
-            <numerusform>%Ln Ressourcen geändert</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>Rückgängig machen…</translation>
-    </message>
-    <message>
-        <source>Its file does not contain the text.</source>
-        <translation>Ihre Datei enthält den Text nicht.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ChangeDialog</name>
-    <message>
-        <source>Changed Elsewhere</source>
-        <translation>Anderswo geändert</translation>
-    </message>
-    <message>
-        <source>What was changed elsewhere in %1</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>Was anderswo in %1 geändert wurde</translation>
-    </message>
-    <message>
-        <source>When you began</source>
-        <extracomment>Title of the version that the user began to edit.</extracomment>
-        <translation>Als Sie begannen</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Title of the version that is stored on the server.</extracomment>
-        <translation>Jetzt</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Schließen</translation>
     </message>
 </context>
 <context>
@@ -744,13 +613,94 @@
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>wieder da</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, and %Ln more change(s) of hosts</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>
+            <numerusform>%1 und %Ln weitere Änderung an Hosts</numerusform>
+            <numerusform>%1 und %Ln weitere Änderungen an Hosts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeSet</name>
+    <message>
+        <source>Order of the members</source>
+        <translation>Reihenfolge der Felder</translation>
+    </message>
+    <message>
+        <source>Order in %1</source>
+        <translation>Reihenfolge in %1</translation>
+    </message>
+    <message>
+        <source>The whole resource</source>
+        <translation>Die ganze Ressource</translation>
+    </message>
+    <message>
+        <source>%1 (document)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (Dokument)</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Kodierung der Datei</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Zeilenumbruch am Ende</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Zeilenumbrüche</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <translation>Eine Datei und ihre Werte müssen übereinstimmen. Wählen Sie alle ihre Änderungen aus oder keine.</translation>
+    </message>
+    <message>
+        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <translation>Mit dieser Auswahl ist Zeile %L1 der Datei ungültig. Wählen Sie die Änderungen um diese Zeile gemeinsam aus.</translation>
+    </message>
+    <message>
+        <source>This choice is not valid: %1</source>
+        <translation>Diese Auswahl ist ungültig: %1</translation>
+    </message>
+    <message>
+        <source>Line %L1</source>
+        <translation>Zeile %L1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeView</name>
+    <message>
+        <source>secret</source>
+        <extracomment>A note on a change: it has a password or a key.</extracomment>
+        <translation>Secret</translation>
+    </message>
+    <message>
+        <source>for some hosts</source>
+        <extracomment>A note on a change: it only applies to certain hosts.</extracomment>
+        <translation>für bestimmte Hosts</translation>
+    </message>
+    <message>
+        <source>List of changes</source>
+        <translation>Liste der Änderungen</translation>
+    </message>
+    <message>
+        <source>Choose &amp;All Changes</source>
+        <translation>&amp;Alle Änderungen auswählen</translation>
+    </message>
+    <message>
+        <source>Choose &amp;No Change</source>
+        <translation>&amp;Keine Änderung auswählen</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangesPage</name>
-    <message>
-        <source>The history could not be read</source>
-        <translation>Der Verlauf konnte nicht gelesen werden</translation>
-    </message>
     <message>
         <source>Then</source>
         <translation>Damals</translation>
@@ -758,23 +708,6 @@
     <message>
         <source>Now</source>
         <translation>Jetzt</translation>
-    </message>
-    <message>
-        <source>The current version could not be read</source>
-        <translation>Die aktuelle Version konnte nicht gelesen werden</translation>
-    </message>
-    <message>
-        <source>%1 was restored</source>
-        <translation>%1 wurde wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>%1 was not restored</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 wurde nicht wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it. Try again.</source>
-        <translation>Jemand hat es gerade geändert. Versuchen Sie es noch einmal.</translation>
     </message>
     <message>
         <source>Changes</source>
@@ -866,14 +799,6 @@
         <translation>&amp;Pausieren</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file</source>
-        <translation>Schreibt die Änderungen der Liste in eine Datei</translation>
-    </message>
-    <message>
-        <source>Filter by author or path</source>
-        <translation>Nach Autor oder Pfad filtern</translation>
-    </message>
-    <message>
         <source>Brings this version back. Shows the difference before anything is sent.</source>
         <translation>Stellt diese Version wieder her. Zeigt den Unterschied, bevor etwas gesendet wird.</translation>
     </message>
@@ -891,8 +816,37 @@
         <translation>E&amp;xportieren…</translation>
     </message>
     <message>
-        <source>The earlier version could not be read.</source>
-        <translation>Die frühere Version konnte nicht gelesen werden.</translation>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>Der Unterschied ist nicht bekannt: Die frühere Version fehlt im Verlauf.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>Der Unterschied ist nicht bekannt. %1</translation>
+    </message>
+    <message>
+        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <translation>Einige ausgewählte Änderungen werden nicht rückgängig gemacht, weil spätere Änderungen derselben Ressource nicht ausgewählt sind.</translation>
+    </message>
+    <message>
+        <source>Writes the listed changes to a file, also the older ones</source>
+        <translation>Schreibt die aufgelisteten Änderungen in eine Datei, auch die älteren</translation>
+    </message>
+    <message>
+        <source>Filter by path, author or reason</source>
+        <translation>Nach Pfad, Autor oder Grund filtern</translation>
+    </message>
+    <message>
+        <source>&amp;Load All</source>
+        <extracomment>Button: reads the whole history.</extracomment>
+        <translation>A&amp;lle laden</translation>
+    </message>
+    <message>
+        <source>Show h&amp;osts</source>
+        <translation>H&amp;osts zeigen</translation>
+    </message>
+    <message>
+        <source>Each instance changes its host when it gets a new configuration</source>
+        <translation>Jede Instanz ändert ihren Host, wenn sie eine neue Konfiguration erhält</translation>
     </message>
 </context>
 <context>
@@ -962,7 +916,7 @@
     </message>
     <message>
         <source>No leader is agreed on.</source>
-        <translation>Es gibt keine Einigung auf einen Leader.</translation>
+        <translation>Es ist kein Leader gewählt.</translation>
     </message>
     <message>
         <source>The leader is %1.</source>
@@ -998,7 +952,7 @@
     </message>
     <message>
         <source>What was found</source>
-        <translation>Gefundenes</translation>
+        <translation>Treffer</translation>
     </message>
     <message>
         <source>No matches. Try fewer letters.</source>
@@ -1076,7 +1030,6 @@
     </message>
     <message>
         <source>Copy to %1…</source>
-        <extracomment>Button: copies the selected resources to a cluster. %1: its name.</extracomment>
         <translation>Nach %1 kopieren…</translation>
     </message>
     <message>
@@ -1090,6 +1043,49 @@
     <message>
         <source>&amp;Close</source>
         <translation>&amp;Schließen</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>Die Datei ist unvollständig: Ihr Feld „gaps“ nennt, was fehlt.</translation>
+    </message>
+    <message>
+        <source>A comparison needs a token that may read everything.</source>
+        <translation>Für einen Vergleich ist ein Token nötig, das alles lesen darf.</translation>
+    </message>
+    <message>
+        <source>%1 could not be read. %2</source>
+        <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
+        <translation>%1 konnte nicht gelesen werden. %2</translation>
+    </message>
+    <message>
+        <source>Restore in %1 the State of %2</source>
+        <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
+        <translation>Stand vom %2 in %1 wiederherstellen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) restored in %1</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%Ln Ressource in %1 wiederhergestellt</numerusform>
+            <numerusform>%Ln Ressourcen in %1 wiederhergestellt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) copied to %1</source>
+        <translation>
+            <numerusform>%Ln Ressource nach %1 kopiert</numerusform>
+            <numerusform>%Ln Ressourcen nach %1 kopiert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. The button “Undo” is in the main window.</source>
+        <extracomment>%1: what was done.</extracomment>
+        <translation>%1. Die Schaltfläche „Rückgängig“ ist im Hauptfenster.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
+        <translation>&amp;Wiederherstellen…</translation>
     </message>
 </context>
 <context>
@@ -1106,10 +1102,6 @@
     <message>
         <source>All files (*)</source>
         <translation>Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>Vergleichen</translation>
     </message>
     <message>
         <source>Compare %1 With</source>
@@ -1140,6 +1132,30 @@
         <source>%1 could not be read</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>%1 konnte nicht gelesen werden</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ConfigEditor</name>
+    <message>
+        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <translation>Die gespeicherte Datei weicht von diesen Werten ab, die Programme erhalten. Um sie zu ändern, wählen Sie zuerst unten ein Format. Dabei wird die Datei ersetzt.</translation>
+    </message>
+    <message>
+        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <translation>Die Konfiguration kann nicht angezeigt werden. Korrigieren Sie zuerst den Text im Tab „Dokument“.</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <extracomment>Of a configuration, such as YAML.</extracomment>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>With “JSON”, only the values are stored. All other formats store the text as a file, with its comments.</source>
+        <translation>Mit „JSON“ werden nur die Werte gespeichert. Alle anderen Formate speichern den Text als Datei, samt Kommentaren.</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Konfiguration</translation>
     </message>
 </context>
 <context>
@@ -1213,6 +1229,18 @@
         <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
         <translation>Seine Daten sind möglicherweise veraltet, und Änderungen erreichen die anderen Knoten erst später.</translation>
     </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more.</source>
+        <translation>Der Cluster akzeptiert Ihr Token nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Sign in to see its data.</source>
+        <translation>Melden Sie sich an, um seine Daten zu sehen.</translation>
+    </message>
+    <message>
+        <source>The node accepts only HTTPS.</source>
+        <translation>Der Knoten akzeptiert nur HTTPS.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1255,15 +1283,6 @@
     <message>
         <source>A&amp;ddresses of nodes</source>
         <translation>A&amp;dressen von Knoten</translation>
-    </message>
-    <message>
-        <source>One is enough: the console learns of the others from it. With several, between commas, it also starts while one of them is down.</source>
-        <translation>Eine genügt: von diesem Knoten erfährt die Konsole von den anderen. Mit mehreren, durch Kommas getrennt, startet sie auch, wenn einer von ihnen ausgefallen ist.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <extracomment>Button: discards the changes that were made in the dialog.</extracomment>
-        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -1309,25 +1328,25 @@
         <source>Read-on&amp;ly: the console changes nothing in this cluster</source>
         <translation>Sch&amp;reibgeschützt: die Konsole ändert in diesem Cluster nichts</translation>
     </message>
+    <message>
+        <source>Also deletes the saved token of the connection.</source>
+        <translation>Löscht auch das gespeicherte Token der Verbindung.</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>&amp;Anmelden…</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Ab&amp;melden</translation>
+    </message>
+    <message>
+        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
+        <translation>Eine genügt: Die Konsole speichert die Adressen der anderen Mitglieder und verwendet sie, solange dieser Knoten nicht erreichbar ist.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
-    <message>
-        <source>Token</source>
-        <translation>Token</translation>
-    </message>
-    <message>
-        <source>This cluster needs a token. Its administrator can create one for you.</source>
-        <translation>Dieser Cluster verlangt ein Token. Der Administrator kann eines für Sie erstellen.</translation>
-    </message>
-    <message>
-        <source>The cluster does not accept this token any more. Enter another one.</source>
-        <translation>Der Cluster akzeptiert dieses Token nicht mehr. Geben Sie ein anderes ein.</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Verbinden</translation>
-    </message>
     <message>
         <source>Unknown Certificate</source>
         <translation>Unbekanntes Zertifikat</translation>
@@ -1365,44 +1384,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Entry of the command palette: searches the contents of all resources for the text that was typed.</extracomment>
         <translation>„%1“ in Inhalten suchen</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::CopyJob</name>
     <message>
-        <source>The new name is the old one.</source>
-        <translation>Der neue Name ist der alte.</translation>
+        <source>Unsent changes will be lost if the console ends</source>
+        <translation>Nicht gesendete Änderungen gehen verloren, wenn die Konsole beendet wird</translation>
     </message>
     <message>
-        <source>A name is 1 to 128 letters, digits, dots, dashes or underscores of ASCII.</source>
-        <translation>Ein Name besteht aus 1 bis 128 ASCII-Zeichen: Buchstaben, Ziffern, Punkten, Bindestrichen oder Unterstrichen.</translation>
+        <source>Unsent changes from an earlier start are back</source>
+        <translation>Nicht gesendete Änderungen aus einer früheren Sitzung wurden wiederhergestellt</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
-        <translation>Dieser Web-Hook hat ein Geheimnis, das Knoten nicht zeigen: legen Sie den neuen mit seinem Geheimnis an.</translation>
+        <source>Show</source>
+        <extracomment>Button: opens the first resource that has unsent changes.</extracomment>
+        <translation>Zeigen</translation>
     </message>
-    <message>
-        <source>The node&apos;s answer is not a resource.</source>
-        <translation>Die Antwort des Knotens ist keine Ressource.</translation>
-    </message>
-    <message>
-        <source>%1 exists already.</source>
-        <translation>%1 existiert bereits.</translation>
-    </message>
-    <message>
-        <source>It is not known whether %1 was created.</source>
-        <translation>Es ist nicht bekannt, ob %1 angelegt wurde.</translation>
-    </message>
-    <message>
-        <source>%1 was changed elsewhere meanwhile, so it was not deleted.</source>
-        <translation>%1 wurde inzwischen anderswo geändert und deshalb nicht gelöscht.</translation>
-    </message>
-    <message>
-        <source>%1 could not be deleted.</source>
-        <translation>%1 konnte nicht gelöscht werden.</translation>
-    </message>
-    <message>
-        <source>%1 was created: both exist now.</source>
-        <translation>%1 wurde angelegt: jetzt existieren beide.</translation>
+    <message numerus="yes">
+        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <extracomment>The total number of resources is not known.</extracomment>
+        <translation>
+            <numerusform>Lese den Inhalt des Clusters: bisher %Ln Ressource…</numerusform>
+            <numerusform>Lese den Inhalt des Clusters: bisher %Ln Ressourcen…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1430,127 +1431,39 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: creates the resource on the node.</extracomment>
         <translation>&amp;Anlegen</translation>
     </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Ihre Eingaben verwerfen?</translation>
+    </message>
+    <message>
+        <source>Keep &amp;Editing</source>
+        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
+        <translation>Weiter &amp;bearbeiten</translation>
+    </message>
+    <message>
+        <source>&amp;Discard Changes</source>
+        <extracomment>Button: discards the unsaved changes.</extracomment>
+        <translation>Änderungen &amp;verwerfen</translation>
+    </message>
 </context>
 <context>
-    <name>nesoi::DeleteDialog</name>
+    <name>nesoi::CredentialStore</name>
     <message>
-        <source>Delete the application %1?</source>
-        <translation>Anwendung %1 löschen?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n application(s)?</source>
-        <translation>
-            <numerusform>%n Anwendung löschen?</numerusform>
-            <numerusform>%n Anwendungen löschen?</numerusform>
-        </translation>
+        <source>No keyring is available, so the token was saved as plain text in %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>Es ist kein Schlüsselbund verfügbar, deshalb wurde das Token im Klartext in %1 gespeichert.</translation>
     </message>
     <message>
-        <source>Delete the host %1 of %2?</source>
-        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
-        <translation>Host %1 von %2 löschen?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n host(s)?</source>
-        <translation>
-            <numerusform>%n Host löschen?</numerusform>
-            <numerusform>%n Hosts löschen?</numerusform>
-        </translation>
+        <source>The token was not saved: no keyring is available, and %1 can’t be written.</source>
+        <translation>Das Token wurde nicht gespeichert: Es ist kein Schlüsselbund verfügbar, und %1 ist nicht beschreibbar.</translation>
     </message>
     <message>
-        <source>Remove the web-hook %1?</source>
-        <translation>Web-Hook %1 entfernen?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n web-hook(s)?</source>
-        <translation>
-            <numerusform>%n Web-Hook entfernen?</numerusform>
-            <numerusform>%n Web-Hooks entfernen?</numerusform>
-        </translation>
+        <source>The token could not be deleted from %1. Delete it there.</source>
+        <translation>Das Token konnte nicht aus %1 gelöscht werden. Löschen Sie es dort.</translation>
     </message>
     <message>
-        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
-        <translation>Clients finden ihn dann nicht mehr. Läuft er noch, registriert er sich möglicherweise erneut.</translation>
-    </message>
-    <message>
-        <source>Its receiver will no longer be notified.</source>
-        <translation>Der Empfänger wird nicht mehr benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>Its configuration is gone for good.</source>
-        <translation>Die Konfiguration geht endgültig verloren.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Their configurations are gone for good.</source>
-        <translation>
-            <numerusform>Die Konfiguration geht endgültig verloren.</numerusform>
-            <numerusform>Die Konfigurationen gehen endgültig verloren.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n web-hook(s) stay, and are notified of the deletion.</source>
-        <translation>
-            <numerusform>%n Web-Hook bleibt und wird über das Löschen benachrichtigt.</numerusform>
-            <numerusform>%n Web-Hooks bleiben und werden über das Löschen benachrichtigt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
-    </message>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…und noch %n</numerusform>
-            <numerusform>…und noch %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What will be deleted</source>
-        <translation>Was gelöscht wird</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Löschen</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %n</source>
-        <translation>
-            <numerusform>%n &amp;löschen</numerusform>
-            <numerusform>%n &amp;löschen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
-        <translation>Clients finden diese Hosts dann nicht mehr. Wer davon noch läuft, registriert sich möglicherweise erneut.</translation>
-    </message>
-    <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
-        <extracomment>%1: name of a service.</extracomment>
-        <translation>Der Dienst %1 hat keine anderen Hosts und verschwindet deshalb ebenfalls.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n service(s) have no other hosts, so they are gone as well.</source>
-        <translation>
-            <numerusform>%n Dienst hat keine anderen Hosts und verschwindet deshalb ebenfalls.</numerusform>
-            <numerusform>%n Dienste haben keine anderen Hosts und verschwinden deshalb ebenfalls.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete the token %1?</source>
-        <translation>Das Token %1 löschen?</translation>
-    </message>
-    <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
-        <translation>Wer es benutzt, verliert sofort den Zugriff. Ein neues Token mit diesem Namen hat ein anderes Geheimnis.</translation>
-    </message>
-    <message>
-        <source>Hosts that come back before they are deleted are kept.</source>
-        <translation>Hosts, die vor dem Löschen wiederkommen, bleiben erhalten.</translation>
+        <source>The keyring did not delete the token. Delete the entry “%1” there.</source>
+        <translation>Der Schlüsselbund hat das Token nicht gelöscht. Löschen Sie dort den Eintrag „%1“.</translation>
     </message>
 </context>
 <context>
@@ -1623,6 +1536,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The receiver&apos;s answer</source>
         <translation>Antwort des Empfängers</translation>
     </message>
+    <message>
+        <source>The node&apos;s answer is no list of deliveries.</source>
+        <translation>Die Antwort des Knotens ist keine Liste von Zustellungen.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s answer is no delivery.</source>
+        <translation>Die Antwort des Knotens ist keine Zustellung.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nodes keep only the last %Ln attempt(s).</source>
+        <translation>
+            <numerusform>Knoten speichern nur %Ln Versuch, den letzten.</numerusform>
+            <numerusform>Knoten speichern nur die letzten %Ln Versuche.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -1659,11 +1587,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a web-hook was notified: &quot;change&quot; or &quot;test&quot;.</extracomment>
         <translation>Anlass</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <extracomment>Title of a column: the node that sent a notification.</extracomment>
-        <translation>Knoten</translation>
     </message>
     <message>
         <source>received</source>
@@ -1704,6 +1627,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 s</source>
         <extracomment>A number of seconds.</extracomment>
         <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>The receiver responded with status %1.</source>
+        <extracomment>%1: an HTTP status, such as 503.</extracomment>
+        <translation>Der Empfänger hat mit Status %1 geantwortet.</translation>
+    </message>
+    <message>
+        <source>The receiver did not respond within %1.</source>
+        <extracomment>%1: a duration, such as &quot;10.0 s&quot;.</extracomment>
+        <translation>Der Empfänger hat nicht innerhalb von %1 geantwortet.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Dialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -1769,6 +1709,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>The selected change in a text: &quot;Change 2 of 5&quot;.</extracomment>
         <translation>Änderung %1 von %2</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Secrets zeigen</translation>
+    </message>
+    <message>
+        <source>All lines</source>
+        <extracomment>Shows the unchanged lines of a text, too.</extracomment>
+        <translation>Alle Zeilen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>%Ln unveränderte Zeile</numerusform>
+            <numerusform>%Ln unveränderte Zeilen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other members of the document</source>
+        <translation>Andere Felder des Dokuments</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -1781,6 +1741,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Text</source>
         <extracomment>Tab: shows the JSON text of a resource. The other tab shows it as a form.</extracomment>
         <translation>Text</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <extracomment>Tab: shows the configuration file of an application.</extracomment>
+        <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <extracomment>Tab: shows all of an application as JSON.</extracomment>
+        <translation>Dokument</translation>
     </message>
 </context>
 <context>
@@ -1815,6 +1785,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::EditSession</name>
+    <message>
+        <source>%1 was not saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 wurde nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <extracomment>Button: shows the resource that could not be saved.</extracomment>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>What was changed elsewhere in %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Was anderswo in %1 geändert wurde</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Schließen</translation>
+    </message>
+    <message>
+        <source>When you began</source>
+        <extracomment>Title of the version that the user began to edit.</extracomment>
+        <translation>Ausgangsversion</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Title of the version that is stored on the server.</extracomment>
+        <translation>Jetzt</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditedDelegate</name>
     <message>
         <source>%1 •</source>
@@ -1825,6 +1827,86 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1, edited</source>
         <extracomment>Read out by screen readers for a resource with unsaved changes. %1: its name.</extracomment>
         <translation>%1, bearbeitet</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::EditorHints</name>
+    <message>
+        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <translation>Ihr Text bleibt erhalten. Beim Speichern werden beide zum Zusammenführen gezeigt.</translation>
+    </message>
+    <message>
+        <source>It was changed elsewhere while you edited it</source>
+        <translation>Anderswo geändert, während Sie bearbeitet haben</translation>
+    </message>
+    <message>
+        <source>Changed by %1.</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>Geändert von %1.</translation>
+    </message>
+    <message>
+        <source>Show what changed</source>
+        <extracomment>Button: shows the difference between two texts.</extracomment>
+        <translation>Änderungen zeigen</translation>
+    </message>
+    <message>
+        <source>Merge…</source>
+        <extracomment>Button: merges two texts.</extracomment>
+        <translation>Zusammenführen…</translation>
+    </message>
+    <message>
+        <source>Take theirs</source>
+        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
+        <translation>Fremde Version übernehmen</translation>
+    </message>
+    <message>
+        <source>This application has no schema yet</source>
+        <translation>Diese Anwendung hat noch kein Schema</translation>
+    </message>
+    <message>
+        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <translation>Das ist ein Vorschlag auf Basis der aktuellen Konfiguration. Sobald Sie das Schema speichern, lehnen die Knoten Konfigurationen ab, die dagegen verstoßen.</translation>
+    </message>
+    <message>
+        <source>It was deleted elsewhere</source>
+        <translation>Anderswo gelöscht</translation>
+    </message>
+    <message>
+        <source>What you see here is all that is left of it.</source>
+        <translation>Was Sie hier sehen, ist alles, was davon übrig ist.</translation>
+    </message>
+    <message>
+        <source>Create again…</source>
+        <translation>Erneut anlegen…</translation>
+    </message>
+    <message>
+        <source>You can read it, but not change it</source>
+        <translation>Sie können es lesen, aber nicht ändern</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To change that, open File → Connections.</source>
+        <translation>Diese Verbindung ist schreibgeschützt. Um das zu ändern, öffnen Sie Datei → Verbindungen.</translation>
+    </message>
+    <message>
+        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
+        <translation>Ihrem Token „%1“ fehlt das Recht, %2 zu schreiben. Bitten Sie einen Administrator darum.</translation>
+    </message>
+    <message>
+        <source>It could not be read</source>
+        <translation>Lesen fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was saved</source>
+        <translation>Es ist nicht bekannt, ob gespeichert wurde</translation>
+    </message>
+    <message>
+        <source>It was not saved</source>
+        <translation>Nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
     </message>
 </context>
 <context>
@@ -1839,6 +1921,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ExportJob</name>
+    <message>
+        <source>The connection has changed.</source>
+        <translation>Die Verbindung hat sich geändert.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::FileExchange</name>
     <message>
         <source>Export</source>
@@ -1846,9 +1935,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>JSON (*.json)</source>
-        <extracomment>Kind of file.
-----------
-Kinds of files.</extracomment>
+        <extracomment>Kind of file.</extracomment>
         <translation>JSON (*.json)</translation>
     </message>
     <message>
@@ -1857,6 +1944,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>All files (*)</source>
+        <extracomment>Kinds of files.</extracomment>
         <translation>Alle Dateien (*)</translation>
     </message>
     <message>
@@ -1903,6 +1991,24 @@ Kinds of files.</extracomment>
         <extracomment>%1: name of a file.</extracomment>
         <translation>%1 importieren</translation>
     </message>
+    <message>
+        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
+        <translation>In %1 fehlt, was inzwischen gelöscht wurde oder was Ihr Token nicht lesen darf: %2</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>Lese %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) imported from %1</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>
+            <numerusform>%Ln Ressource aus %1 importiert</numerusform>
+            <numerusform>%Ln Ressourcen aus %1 importiert</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::FilterModel</name>
@@ -1933,20 +2039,20 @@ Kinds of files.</extracomment>
     <message>
         <source>Previous place (Shift+F3)</source>
         <extracomment>Tooltip of a button that goes to the previous match of a search.</extracomment>
-        <translation>Vorige Stelle (Umschalt+F3)</translation>
+        <translation>Voriger Treffer (Umschalt+F3)</translation>
     </message>
     <message>
         <source>Previous place</source>
-        <translation>Vorige Stelle</translation>
+        <translation>Voriger Treffer</translation>
     </message>
     <message>
         <source>Next place (F3)</source>
         <extracomment>Tooltip of a button that goes to the next match of a search.</extracomment>
-        <translation>Nächste Stelle (F3)</translation>
+        <translation>Nächster Treffer (F3)</translation>
     </message>
     <message>
         <source>Next place</source>
-        <translation>Nächste Stelle</translation>
+        <translation>Nächster Treffer</translation>
     </message>
     <message>
         <source>Close (Esc)</source>
@@ -1969,6 +2075,27 @@ Kinds of files.</extracomment>
         <source>%1 of %2</source>
         <extracomment>Which match of a search is selected: &quot;3 of 12&quot;.</extracomment>
         <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Ersetzen durch</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <extracomment>Button: replaces the selected match of a search.</extracomment>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace All</source>
+        <translation>Alle ersetzen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replaced</source>
+        <extracomment>How many matches of a search were replaced.</extracomment>
+        <translation>
+            <numerusform>%Ln ersetzt</numerusform>
+            <numerusform>%Ln ersetzt</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2019,32 +2146,32 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>No leader is agreed on. Until there is one, web-hooks are not called.</source>
-        <translation>Es gibt keine Einigung auf einen Leader. Bis es einen gibt, werden keine Web-Hooks aufgerufen.</translation>
+        <translation>Es ist kein Leader gewählt. Bis es einen gibt, werden keine Web-Hooks aufgerufen.</translation>
     </message>
     <message>
         <source>%1 is dead.</source>
         <comment>a member</comment>
-        <translation>%1 ist tot.</translation>
+        <translation>%1 ist ausgefallen.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln member(s) are dead: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln Mitglied ist tot: %1</numerusform>
-            <numerusform>%Ln Mitglieder sind tot: %1</numerusform>
+            <numerusform>%Ln Mitglied ist ausgefallen: %1</numerusform>
+            <numerusform>%Ln Mitglieder sind ausgefallen: %1</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 is suspect: it has been silent for longer than usual.</source>
         <comment>a member</comment>
-        <translation>%1 ist verdächtig: es schweigt länger als üblich.</translation>
+        <translation>%1 ist verdächtig: es hat sich ungewöhnlich lange nicht gemeldet.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln member(s) are suspect, silent for longer than usual: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln Mitglied ist verdächtig, es schweigt länger als üblich: %1</numerusform>
-            <numerusform>%Ln Mitglieder sind verdächtig, sie schweigen länger als üblich: %1</numerusform>
+            <numerusform>%Ln Mitglied ist verdächtig, es hat sich ungewöhnlich lange nicht gemeldet: %1</numerusform>
+            <numerusform>%Ln Mitglieder sind verdächtig, sie haben sich ungewöhnlich lange nicht gemeldet: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2116,20 +2243,55 @@ Kinds of files.</extracomment>
     <message numerus="yes">
         <source>%Ln host(s) expired: they missed their heartbeats.</source>
         <translation>
-            <numerusform>%Ln Host ist abgelaufen: seine Herzschläge sind ausgeblieben.</numerusform>
-            <numerusform>%Ln Hosts sind abgelaufen: ihre Herzschläge sind ausgeblieben.</numerusform>
+            <numerusform>%Ln Host ist abgelaufen: seine Heartbeats sind ausgeblieben.</numerusform>
+            <numerusform>%Ln Hosts sind abgelaufen: ihre Heartbeats sind ausgeblieben.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <comment>a member</comment>
+        <translation>%1 ist von der Mehrheit der Mitglieder abgeschnitten. Seine Daten sind möglicherweise veraltet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln Mitglied ist von der Mehrheit abgeschnitten: %1</numerusform>
+            <numerusform>%Ln Mitglieder sind von der Mehrheit abgeschnitten: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has not finished any backup. See its log.</source>
+        <comment>a member</comment>
+        <translation>%1 hat noch kein Backup abgeschlossen. Siehe das Log dort.</translation>
+    </message>
+    <message>
+        <source>The last backup of %1 is old (%2). See its log.</source>
+        <translation>Das letzte Backup von %1 ist alt (%2). Siehe das Log dort.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) have no recent backup: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln Mitglied hat kein aktuelles Backup: %1</numerusform>
+            <numerusform>%Ln Mitglieder haben kein aktuelles Backup: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <extracomment>%1 is a list of software versions</extracomment>
+        <translation>Die Mitglieder laufen mit verschiedenen Versionen: %1. Schließen Sie das Upgrade ab.</translation>
+    </message>
+    <message>
+        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <translation>Ihr Token darf nicht alles lesen, deshalb werden hier möglicherweise nicht alle Probleme angezeigt. Verwenden Sie ein anderes Token.</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::HookDeliveries</name>
+    <name>nesoi::HitModel</name>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
-        <translation>Die Antwort des Knotens ist keine Liste von Zustellungen.</translation>
-    </message>
-    <message>
-        <source>The node&apos;s answer is no delivery.</source>
-        <translation>Die Antwort des Knotens ist keine Zustellung.</translation>
+        <source>Names, tokens and the values that come from a file are not replaced here.</source>
+        <translation>Namen, Token und Werte, die aus einer Datei stammen, werden hier nicht ersetzt.</translation>
     </message>
 </context>
 <context>
@@ -2144,20 +2306,20 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Secret</source>
-        <translation>Geheimnis</translation>
+        <translation>Secret</translation>
     </message>
     <message>
         <source>The receiver checks with it that a notification comes from Nesoi. Copy a new secret before you save: it is not shown again.</source>
-        <translation>Damit prüft der Empfänger, ob eine Benachrichtigung von Nesoi kommt. Kopieren Sie ein neues Geheimnis vor dem Speichern: es wird nicht noch einmal angezeigt.</translation>
+        <translation>Damit prüft der Empfänger, ob eine Benachrichtigung von Nesoi kommt. Kopieren Sie ein neues Secret vor dem Speichern: es wird nicht noch einmal angezeigt.</translation>
     </message>
     <message>
         <source>Also notify it of heartbeats</source>
         <extracomment>Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.</extracomment>
-        <translation>Auch über Herzschläge benachrichtigen</translation>
+        <translation>Auch über Heartbeats benachrichtigen</translation>
     </message>
     <message>
         <source>Hosts that send heartbeats cause a notification every few seconds.</source>
-        <translation>Hosts, die Herzschläge senden, lösen alle paar Sekunden eine Benachrichtigung aus.</translation>
+        <translation>Hosts, die Heartbeats senden, lösen alle paar Sekunden eine Benachrichtigung aus.</translation>
     </message>
 </context>
 <context>
@@ -2168,7 +2330,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Filter by what is watched, name or endpoint</source>
-        <translation>Nach Beobachtetem, Name oder Endpunkt filtern</translation>
+        <translation>Nach überwachter Ressource, Name oder Endpunkt filtern</translation>
     </message>
     <message>
         <source>New Web-hook…</source>
@@ -2187,11 +2349,11 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>A web-hook watches an application or a service: at every change of it, Nesoi sends a request to a URL that you choose.</source>
-        <translation>Ein Web-Hook beobachtet eine Anwendung oder einen Dienst: bei jeder Änderung sendet Nesoi eine Anfrage an eine URL, die Sie wählen.</translation>
+        <translation>Ein Web-Hook überwacht eine Anwendung oder einen Dienst: bei jeder Änderung sendet Nesoi eine Anfrage an eine URL, die Sie wählen.</translation>
     </message>
     <message>
         <source>What is watched, names and endpoints are searched; in each, all the words have to be found.</source>
-        <translation>Beobachtetes, Namen und Endpunkte werden durchsucht; jeder Web-Hook muss alle Wörter enthalten.</translation>
+        <translation>Überwachte Ressourcen, Namen und Endpunkte werden durchsucht; jeder Web-Hook muss alle Wörter enthalten.</translation>
     </message>
     <message>
         <source>Reading web-hooks…</source>
@@ -2203,7 +2365,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>No web-hook watches %1</source>
-        <translation>Kein Web-Hook beobachtet %1</translation>
+        <translation>Kein Web-Hook überwacht %1</translation>
     </message>
     <message>
         <source>Create one, and Nesoi sends a request to a URL that you choose at every change.</source>
@@ -2240,18 +2402,22 @@ Kinds of files.</extracomment>
         <source>All receivers accept their notifications.</source>
         <translation>Alle Empfänger nehmen ihre Benachrichtigungen an.</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Secrets zeigen</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>
     <message>
         <source>idle</source>
         <extracomment>State of a web-hook: no notification was sent to it yet.</extracomment>
-        <translation>untätig</translation>
+        <translation>im Leerlauf</translation>
     </message>
     <message>
         <source>healthy</source>
         <extracomment>State of a web-hook: the last notification was received.</extracomment>
-        <translation>gesund</translation>
+        <translation>in Ordnung</translation>
     </message>
     <message>
         <source>retrying</source>
@@ -2276,7 +2442,7 @@ Kinds of files.</extracomment>
     <message>
         <source>Watches</source>
         <extracomment>Title of a column: the resource that a web-hook watches, &quot;/app/shop&quot;.</extracomment>
-        <translation>Beobachtet</translation>
+        <translation>Überwacht</translation>
     </message>
     <message>
         <source>Web-hook</source>
@@ -2296,7 +2462,7 @@ Kinds of files.</extracomment>
     <message>
         <source>Failures</source>
         <extracomment>Title of a column: how many deliveries in a row have failed.</extracomment>
-        <translation>Fehlschläge</translation>
+        <translation>Fehlversuche</translation>
     </message>
     <message>
         <source>Last delivery</source>
@@ -2321,7 +2487,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Show What It &amp;Watches</source>
-        <translation>Be&amp;obachtetes zeigen</translation>
+        <translation>Überwachte Ress&amp;ource zeigen</translation>
     </message>
     <message>
         <source>No web-hook selected</source>
@@ -2385,7 +2551,7 @@ Kinds of files.</extracomment>
     <message>
         <source>Expires without a heartbeat for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
-        <translation>Läuft ohne Herzschlag ab nach</translation>
+        <translation>Läuft ohne Heartbeat ab nach</translation>
     </message>
     <message>
         <source>The host must register again within this time. Otherwise, it counts as expired.</source>
@@ -2418,10 +2584,6 @@ Kinds of files.</extracomment>
         <translation>Hosts von %1</translation>
     </message>
     <message>
-        <source>Filter by name or endpoint</source>
-        <translation>Nach Name oder Endpunkt filtern</translation>
-    </message>
-    <message>
         <source>New Host…</source>
         <translation>Neuer Host…</translation>
     </message>
@@ -2445,10 +2607,6 @@ Kinds of files.</extracomment>
         <translation>Der Dienst ist wieder da, sobald sich ein Host für ihn registriert oder Sie einen anlegen.</translation>
     </message>
     <message>
-        <source>Names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Namen und Endpunkte werden durchsucht; jeder Host muss alle Wörter enthalten.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Hosts werden gelesen…</translation>
     </message>
@@ -2459,10 +2617,6 @@ Kinds of files.</extracomment>
     <message>
         <source>Expired hosts</source>
         <translation>Abgelaufene Hosts</translation>
-    </message>
-    <message>
-        <source>Filter by service, name or endpoint</source>
-        <translation>Nach Dienst, Name oder Endpunkt filtern</translation>
     </message>
     <message numerus="yes">
         <source>%Ln expired host(s)</source>
@@ -2477,11 +2631,44 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>No host has missed its heartbeats.</source>
-        <translation>Alle Hosts senden ihre Herzschläge.</translation>
+        <translation>Alle Hosts senden ihre Heartbeats.</translation>
     </message>
     <message>
-        <source>Services, names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Dienste, Namen und Endpunkte werden durchsucht; jeder Host muss alle Wörter enthalten.</translation>
+        <source>Filter by name, label or endpoint</source>
+        <translation>Nach Name, Label oder Endpunkt filtern</translation>
+    </message>
+    <message>
+        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>Namen, Labels und Endpunkte werden durchsucht; jeder Host muss alle Wörter enthalten.</translation>
+    </message>
+    <message>
+        <source>Filter by service, name, label or endpoint</source>
+        <translation>Nach Dienst, Name, Label oder Endpunkt filtern</translation>
+    </message>
+    <message>
+        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>Dienste, Namen, Labels und Endpunkte werden durchsucht; jeder Host muss alle Wörter enthalten.</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <extracomment>The hosts that use an application.</extracomment>
+        <translation>Instanzen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s)</source>
+        <translation>
+            <numerusform>%Ln Instanz</numerusform>
+            <numerusform>%Ln Instanzen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No instance is registered</source>
+        <translation>Keine Instanz registriert</translation>
+    </message>
+    <message>
+        <source>A rollout needs instances. Start them with:</source>
+        <extracomment>A command follows.</extracomment>
+        <translation>Ein Rollout braucht Instanzen. Starten Sie sie mit:</translation>
     </message>
 </context>
 <context>
@@ -2489,7 +2676,7 @@ Kinds of files.</extracomment>
     <message>
         <source>alive</source>
         <extracomment>State of a host: its last heartbeat is within its lifetime (TTL), or it has no lifetime.</extracomment>
-        <translation>lebendig</translation>
+        <translation>aktiv</translation>
     </message>
     <message>
         <source>expired</source>
@@ -2503,7 +2690,7 @@ Kinds of files.</extracomment>
     <message>
         <source>outdated</source>
         <extracomment>Of a host: it says that it is the master, but another host has said so more recently.</extracomment>
-        <translation>überholt</translation>
+        <translation>veraltet</translation>
     </message>
     <message>
         <source>It says that it is the master, but another host said so later: clients trust that one.</source>
@@ -2541,13 +2728,92 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3 min ago&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
         <translation>Konfiguration</translation>
     </message>
     <message>
         <source>Service</source>
         <extracomment>Title of a column: the service to which a host belongs.</extracomment>
         <translation>Dienst</translation>
+    </message>
+    <message>
+        <source>It uses %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>Verwendet %1 in der Version vom %2.</translation>
+    </message>
+    <message>
+        <source>It has refused %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>Hat %1 in der Version vom %2 abgelehnt.</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
+        <translation>Labels</translation>
+    </message>
+    <message>
+        <source>current, refused the change</source>
+        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
+        <translation>aktuell, Änderung abgelehnt</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>abgelehnt</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
+        <translation>aktuell</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
+        <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>trying</source>
+        <translation>testet</translation>
+    </message>
+    <message>
+        <source>Its --verify command has not accepted the change.</source>
+        <translation>Der --verify-Befehl hat die Änderung nicht akzeptiert.</translation>
+    </message>
+    <message>
+        <source>Its --verify command refuses the change with exit code %1.</source>
+        <translation>Der --verify-Befehl lehnt die Änderung mit Exit-Code %1 ab.</translation>
+    </message>
+    <message>
+        <source>Its program cannot be started with the change.</source>
+        <translation>Das Programm lässt sich mit der Änderung nicht starten.</translation>
+    </message>
+    <message>
+        <source>Its program has ended with exit code %1 since the change.</source>
+        <translation>Das Programm hat sich nach der Änderung mit Exit-Code %1 beendet.</translation>
+    </message>
+    <message>
+        <source>Its check fails since the change.</source>
+        <extracomment>The health check of an instance.</extracomment>
+        <translation>Der Health-Check schlägt seit der Änderung fehl.</translation>
+    </message>
+    <message>
+        <source>It cannot write the new file.</source>
+        <translation>Die Instanz kann die neue Datei nicht schreiben.</translation>
+    </message>
+    <message>
+        <source>It has expired since the change.</source>
+        <translation>Der Host ist nach der Änderung abgelaufen.</translation>
+    </message>
+    <message>
+        <source>It has restarted again and again since the change.</source>
+        <translation>Die Instanz wurde seit der Änderung immer wieder neu gestartet.</translation>
+    </message>
+    <message>
+        <source>It has ended, and has not registered again in time.</source>
+        <translation>Die Instanz wurde beendet und hat sich nicht rechtzeitig neu registriert.</translation>
+    </message>
+    <message>
+        <source>It has not become healthy with the change in time.</source>
+        <translation>Die Instanz wurde mit der Änderung nicht rechtzeitig betriebsbereit.</translation>
     </message>
 </context>
 <context>
@@ -2582,129 +2848,23 @@ Kinds of files.</extracomment>
     </message>
 </context>
 <context>
-    <name>nesoi::ImportDialog</name>
+    <name>nesoi::ImportPlan</name>
     <message>
-        <source>Nothing has been changed yet. Create: %1, replace: %2, unchanged: %3, refused: %4.</source>
-        <extracomment>What an import would do. %1 to %4 are numbers of resources.</extracomment>
-        <translation>Noch wurde nichts geändert. Anlegen: %1, ersetzen: %2, unverändert: %3, abgelehnt: %4.</translation>
+        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Ausgelassen, weil es keine Anwendungen, Schemas, Hosts oder Web-Hooks sind: %1</translation>
     </message>
     <message>
-        <source>Written: %1, failed: %2, not tried: %3.</source>
-        <extracomment>What an import has done. %1 to %3 are numbers of resources.</extracomment>
-        <translation>Geschrieben: %1, fehlgeschlagen: %2, nicht versucht: %3.</translation>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>Die Datei ist unvollständig: Ihr Feld „gaps“ nennt, was fehlt.</translation>
     </message>
-    <message>
-        <source>Try the &amp;Rest Again</source>
-        <extracomment>Button: sends the resources that were not written yet.</extracomment>
-        <translation>&amp;Rest erneut versuchen</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops writing. Resources that were not written yet are not changed.</extracomment>
-        <translation>&amp;Stoppen</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Schließen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>What happens to each resource</source>
-        <translation>Was mit jeder Ressource geschieht</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Fortschritt</translation>
-    </message>
-    <message>
-        <source>Comparing with what is there…</source>
-        <translation>Vergleiche mit dem Bestand…</translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Sende…</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>&amp;Senden</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Jetzt</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>Nach dem Senden</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportJob</name>
-    <message>
-        <source>This is the path of no application, host or web-hook.</source>
-        <translation>Das ist kein Pfad einer Anwendung, eines Hosts oder eines Web-Hooks.</translation>
-    </message>
-    <message>
-        <source>It was cancelled; it may have been written or not.</source>
-        <translation>Abgebrochen; möglicherweise wurde schon geschrieben.</translation>
-    </message>
-    <message>
-        <source>It has been deleted since the dry run.</source>
-        <translation>Seit dem Probelauf gelöscht.</translation>
-    </message>
-    <message>
-        <source>It has been changed since the dry run.</source>
-        <translation>Seit dem Probelauf von jemandem geändert.</translation>
-    </message>
-    <message>
-        <source>Nodes do not show the secret of this web-hook. Write it in the file instead of “true”, or create the web-hook yourself.</source>
-        <translation>Knoten zeigen das Geheimnis dieses Web-Hooks nicht. Schreiben Sie es in der Datei anstelle von „true“ hin, oder legen Sie den Web-Hook selbst an.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportModel</name>
-    <message>
-        <source>Create</source>
-        <extracomment>What an import does to a resource: creates it.</extracomment>
-        <translation>Anlegen</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <extracomment>What an import does to a resource: replaces its content.</extracomment>
-        <translation>Ersetzen</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <extracomment>What an import does to a resource: nothing, because it already has this content.</extracomment>
-        <translation>Unverändert</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <extracomment>What an import does to a resource: nothing, because nodes would not accept it.</extracomment>
-        <translation>Abgelehnt</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <extracomment>Result of importing a resource: it was written.</extracomment>
-        <translation>Erledigt</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of an application, a host or a web-hook.</extracomment>
-        <translation>Ressource</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <extracomment>Title of a column: what an import does to a resource.</extracomment>
-        <translation>Aktion</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <extracomment>Title of a column: the result of importing a resource, or the reason why it failed.</extracomment>
-        <translation>Ergebnis</translation>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>
+            <numerusform>%1 und %Ln weiterer</numerusform>
+            <numerusform>%1 und %Ln weitere</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2755,7 +2915,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Find &amp;Previous</source>
-        <translation>&amp;Vorige Stelle</translation>
+        <translation>&amp;Voriger Treffer</translation>
     </message>
     <message>
         <source>&amp;Go to Line…</source>
@@ -2786,7 +2946,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Place of the caret</source>
-        <translation>Position der Schreibmarke</translation>
+        <translation>Cursorposition</translation>
     </message>
     <message>
         <source>JSON text</source>
@@ -2810,6 +2970,22 @@ Kinds of files.</extracomment>
         <extracomment>The position of the text cursor.</extracomment>
         <translation>Zeile %1, Spalte %2</translation>
     </message>
+    <message>
+        <source>Rep&amp;lace…</source>
+        <translation>Erset&amp;zen…</translation>
+    </message>
+    <message>
+        <source>&amp;Wrap Lines</source>
+        <translation>Zei&amp;lenumbruch</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln more error(s))</source>
+        <extracomment>%1: the description of one error.</extracomment>
+        <translation>
+            <numerusform>%1 (%Ln weiterer Fehler)</numerusform>
+            <numerusform>%1 (%Ln weitere Fehler)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -2821,17 +2997,6 @@ Kinds of files.</extracomment>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Wie das System</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::LoadingNotice</name>
-    <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
-        <extracomment>The total number of resources is not known.</extracomment>
-        <translation>
-            <numerusform>Lese den Inhalt des Clusters: bisher %Ln Ressource…</numerusform>
-            <numerusform>Lese den Inhalt des Clusters: bisher %Ln Ressourcen…</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -2852,12 +3017,42 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>It is tried again by itself.</source>
-        <translation>Es wird von selbst erneut versucht.</translation>
+        <translation>Die Konsole versucht es automatisch erneut.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>Verbinde mit %1…</translation>
+    </message>
+    <message>
+        <source>About Nesoi</source>
+        <translation>Über Nesoi</translation>
+    </message>
+    <message>
+        <source>Version %1, with Qt %2</source>
+        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
+        <translation>Version %1, mit Qt %2</translation>
+    </message>
+    <message>
+        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
+        <translation>Zeigt und bearbeitet, was ein Nesoi-Cluster enthält: Anwendungen und ihre Konfiguration, Dienste und ihre Hosts, Web-Hooks. Nesoi ist griechisch für Inseln.</translation>
+    </message>
+    <message>
+        <source>Free software under the Apache License 2.0.</source>
+        <translation>Freie Software unter der Apache-Lizenz 2.0.</translation>
+    </message>
+    <message>
+        <source>&amp;Sign In…</source>
+        <translation>An&amp;melden…</translation>
+    </message>
+    <message>
+        <source>&amp;Use HTTPS</source>
+        <translation>H&amp;TTPS verwenden</translation>
+    </message>
+    <message>
+        <source>%1 needs a token</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>%1 erfordert ein Token</translation>
     </message>
 </context>
 <context>
@@ -2870,23 +3065,12 @@ Kinds of files.</extracomment>
     <message>
         <source>0, calm</source>
         <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, ruhig</translation>
+        <translation>0, normal</translation>
     </message>
     <message>
         <source>8, alarm</source>
         <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
         <translation>8, Alarm</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MatchDelegate</name>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <extracomment>Number of lines in which a text was found.</extracomment>
-        <translation>
-            <numerusform>%Ln Zeile</numerusform>
-            <numerusform>%Ln Zeilen</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -2903,7 +3087,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Clock offset</source>
-        <translation>Uhrabweichung</translation>
+        <translation>Zeitabweichung</translation>
     </message>
     <message>
         <source>Generation</source>
@@ -2912,7 +3096,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Heartbeat</source>
-        <translation>Herzschlag</translation>
+        <translation>Heartbeat</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -2993,11 +3177,11 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>How suspicious its silence is: 8 is as good as certainly dead.</source>
-        <translation>Wie verdächtig das Schweigen ist: 8 heißt so gut wie sicher tot.</translation>
+        <translation>Wie verdächtig das Ausbleiben der Heartbeats ist: 8 heißt so gut wie sicher ausgefallen.</translation>
     </message>
     <message>
         <source>How far its clock is ahead of that of the node that the console talks to.</source>
-        <translation>Wie weit die Uhr der Uhr des Knotens voraus ist, mit dem die Konsole spricht.</translation>
+        <translation>Wie weit die Uhr der Uhr des Knotens voraus ist, mit dem die Konsole verbunden ist.</translation>
     </message>
     <message>
         <source>Address</source>
@@ -3037,7 +3221,7 @@ Kinds of files.</extracomment>
     <message>
         <source>alive</source>
         <extracomment>State of a member of the cluster.</extracomment>
-        <translation>lebendig</translation>
+        <translation>aktiv</translation>
     </message>
     <message>
         <source>suspect</source>
@@ -3047,7 +3231,7 @@ Kinds of files.</extracomment>
     <message>
         <source>dead</source>
         <extracomment>State of a member of the cluster.</extracomment>
-        <translation>tot</translation>
+        <translation>ausgefallen</translation>
     </message>
     <message>
         <source>left</source>
@@ -3080,8 +3264,8 @@ Kinds of files.</extracomment>
         <source>alive</source>
         <extracomment>State of a member of the cluster</extracomment>
         <translation>
-            <numerusform>lebendig</numerusform>
-            <numerusform>lebendig</numerusform>
+            <numerusform>aktiv</numerusform>
+            <numerusform>aktiv</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -3096,8 +3280,8 @@ Kinds of files.</extracomment>
         <source>dead</source>
         <extracomment>State of a member of the cluster</extracomment>
         <translation>
-            <numerusform>tot</numerusform>
-            <numerusform>tot</numerusform>
+            <numerusform>ausgefallen</numerusform>
+            <numerusform>ausgefallen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -3223,7 +3407,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>How the members have been doing</source>
-        <translation>Wie es den Mitgliedern ergangen ist</translation>
+        <translation>Zustand der Mitglieder im Zeitverlauf</translation>
     </message>
     <message>
         <source>Choose a member on the map or in the table.</source>
@@ -3251,21 +3435,26 @@ Kinds of files.</extracomment>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 wurde anderswo geändert</translation>
     </message>
+    <message>
+        <source>The file of %1 was changed elsewhere</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Die Datei von %1 wurde anderswo geändert</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
     <message>
         <source>Take &amp;Mine</source>
         <extracomment>Resolves a conflict between the changes of two users.</extracomment>
-        <translation>&amp;Meines nehmen</translation>
+        <translation>&amp;Meine übernehmen</translation>
     </message>
     <message>
         <source>Take &amp;Theirs</source>
-        <translation>&amp;Fremdes nehmen</translation>
+        <translation>&amp;Fremde übernehmen</translation>
     </message>
     <message>
         <source>Take &amp;Both</source>
-        <translation>&amp;Beide nehmen</translation>
+        <translation>&amp;Beide übernehmen</translation>
     </message>
     <message>
         <source>&amp;Next Conflict</source>
@@ -3276,17 +3465,13 @@ Kinds of files.</extracomment>
         <translation>&amp;Voriger Konflikt</translation>
     </message>
     <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Speichern</translation>
-    </message>
-    <message>
         <source>&amp;Cancel</source>
         <translation>&amp;Abbrechen</translation>
     </message>
     <message>
         <source>Mine: what I wrote</source>
         <extracomment>Title of the text that the user has written.</extracomment>
-        <translation>Meines: was ich geschrieben habe</translation>
+        <translation>Meine Version: was ich geschrieben habe</translation>
     </message>
     <message>
         <source>Base: what both started from</source>
@@ -3296,7 +3481,7 @@ Kinds of files.</extracomment>
     <message>
         <source>Theirs: what is stored now</source>
         <extracomment>Title of the text that another user has written meanwhile.</extracomment>
-        <translation>Fremdes: was jetzt gespeichert ist</translation>
+        <translation>Fremde Version: was jetzt gespeichert ist</translation>
     </message>
     <message>
         <source>Result</source>
@@ -3305,7 +3490,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Conflict %1: take mine, theirs or both, or write here what should stand.</source>
-        <translation>Konflikt %1: nehmen Sie meines, fremdes oder beide, oder schreiben Sie hier, was dort stehen soll.</translation>
+        <translation>Konflikt %1: Übernehmen Sie Ihre Version, die fremde oder beide, oder schreiben Sie hier, was dort stehen soll.</translation>
     </message>
     <message numerus="yes">
         <source>%n conflict(s) left</source>
@@ -3331,6 +3516,11 @@ Kinds of files.</extracomment>
         <source>Conflict %1 of %2</source>
         <extracomment>The selected conflict: &quot;Conflict 2 of 5&quot;.</extracomment>
         <translation>Konflikt %1 von %2</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <extracomment>Button: ends the merging. The user then reviews the result.</extracomment>
+        <translation>&amp;Weiter</translation>
     </message>
 </context>
 <context>
@@ -3450,6 +3640,10 @@ Kinds of files.</extracomment>
             <numerusform>Letzter bekannter Zustand, %n Tage alt. Verbinde erneut…</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Anmelden…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>
@@ -3514,8 +3708,8 @@ Kinds of files.</extracomment>
         <comment>members</comment>
         <extracomment>Number of cluster members that are dead.</extracomment>
         <translation>
-            <numerusform>%Ln tot</numerusform>
-            <numerusform>%Ln tot</numerusform>
+            <numerusform>%Ln ausgefallen</numerusform>
+            <numerusform>%Ln ausgefallen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -3530,7 +3724,7 @@ Kinds of files.</extracomment>
     <message>
         <source>all alive</source>
         <extracomment>State of the cluster&apos;s members, or of the hosts of services.</extracomment>
-        <translation>alle lebendig</translation>
+        <translation>alle aktiv</translation>
     </message>
     <message>
         <source>Hosts</source>
@@ -3564,13 +3758,486 @@ Kinds of files.</extracomment>
         <extracomment>State of the web-hooks.</extracomment>
         <translation>keiner schlägt fehl</translation>
     </message>
+    <message>
+        <source>no right</source>
+        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
+        <translation>kein Zugriff</translation>
+    </message>
+    <message>
+        <source>only a part</source>
+        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
+        <translation>nur ein Teil</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanDialog</name>
+    <message>
+        <source>Undo…</source>
+        <translation>Rückgängig machen…</translation>
+    </message>
+    <message>
+        <source>Redo…</source>
+        <translation>Erneut anwenden…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Redo %Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln Änderung erneut anwenden</numerusform>
+            <numerusform>%Ln Änderungen erneut anwenden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) redone</source>
+        <translation>
+            <numerusform>%Ln Änderung erneut angewendet</numerusform>
+            <numerusform>%Ln Änderungen erneut angewendet</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) came back and were kept</source>
+        <translation>
+            <numerusform>%Ln Host kam wieder und blieb erhalten</numerusform>
+            <numerusform>%Ln Hosts kamen wieder und blieben erhalten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed</source>
+        <translation>
+            <numerusform>%Ln Ressource geändert</numerusform>
+            <numerusform>%Ln Ressourcen geändert</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln other(s) could not be changed.</source>
+        <translation>
+            <numerusform>%Ln weitere konnte nicht geändert werden.</numerusform>
+            <numerusform>%Ln weitere konnten nicht geändert werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Ressourcen</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
+        <translation>Jetzt</translation>
+    </message>
+    <message>
+        <source>After sending</source>
+        <translation>Nach dem Senden</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Grund, für den Verlauf (optional)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Ressourcen werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>Sende…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed. The others are in the list.</source>
+        <translation>
+            <numerusform>%Ln Ressource geändert. Die anderen stehen in der Liste.</numerusform>
+            <numerusform>%Ln Ressourcen geändert. Die anderen stehen in der Liste.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This has not worked.</source>
+        <translation>Das ist fehlgeschlagen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) will be changed on %1.</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%Ln Ressource wird auf %1 geändert.</numerusform>
+            <numerusform>%Ln Ressourcen werden auf %1 geändert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cannot be changed: the list says why.</source>
+        <translation>
+            <numerusform>%Ln kann nicht geändert werden: der Grund steht in der Liste.</numerusform>
+            <numerusform>%Ln können nicht geändert werden: die Gründe stehen in der Liste.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln need(s) no change.</source>
+        <translation>
+            <numerusform>%Ln muss nicht geändert werden.</numerusform>
+            <numerusform>%Ln müssen nicht geändert werden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %Ln resource(s), changes are left out. Secrets and “for” are sent only if you choose them.</source>
+        <translation>
+            <numerusform>Bei %Ln Ressource werden Änderungen ausgelassen. Secrets und „for“ werden nur gesendet, wenn Sie sie auswählen.</numerusform>
+            <numerusform>Bei %Ln Ressourcen werden Änderungen ausgelassen. Secrets und „for“ werden nur gesendet, wenn Sie sie auswählen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Send</source>
+        <extracomment>Button: sends the displayed changes to the node.</extracomment>
+        <translation>&amp;Senden</translation>
+    </message>
+    <message>
+        <source>&amp;Review Again</source>
+        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
+        <translation>Erneut &amp;prüfen</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Schließen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
+        <translation>S&amp;toppen</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanEffects</name>
+    <message numerus="yes">
+        <source>…and %Ln more</source>
+        <extracomment>Ends a list that does not show all entries.</extracomment>
+        <translation>
+            <numerusform>…und noch %Ln</numerusform>
+            <numerusform>…und noch %Ln</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <translation>Ihr Token darf nicht alle Hosts lesen, deshalb ist nicht bekannt, welche Instanzen betroffen sind.</translation>
+    </message>
+    <message>
+        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
+        <translation>Die Hosts werden noch gelesen, deshalb ist noch nicht bekannt, welche Instanzen betroffen sind.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) affected: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln laufende Instanz betroffen: %1</numerusform>
+            <numerusform>%Ln laufende Instanzen betroffen: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) use an application that will no longer exist: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln laufende Instanz verwendet eine Anwendung, die es dann nicht mehr gibt: %1</numerusform>
+            <numerusform>%Ln laufende Instanzen verwenden eine Anwendung, die es dann nicht mehr gibt: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No registered instance is affected.</source>
+        <translation>Keine registrierte Instanz ist betroffen.</translation>
+    </message>
+    <message>
+        <source>everything</source>
+        <extracomment>In parentheses after the name of a patch: it replaces the whole configuration.</extracomment>
+        <translation>alles</translation>
+    </message>
+    <message>
+        <source>Patches for %1: %2</source>
+        <extracomment>%1: names of hosts. %2: names of patches in the member “for”, each with the keys that it sets.</extracomment>
+        <translation>Patches für %1: %2</translation>
+    </message>
+    <message>
+        <source>“for” has no effect, because it is not an object.</source>
+        <translation>„for“ hat keine Wirkung, weil es kein Objekt ist.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” replaces the whole configuration. Only an object can change single keys of an object.</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Der Patch „%1“ ersetzt die ganze Konfiguration. Nur ein Objekt kann einzelne Schlüssel eines Objekts ändern.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” adds a key “config”. Write its keys without “config” around them.</source>
+        <extracomment>Do not translate “config”.</extracomment>
+        <translation>Der Patch „%1“ fügt einen Schlüssel „config“ hinzu. Schreiben Sie seine Schlüssel ohne umschließendes „config“.</translation>
+    </message>
+    <message>
+        <source>No running instance has the name or the label “%1”.</source>
+        <translation>Keine laufende Instanz hat den Namen oder das Label „%1“.</translation>
+    </message>
+    <message>
+        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <translation>Das aktuelle Secret des Web-Hooks geht verloren. Das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>“nesoi run” writes this host, so its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>„nesoi run“ schreibt diesen Host, deshalb überschreibt der nächste Heartbeat die Änderung.</translation>
+    </message>
+    <message>
+        <source>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>Wenn „nesoi run“ oder ein anderes Programm diesen Host schreibt, überschreibt der nächste Heartbeat die Änderung.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanModel</name>
+    <message>
+        <source>left out</source>
+        <extracomment>What a plan does to a resource: nothing, because the user has not chosen it.</extracomment>
+        <translation>ausgelassen</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes</source>
+        <extracomment>How many of the changes of a resource the user has chosen.</extracomment>
+        <translation>%L1 von %L2 Änderungen</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>löschen</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>anlegen</translation>
+    </message>
+    <message>
+        <source>change</source>
+        <translation>Änderung</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRun</name>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>Diese Verbindung ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Your token has no right to change it.</source>
+        <translation>Ihrem Token fehlt das Recht, sie zu ändern.</translation>
+    </message>
+    <message>
+        <source>Another user has just changed it.</source>
+        <translation>Jemand hat sie gerade geändert.</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was changed: review it again.</source>
+        <translation>Es ist nicht bekannt, ob sie geändert wurde: Prüfen Sie sie erneut.</translation>
+    </message>
+    <message>
+        <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
+        <translation>Der Web-Hook verliert sein Secret, weil Knoten es nie anzeigen. Geben Sie es danach erneut ein.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is no longer known.</source>
+        <translation>Ihr früherer Inhalt ist nicht mehr bekannt.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Planners</name>
+    <message>
+        <source>The token gets a new secret, which is shown only once.</source>
+        <translation>Das Token erhält ein neues Secret, das nur einmal angezeigt wird.</translation>
+    </message>
+    <message>
+        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <translation>Falls der Web-Hook ein Secret hatte, wird er ohne dieses wiederhergestellt. Geben Sie es danach erneut ein.</translation>
+    </message>
+    <message>
+        <source>It has been changed since.</source>
+        <translation>Sie wurde seitdem geändert.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is not known.</source>
+        <translation>Ihr früherer Inhalt ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Delete the application %1?</source>
+        <translation>Anwendung %1 löschen?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln application(s)?</source>
+        <translation>
+            <numerusform>%Ln Anwendung löschen?</numerusform>
+            <numerusform>%Ln Anwendungen löschen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the host %1 of %2?</source>
+        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
+        <translation>Host %1 von %2 löschen?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln host(s)?</source>
+        <translation>
+            <numerusform>%Ln Host löschen?</numerusform>
+            <numerusform>%Ln Hosts löschen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the token %1?</source>
+        <translation>Das Token %1 löschen?</translation>
+    </message>
+    <message>
+        <source>Delete the schema of %1?</source>
+        <translation>Schema von %1 löschen?</translation>
+    </message>
+    <message>
+        <source>Remove the web-hook %1?</source>
+        <translation>Web-Hook %1 entfernen?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %Ln web-hook(s)?</source>
+        <translation>
+            <numerusform>%Ln Web-Hook entfernen?</numerusform>
+            <numerusform>%Ln Web-Hooks entfernen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>Der Dienst %1 hat keine anderen Hosts und verschwindet deshalb ebenfalls.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <translation>
+            <numerusform>%Ln Dienst hat keine anderen Hosts und verschwindet deshalb ebenfalls.</numerusform>
+            <numerusform>%Ln Dienste haben keine anderen Hosts und verschwinden deshalb ebenfalls.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hosts that come back before they are deleted are kept.</source>
+        <translation>Hosts, die vor dem Löschen wiederkommen, bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
+        <translation>Clients finden ihn dann nicht mehr. Läuft er noch, registriert er sich möglicherweise erneut.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
+        <translation>Clients finden diese Hosts dann nicht mehr. Wer davon noch läuft, registriert sich möglicherweise erneut.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln web-hook(s) stay, and are notified of the deletion.</source>
+        <translation>
+            <numerusform>%Ln Web-Hook bleibt erhalten und wird über das Löschen benachrichtigt.</numerusform>
+            <numerusform>%Ln Web-Hooks bleiben erhalten und werden über das Löschen benachrichtigt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <translation>Wer es benutzt, verliert sofort den Zugriff. Ein neues Token mit diesem Namen hat ein anderes Secret.</translation>
+    </message>
+    <message>
+        <source>Its receiver will no longer be notified.</source>
+        <translation>Der Empfänger wird nicht mehr benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>Sie wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <translation>Dieser Web-Hook hat ein Secret, das Knoten nicht zeigen: legen Sie den neuen mit seinem Secret an.</translation>
+    </message>
+    <message>
+        <source>It was changed after it was copied, so both exist now.</source>
+        <translation>Sie wurde nach dem Kopieren geändert, deshalb gibt es jetzt beide.</translation>
+    </message>
+    <message>
+        <source>%1 exists already.</source>
+        <translation>%1 existiert bereits.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Undo %Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln Änderung rückgängig machen</numerusform>
+            <numerusform>%Ln Änderungen rückgängig machen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) undone</source>
+        <translation>
+            <numerusform>%Ln Änderung rückgängig gemacht</numerusform>
+            <numerusform>%Ln Änderungen rückgängig gemacht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>%1 was restored</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 wurde wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 speichern</translation>
+    </message>
+    <message>
+        <source>%1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 wurde gespeichert</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Löschen</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <extracomment>%1: name of a resource.</extracomment>
+        <translation>%1 wurde gelöscht</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) deleted</source>
+        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
+        <translation>
+            <numerusform>%Ln Ressource gelöscht</numerusform>
+            <numerusform>%Ln Ressourcen gelöscht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It has come back, and is kept.</source>
+        <translation>Der Host ist wieder da und bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>%1 in %2 umbenennen</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <extracomment>Button: changes the name of the resource.</extracomment>
+        <translation>&amp;Umbenennen</translation>
+    </message>
+    <message>
+        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <translation>Web-Hooks, Token-Regeln und der Verlauf bleiben beim alten Namen.</translation>
+    </message>
+    <message>
+        <source>%1 is now called %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>%1 heißt jetzt %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
-    <message>
-        <source>Rename</source>
-        <translation>Umbenennen</translation>
-    </message>
     <message>
         <source>Rename %1</source>
         <extracomment>%1: name of an application, a host or a web-hook.</extracomment>
@@ -3581,21 +4248,16 @@ Kinds of files.</extracomment>
         <translation>&amp;Neuer Name</translation>
     </message>
     <message>
-        <source>It is registered under its new name, and removed under the old one.</source>
-        <translation>Der Web-Hook wird unter dem neuen Namen registriert und unter dem alten entfernt.</translation>
+        <source>&amp;Review…</source>
+        <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
+        <translation>&amp;Prüfen…</translation>
     </message>
+</context>
+<context>
+    <name>nesoi::RequestQueue</name>
     <message>
-        <source>It is created under the new name and deleted under the old one. The old name no longer exists then; web-hooks stay with it.</source>
-        <translation>Unter dem neuen Namen wird angelegt, unter dem alten gelöscht. Wer nach dem alten Namen fragt, findet nichts mehr; Web-Hooks bleiben beim alten Namen.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>&amp;Rename</source>
-        <extracomment>Button: changes the name of the resource.</extracomment>
-        <translation>&amp;Umbenennen</translation>
+        <source>The response of the node is incomplete.</source>
+        <translation>Die Antwort des Knotens ist unvollständig.</translation>
     </message>
 </context>
 <context>
@@ -3682,64 +4344,6 @@ Kinds of files.</extracomment>
     <message>
         <source>JSON of %1</source>
         <translation>JSON von %1</translation>
-    </message>
-    <message>
-        <source>%1 was not saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 wurde nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>Show it</source>
-        <extracomment>Button: shows the resource that could not be saved.</extracomment>
-        <translation>Zeigen</translation>
-    </message>
-    <message>
-        <source>%1 was saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 wurde gespeichert</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>Anderswo geändert, während Sie bearbeitet haben</translation>
-    </message>
-    <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
-        <translation>Ihr Text bleibt erhalten. Beim Speichern werden beide zum Zusammenführen gezeigt.</translation>
-    </message>
-    <message>
-        <source>Show what changed</source>
-        <extracomment>Button: shows the difference between two texts.</extracomment>
-        <translation>Änderungen zeigen</translation>
-    </message>
-    <message>
-        <source>Merge…</source>
-        <extracomment>Button: merges two texts.</extracomment>
-        <translation>Zusammenführen…</translation>
-    </message>
-    <message>
-        <source>Take theirs</source>
-        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
-        <translation>Fremdes nehmen</translation>
-    </message>
-    <message>
-        <source>It was deleted elsewhere</source>
-        <translation>Anderswo gelöscht</translation>
-    </message>
-    <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>Was Sie hier sehen, ist alles, was davon übrig ist.</translation>
-    </message>
-    <message>
-        <source>Create again…</source>
-        <translation>Erneut anlegen…</translation>
-    </message>
-    <message>
-        <source>It is not known whether it was saved</source>
-        <translation>Es ist nicht bekannt, ob gespeichert wurde</translation>
-    </message>
-    <message>
-        <source>It was not saved</source>
-        <translation>Nicht gespeichert</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -3833,29 +4437,21 @@ Kinds of files.</extracomment>
         <translation>Mehr</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>Sie können es lesen, aber nicht ändern</translation>
-    </message>
-    <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
-        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Ihrem Token „%1“ fehlt das Recht, %2 zu schreiben. Bitten Sie einen Administrator darum.</translation>
-    </message>
-    <message>
         <source>&amp;History</source>
         <extracomment>Shows all versions of a resource.</extracomment>
         <translation>&amp;Verlauf</translation>
     </message>
     <message>
-        <source>This connection is read-only. To change that, open File → Connections.</source>
-        <translation>Diese Verbindung ist schreibgeschützt. Um das zu ändern, öffnen Sie Datei → Verbindungen.</translation>
+        <source>Schema</source>
+        <extracomment>Tab: the JSON Schema of an application.</extracomment>
+        <translation>Schema</translation>
     </message>
 </context>
 <context>
     <name>nesoi::ResourceForm</name>
     <message>
         <source>The form cannot show this text, because it is not valid JSON. Correct the text first.</source>
-        <translation>Das Formular kann diesen Text nicht zeigen, weil er kein gültiges JSON ist. Berichtigen Sie zuerst den Text.</translation>
+        <translation>Das Formular kann diesen Text nicht zeigen, weil er kein gültiges JSON ist. Korrigieren Sie zuerst den Text.</translation>
     </message>
 </context>
 <context>
@@ -3895,6 +4491,14 @@ Kinds of files.</extracomment>
         <source>This connection is read-only</source>
         <translation>Diese Verbindung ist schreibgeschützt</translation>
     </message>
+    <message>
+        <source>No access</source>
+        <translation>Kein Zugriff</translation>
+    </message>
+    <message>
+        <source>None that you may read</source>
+        <translation>Nichts, was Sie lesen dürfen</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceOperations</name>
@@ -3932,64 +4536,6 @@ Kinds of files.</extracomment>
         <translation>%1 wurde angelegt</translation>
     </message>
     <message>
-        <source>%1 is now called %2</source>
-        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
-        <translation>%1 heißt jetzt %2</translation>
-    </message>
-    <message>
-        <source>%1 was created, but %2 is there as well</source>
-        <extracomment>%1: the new name of a resource, %2: the old one.</extracomment>
-        <translation>%1 wurde angelegt, aber %2 gibt es noch</translation>
-    </message>
-    <message>
-        <source>%1 was not renamed</source>
-        <translation>%1 wurde nicht umbenannt</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere just now. Look at it again.</source>
-        <translation>Soeben anderswo geändert. Sehen Sie es sich noch einmal an.</translation>
-    </message>
-    <message>
-        <source>Deleting…</source>
-        <extracomment>Shown while resources are being deleted.</extracomment>
-        <translation>Lösche…</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>Progress</comment>
-        <extracomment>Progress: how many of how many resources.</extracomment>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <extracomment>Button: stops deleting. Resources that were not deleted yet are kept.</extracomment>
-        <translation>Stoppen</translation>
-    </message>
-    <message>
-        <source>%1 was deleted</source>
-        <extracomment>%1: name of a resource.</extracomment>
-        <translation>%1 wurde gelöscht</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) deleted</source>
-        <translation>
-            <numerusform>%Ln Ressource gelöscht</numerusform>
-            <numerusform>%Ln Ressourcen gelöscht</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln could not be deleted</source>
-        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
-        <translation>
-            <numerusform>%Ln konnte nicht gelöscht werden</numerusform>
-            <numerusform>%Ln konnten nicht gelöscht werden</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
         <source>New Service</source>
         <translation>Neuer Dienst</translation>
     </message>
@@ -4006,52 +4552,320 @@ Kinds of files.</extracomment>
         <source>New Token</source>
         <translation>Neues Token</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln host(s) came back and were kept</source>
-        <translation>
-            <numerusform>%Ln Host kam wieder und blieb erhalten</numerusform>
-            <numerusform>%Ln Hosts kamen wieder und blieben erhalten</numerusform>
-        </translation>
+</context>
+<context>
+    <name>nesoi::RightsNotice</name>
+    <message>
+        <source>Your token may read only some applications.</source>
+        <translation>Ihr Token darf nur bestimmte Anwendungen lesen.</translation>
+    </message>
+    <message>
+        <source>Your token may not read applications.</source>
+        <translation>Ihr Token darf keine Anwendungen lesen.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some services.</source>
+        <translation>Ihr Token darf nur bestimmte Dienste lesen.</translation>
+    </message>
+    <message>
+        <source>Your token may not read services.</source>
+        <translation>Ihr Token darf keine Dienste lesen.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some web-hooks.</source>
+        <translation>Ihr Token darf nur bestimmte Web-Hooks lesen.</translation>
+    </message>
+    <message>
+        <source>Your token may not read web-hooks.</source>
+        <translation>Ihr Token darf keine Web-Hooks lesen.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some resources.</source>
+        <translation>Ihr Token darf nur bestimmte Ressourcen lesen.</translation>
+    </message>
+    <message>
+        <source>Your token may not read any resource.</source>
+        <translation>Ihr Token darf keine Ressourcen lesen.</translation>
+    </message>
+    <message>
+        <source>Your token may read only a part of %1.</source>
+        <extracomment>%1 is a path such as /srv/shop.</extracomment>
+        <translation>Ihr Token darf nur einen Teil von %1 lesen.</translation>
+    </message>
+    <message>
+        <source>Your token may not read %1.</source>
+        <translation>Ihr Token darf %1 nicht lesen.</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Anmelden…</translation>
+    </message>
+    <message>
+        <source>Use Another Token…</source>
+        <translation>Anderes Token verwenden…</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::ReviewDialog</name>
+    <name>nesoi::RolloutPlans</name>
     <message>
-        <source>Create %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>%1 auf %2 anlegen</translation>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>beliebig</translation>
     </message>
     <message>
-        <source>Replace %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>%1 auf %2 ersetzen</translation>
+        <source>Steps</source>
+        <translation>Schritte</translation>
     </message>
     <message>
-        <source>Delete %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>%1 auf %2 löschen</translation>
+        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <translation>Wie viele Instanzen die Änderung nach jedem Schritt haben: aufsteigende Zahlen oder Prozentwerte.</translation>
     </message>
     <message>
-        <source>Review the Change</source>
-        <translation>Änderung prüfen</translation>
+        <source>First label</source>
+        <translation>Erstes Label</translation>
     </message>
     <message>
-        <source>&amp;Send</source>
-        <extracomment>A button: sends the displayed change to the node.</extracomment>
-        <translation>&amp;Senden</translation>
+        <source>The instances with this label get the change first.</source>
+        <translation>Die Instanzen mit diesem Label erhalten die Änderung zuerst.</translation>
     </message>
     <message>
-        <source>&amp;Back to Editing</source>
-        <translation>&amp;Zurück zum Bearbeiten</translation>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Beobachtungszeit in Sekunden</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Wie lange die Instanzen eines Schritts fehlerfrei laufen müssen.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Timeout in Sekunden</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Wie lange eine Instanz brauchen darf, bis sie mit der Änderung betriebsbereit ist.</translation>
+    </message>
+    <message>
+        <source>Roll out the change of %1</source>
+        <translation>Änderung von %1 ausrollen</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Rollout starten</translation>
+    </message>
+    <message>
+        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
+        <translation>Zuerst erhalten nur wenige Instanzen die Änderung. Schlägt sie bei einer davon fehl, rollt der Cluster sie zurück.</translation>
+    </message>
+    <message>
+        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <translation>Ein Rollout verteilt eine Datei, deshalb wird die Konfiguration als JSON-Datei gespeichert.</translation>
+    </message>
+    <message>
+        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
+        <translation>Die Anwendung wurde anderswo geändert. Führen Sie die Änderungen zuerst im Editor zusammen.</translation>
+    </message>
+    <message>
+        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <extracomment>%1: names of members of a JSON document.</extracomment>
+        <translation>Ein Rollout verteilt nur die Konfiguration. Machen Sie Ihre Änderungen an %1 rückgängig, oder speichern Sie ohne Rollout.</translation>
+    </message>
+    <message>
+        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <translation>Es läuft keine Instanz, die die Änderung testen könnte. Starten Sie eine, oder speichern Sie ohne Rollout.</translation>
+    </message>
+    <message>
+        <source>Promote the rollout of %1</source>
+        <translation>Rollout von %1 für alle freigeben</translation>
+    </message>
+    <message>
+        <source>Promote</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Freigeben</translation>
+    </message>
+    <message>
+        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <translation>Alle Instanzen erhalten die Änderung sofort. Sie wird nicht mehr zurückgerollt, wenn sie bei einer davon fehlschlägt.</translation>
+    </message>
+    <message>
+        <source>Abort the rollout of %1</source>
+        <translation>Rollout von %1 abbrechen</translation>
+    </message>
+    <message>
+        <source>Abort Rollout</source>
+        <translation>Rollout abbrechen</translation>
+    </message>
+    <message>
+        <source>Only instances that try the change go back. The application stays as it is.</source>
+        <translation>Nur Instanzen, die die Änderung testen, werden zurückgesetzt. Die Anwendung bleibt unverändert.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutView</name>
+    <message>
+        <source>Skipped because not alive: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Übersprungen, weil nicht aktiv: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because nesoi is too old: %1</source>
+        <translation>Übersprungen, weil nesoi zu alt ist: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because it does not reload: %1</source>
+        <translation>Übersprungen, weil die Konfiguration nicht neu geladen wird: %1</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>Übersprungen: %1</translation>
+    </message>
+    <message>
+        <source>%1 has failed. %2</source>
+        <extracomment>%1: name of a host; %2: a sentence about it, such as &quot;Its check fails since the change.&quot;</extracomment>
+        <translation>Fehler bei %1. %2</translation>
+    </message>
+    <message>
+        <source>The rollout has not changed the application.</source>
+        <translation>Der Rollout hat die Anwendung nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Rollout in step %1 of %2</source>
+        <translation>Rollout in Schritt %1 von %2</translation>
+    </message>
+    <message>
+        <source>In this step: %1. Bake time: %2.</source>
+        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>In diesem Schritt: %1. Beobachtungszeit: %2.</translation>
+    </message>
+    <message>
+        <source>Being promoted</source>
+        <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
+        <translation>Wird freigegeben</translation>
+    </message>
+    <message>
+        <source>Promoted</source>
+        <extracomment>State of a rollout: its change was stored for all instances.</extracomment>
+        <translation>Freigegeben</translation>
+    </message>
+    <message>
+        <source>The change was stored.</source>
+        <translation>Die Änderung wurde gespeichert.</translation>
+    </message>
+    <message>
+        <source>Taken back in step %1 of %2</source>
+        <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
+        <translation>Zurückgerollt in Schritt %1 von %2</translation>
+    </message>
+    <message>
+        <source>Aborted in step %1 of %2</source>
+        <translation>Abgebrochen in Schritt %1 von %2</translation>
+    </message>
+    <message>
+        <source>Superseded in step %1 of %2</source>
+        <translation>Abgelöst in Schritt %1 von %2</translation>
+    </message>
+    <message>
+        <source>Another change of the application has ended the rollout.</source>
+        <translation>Eine andere Änderung der Anwendung hat den Rollout beendet.</translation>
+    </message>
+    <message>
+        <source>Reading the rollout…</source>
+        <translation>Rollout wird gelesen…</translation>
+    </message>
+    <message>
+        <source>This node is too old for rollouts and schemas</source>
+        <translation>Dieser Knoten ist zu alt für Rollouts und Schemas</translation>
+    </message>
+    <message>
+        <source>Upgrade all members to use them.</source>
+        <translation>Aktualisieren Sie alle Mitglieder, um diese Funktionen zu nutzen.</translation>
+    </message>
+    <message>
+        <source>The rollout cannot be read</source>
+        <translation>Der Rollout kann nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>Your token may not read it.</source>
+        <translation>Ihr Token darf ihn nicht lesen.</translation>
+    </message>
+    <message>
+        <source>No rollout yet</source>
+        <translation>Noch kein Rollout</translation>
+    </message>
+    <message>
+        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
+        <translation>Um eine Änderung zuerst auf wenigen Instanzen zu testen, bearbeiten Sie die Konfiguration und wählen Sie „Ausrollen…“ statt „Speichern…“.</translation>
+    </message>
+    <message>
+        <source>Started by %1, %2.</source>
+        <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Gestartet von %1, %2.</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>Grund: %1</translation>
+    </message>
+    <message>
+        <source>Rollout</source>
+        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
+        <translation>Rollout</translation>
+    </message>
+    <message>
+        <source>Roll Out…</source>
+        <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
+        <translation>Ausrollen…</translation>
+    </message>
+    <message>
+        <source>Gives your edits to a few instances first, if no other rollout is running</source>
+        <translation>Verteilt Ihre Änderungen zuerst an wenige Instanzen, sofern kein anderer Rollout läuft</translation>
+    </message>
+    <message>
+        <source>Promote…</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Freigeben…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>Abbrechen…</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Rückgängig machen…</translation>
+    </message>
+    <message>
+        <source>Edit This Change</source>
+        <translation>Änderung bearbeiten</translation>
+    </message>
+    <message>
+        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <translation>Einige Instanzen testen eine andere Konfiguration. Wenn Sie eine Änderung speichern, endet der Rollout.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Zeigen</translation>
     </message>
     <message>
         <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
         <translation>Jetzt</translation>
     </message>
     <message>
-        <source>After sending</source>
-        <translation>Nach dem Senden</translation>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>Mit dem Rollout</translation>
+    </message>
+    <message>
+        <source>Save or discard your edits first.</source>
+        <translation>Speichern oder verwerfen Sie zuerst Ihre Änderungen.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutWatch</name>
+    <message>
+        <source>It needs a newer console.</source>
+        <translation>Dafür ist eine neuere Konsole nötig.</translation>
     </message>
 </context>
 <context>
@@ -4065,23 +4879,9 @@ Kinds of files.</extracomment>
         <source>&amp;Search</source>
         <translation>&amp;Suchen</translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Replace in %Ln resource(s)…</source>
-        <translation>
-            <numerusform>In %Ln Ressource &amp;ersetzen…</numerusform>
-            <numerusform>In %Ln Ressourcen &amp;ersetzen…</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Replace…</source>
         <translation>&amp;Ersetzen…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Found in %Ln resource(s).</source>
-        <translation>
-            <numerusform>In %Ln Ressource gefunden.</numerusform>
-            <numerusform>In %Ln Ressourcen gefunden.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Searching after %1…</source>
@@ -4169,6 +4969,79 @@ Kinds of files.</extracomment>
         <extracomment>Opens the page that searches the contents of all resources.</extracomment>
         <translation>In I&amp;nhalten suchen…</translation>
     </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>Sie wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>It has been changed since the search. Search again.</source>
+        <translation>Sie wurde seit der Suche geändert. Suchen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Replace “%1” with “%2”</source>
+        <extracomment>%1 and %2 are texts in resources.</extracomment>
+        <translation>„%1“ durch „%2“ ersetzen</translation>
+    </message>
+    <message>
+        <source>The search is not complete. Other resources may contain the text, too.</source>
+        <translation>Die Suche ist unvollständig. Auch andere Ressourcen können den Text enthalten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replace %Ln hit(s)…</source>
+        <translation>
+            <numerusform>%Ln Treffer &amp;ersetzen…</numerusform>
+            <numerusform>%Ln Treffer &amp;ersetzen…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2.</source>
+        <extracomment>%1: such as &quot;3 hits&quot;. %2: such as &quot;2 resources&quot;.</extracomment>
+        <translation>%1 in %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hit(s)</source>
+        <translation>
+            <numerusform>%Ln Treffer</numerusform>
+            <numerusform>%Ln Treffer</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s)</source>
+        <translation>
+            <numerusform>%Ln Ressource</numerusform>
+            <numerusform>%Ln Ressourcen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The search was stopped</source>
+        <translation>Die Suche wurde gestoppt</translation>
+    </message>
+    <message>
+        <source>Nothing that you may read contains “%1”</source>
+        <translation>Nichts, was Sie lesen dürfen, enthält „%1“</translation>
+    </message>
+    <message>
+        <source>Schemas and the secrets of web-hooks and tokens are not searched.</source>
+        <translation>Schemas und die Secrets von Web-Hooks und Token werden nicht durchsucht.</translation>
+    </message>
+    <message>
+        <source>&amp;Whole word</source>
+        <translation>Ganzes &amp;Wort</translation>
+    </message>
+    <message>
+        <source>&amp;All</source>
+        <extracomment>Box above the hits of a search: all of them are to be replaced.</extracomment>
+        <translation>A&amp;lle</translation>
+    </message>
+    <message>
+        <source>Search &amp;More</source>
+        <extracomment>Button: continues a search.</extracomment>
+        <translation>We&amp;itersuchen</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Secrets zeigen</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SecretField</name>
@@ -4184,7 +5057,7 @@ Kinds of files.</extracomment>
     <message>
         <source>New Secret</source>
         <extracomment>Button: creates a new secret for a web-hook.</extracomment>
-        <translation>Neues Geheimnis</translation>
+        <translation>Neues Secret</translation>
     </message>
     <message>
         <source>Remove</source>
@@ -4217,8 +5090,8 @@ Kinds of files.</extracomment>
         <source>%1 of %Ln host(s) alive</source>
         <extracomment>About a service. %1: how many of its hosts are alive; %n: how many hosts it has.</extracomment>
         <translation>
-            <numerusform>%1 von %Ln Host lebendig</numerusform>
-            <numerusform>%1 von %Ln Hosts lebendig</numerusform>
+            <numerusform>%1 von %Ln Host aktiv</numerusform>
+            <numerusform>%1 von %Ln Hosts aktiv</numerusform>
         </translation>
     </message>
     <message>
@@ -4245,7 +5118,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>They missed their heartbeats. Clients no longer find them.</source>
-        <translation>Ihre Herzschläge sind ausgeblieben. Clients finden diese Hosts nicht mehr.</translation>
+        <translation>Ihre Heartbeats sind ausgeblieben. Clients finden diese Hosts nicht mehr.</translation>
     </message>
 </context>
 <context>
@@ -4305,7 +5178,7 @@ Kinds of files.</extracomment>
     <message>
         <source>Alive</source>
         <extracomment>Title of a column: how many of a service&apos;s hosts are alive.</extracomment>
-        <translation>Lebendig</translation>
+        <translation>Aktiv</translation>
     </message>
     <message>
         <source>Master</source>
@@ -4319,7 +5192,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>All hosts are alive</source>
-        <translation>Alle Hosts sind lebendig</translation>
+        <translation>Alle Hosts sind aktiv</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln host(s) expired</source>
@@ -4451,18 +5324,98 @@ Kinds of files.</extracomment>
         <extracomment>Tool tip: %1 is a page&apos;s name, %2 a shortcut.</extracomment>
         <translation>%1 (%2)</translation>
     </message>
+    <message>
+        <source>Token: %1</source>
+        <extracomment>%1 is the name of the token that the console uses.</extracomment>
+        <translation>Token: %1</translation>
+    </message>
+    <message>
+        <source>Open cluster</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>Offener Cluster</translation>
+    </message>
+    <message>
+        <source>Token not checked</source>
+        <translation>Token nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation>Nicht angemeldet</translation>
+    </message>
+    <message>
+        <source>Anonymous</source>
+        <extracomment>The console uses no token.</extracomment>
+        <translation>Anonym</translation>
+    </message>
+    <message>
+        <source>Everybody who reaches a node may read and change everything.</source>
+        <translation>Wer einen Knoten erreicht, darf alles lesen und ändern.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SidebarButton</name>
     <message>
         <source>%1, %2, needs attention</source>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
-        <translation>%1, %2, braucht Aufmerksamkeit</translation>
+        <translation>%1, %2, Handlungsbedarf</translation>
     </message>
     <message>
         <source>%1, %2</source>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SignInDialog</name>
+    <message>
+        <source>&amp;Remember the token on this computer</source>
+        <translation>Token auf diesem Computer &amp;speichern</translation>
+    </message>
+    <message>
+        <source>Sign In to %1</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>Bei %1 anmelden</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more. Enter another one.</source>
+        <translation>Der Cluster akzeptiert Ihr Token nicht mehr. Geben Sie ein anderes ein.</translation>
+    </message>
+    <message>
+        <source>Enter a token. The cluster’s administrator can create one for you.</source>
+        <translation>Geben Sie ein Token ein. Der Administrator des Clusters kann eines für Sie erstellen.</translation>
+    </message>
+    <message>
+        <source>On a node, this command prints the administrator’s token:
+nesoid --cluster-key-file FILE --admin-token</source>
+        <extracomment>The command stays as it is.</extracomment>
+        <translation>Auf einem Knoten gibt dieser Befehl das Administrator-Token aus:
+nesoid --cluster-key-file FILE --admin-token</translation>
+    </message>
+    <message>
+        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>Es wird dann in Ihrem Schlüsselbund abgelegt oder, falls es keinen gibt, im Klartext in %1.</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>A token has no spaces or special characters. Copy only the token itself.</source>
+        <translation>Ein Token enthält keine Leer- oder Sonderzeichen. Kopieren Sie nur das Token selbst.</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <extracomment>Button, while the console tries a token.</extracomment>
+        <translation>Prüfe…</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept this token. It may be mistyped, expired, or meant for another cluster.</source>
+        <translation>Der Cluster akzeptiert dieses Token nicht. Vielleicht ist es falsch eingegeben, abgelaufen oder für einen anderen Cluster bestimmt.</translation>
+    </message>
+    <message>
+        <source>Sign In</source>
+        <translation>Anmelden</translation>
     </message>
 </context>
 <context>
@@ -4483,7 +5436,7 @@ Kinds of files.</extracomment>
     <message>
         <source>&amp;Watches</source>
         <extracomment>Label of a field: the application or service that a web-hook watches.</extracomment>
-        <translation>&amp;Beobachtet</translation>
+        <translation>Ü&amp;berwacht</translation>
     </message>
 </context>
 <context>
@@ -4538,7 +5491,7 @@ Kinds of files.</extracomment>
     <message>
         <source>%1: as good as dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
-        <translation>%1: so gut wie tot</translation>
+        <translation>%1: wohl ausgefallen</translation>
     </message>
     <message>
         <source>Writes per second</source>
@@ -4675,10 +5628,6 @@ Kinds of files.</extracomment>
         <translation>Für die Anwen&amp;dung</translation>
     </message>
     <message>
-        <source>The token may then read the configuration of this application, and nothing else. Leave this empty to choose other rules.</source>
-        <translation>Das Token darf dann die Konfiguration dieser Anwendung lesen und sonst nichts. Lassen Sie das Feld leer, um andere Regeln zu wählen.</translation>
-    </message>
-    <message>
         <source>No token selected</source>
         <translation>Kein Token ausgewählt</translation>
     </message>
@@ -4689,11 +5638,31 @@ Kinds of files.</extracomment>
     <message>
         <source>secret revoked</source>
         <extracomment>State of a token, in place of the time at which it expires.</extracomment>
-        <translation>Geheimnis widerrufen</translation>
+        <translation>Secret widerrufen</translation>
     </message>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
-        <translation>Niemand kann dieses Token benutzen. Löschen Sie es, oder speichern Sie eine Änderung, um ein neues Geheimnis zu erhalten.</translation>
+        <translation>Niemand kann dieses Token benutzen. Löschen Sie es, oder speichern Sie eine Änderung, um ein neues Secret zu erhalten.</translation>
+    </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>Die Konsole kennt keine Anwendung mit diesem Namen. Prüfen Sie die Schreibweise.</translation>
+    </message>
+    <message>
+        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <translation>Das Token darf dann diese Anwendung samt Verlauf, Schema, Rollout und Web-Hooks lesen, aber nichts ändern. Lassen Sie das Feld leer, um andere Regeln zu wählen.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>Kein Zugriff</translation>
+    </message>
+    <message>
+        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <translation>Ihr Token darf keine Token lesen. Dafür brauchen Sie ein Administrator-Token.</translation>
+    </message>
+    <message>
+        <source>Reading tokens…</source>
+        <translation>Token werden gelesen…</translation>
     </message>
 </context>
 <context>
@@ -4734,11 +5703,70 @@ Kinds of files.</extracomment>
         <source>Changes</source>
         <translation>Änderungen</translation>
     </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation>Der Verlauf konnte nicht gelesen werden. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading the history: %Ln change(s) so far…</source>
+        <translation>
+            <numerusform>Verlauf wird gelesen: bisher %Ln Änderung…</numerusform>
+            <numerusform>Verlauf wird gelesen: bisher %Ln Änderungen…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only the newest %Ln change(s) have been read.</source>
+        <translation>
+            <numerusform>Nur %Ln Änderung wurde gelesen, die neueste.</numerusform>
+            <numerusform>Nur die neuesten %Ln Änderungen wurden gelesen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln change(s).</source>
+        <extracomment>%1: the number of changes that the filter leaves.</extracomment>
+        <translation>
+            <numerusform>%1 von %Ln Änderung.</numerusform>
+            <numerusform>%1 von %Ln Änderungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The history has no changes here.</source>
+        <translation>Der Verlauf enthält hier keine Änderungen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s).</source>
+        <translation>
+            <numerusform>%Ln Änderung.</numerusform>
+            <numerusform>%Ln Änderungen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) of hosts are left out.</source>
+        <translation>
+            <numerusform>%Ln Änderung an Hosts ist ausgeblendet.</numerusform>
+            <numerusform>%Ln Änderungen an Hosts sind ausgeblendet.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %Ln gap(s): some versions are not kept.</source>
+        <translation>
+            <numerusform>Der Verlauf hat %Ln Lücke: Einige Versionen sind nicht gespeichert.</numerusform>
+            <numerusform>Der Verlauf hat %Ln Lücken: Einige Versionen sind nicht gespeichert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) do not respond, and may have more.</source>
+        <translation>
+            <numerusform>%Ln Mitglied antwortet nicht und hat möglicherweise weitere Änderungen.</numerusform>
+            <numerusform>%Ln Mitglieder antworten nicht und haben möglicherweise weitere Änderungen.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::VersionModel</name>
     <message>
         <source>%1, but overwritten</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. Another user changed it at the same time and won.</extracomment>
         <translation>%1, aber überschrieben</translation>
     </message>
     <message>
@@ -4761,6 +5789,16 @@ Kinds of files.</extracomment>
     <message>
         <source>Size</source>
         <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <extracomment>Title of a column: why a change was made.</extracomment>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>%1, after a gap</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
+        <translation>%1, nach einer Lücke</translation>
     </message>
 </context>
 <context>
@@ -4886,6 +5924,18 @@ Kinds of files.</extracomment>
     <message>
         <source>Cl&amp;ose Window</source>
         <translation>Fenster s&amp;chließen</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Ab&amp;melden</translation>
+    </message>
+    <message>
+        <source>Use Another &amp;Token…</source>
+        <translation>Anderes Token ver&amp;wenden…</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>&amp;Anmelden…</translation>
     </message>
 </context>
 </TS>

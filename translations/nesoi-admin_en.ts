@@ -101,9 +101,87 @@
         <translation>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</translation>
     </message>
     <message>
-        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
-        <extracomment>Do not translate the words in quotes.</extracomment>
-        <translation>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</translation>
+        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <extracomment>Do not translate the word in quotes.</extracomment>
+        <translation>The configuration belongs into the member “config”, which is missing here.</translation>
+    </message>
+    <message>
+        <source>Add the member “%1”.</source>
+        <translation>Add the member “%1”.</translation>
+    </message>
+    <message>
+        <source>This must be the name of the resource. To change it, use More → Rename.</source>
+        <translation>This must be the name of the resource. To change it, use More → Rename.</translation>
+    </message>
+    <message>
+        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+    </message>
+    <message>
+        <source>Only true or false belongs here.</source>
+        <translation>Only true or false belongs here.</translation>
+    </message>
+    <message>
+        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</translation>
+    </message>
+    <message>
+        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <extracomment>Do not translate &quot;config&quot;.</extracomment>
+        <translation>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</translation>
+    </message>
+    <message>
+        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <extracomment>Do not translate &quot;for&quot;.</extracomment>
+        <translation>The patches in “for” work only with JSON. Remove them, or choose that format.</translation>
+    </message>
+    <message>
+        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
+        <translation>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</translation>
+    </message>
+    <message>
+        <source>%1 To keep the text as it is, choose the format “%2”.</source>
+        <extracomment>%1: a sentence that says what is wrong. %2: such as &quot;YAML&quot;.</extracomment>
+        <translation>%1 To keep the text as it is, choose the format “%2”.</translation>
+    </message>
+    <message>
+        <source>This is %1, not JSON.</source>
+        <translation>This is %1, not JSON.</translation>
+    </message>
+    <message>
+        <source>JSON has no comments.</source>
+        <translation>JSON has no comments.</translation>
+    </message>
+    <message>
+        <source>Not valid as %1: %2.</source>
+        <extracomment>%1: such as &quot;YAML&quot;. %2: the cause, in English.</extracomment>
+        <translation>Not valid as %1: %2.</translation>
+    </message>
+    <message>
+        <source>Schema, with the patch “%1” in “for”: %2.</source>
+        <extracomment>%1: name of a patch. %2: in English, such as &quot;pool.max must be at most 100&quot;. Do not translate &quot;for&quot;.</extracomment>
+        <translation>Schema, with the patch “%1” in “for”: %2.</translation>
+    </message>
+    <message>
+        <source>Schema: %1. In this format, all values are strings.</source>
+        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
+        <translation>Schema: %1. In this format, all values are strings.</translation>
+    </message>
+    <message>
+        <source>Schema: %1.</source>
+        <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
+        <translation>Schema: %1.</translation>
+    </message>
+    <message>
+        <source>JSON file</source>
+        <extracomment>A format. It keeps comments and white space, unlike the format &quot;JSON&quot;.</extracomment>
+        <translation>JSON file</translation>
+    </message>
+    <message>
+        <source>Plain text</source>
+        <extracomment>A format: any text.</extracomment>
+        <translation>Plain text</translation>
     </message>
 </context>
 <context>
@@ -275,36 +353,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AboutDialog</name>
-    <message>
-        <source>About Nesoi</source>
-        <translation>About Nesoi</translation>
-    </message>
-    <message>
-        <source>Nesoi Console</source>
-        <extracomment>Name of the program. Do not translate &quot;Nesoi&quot;.</extracomment>
-        <translation>Nesoi Console</translation>
-    </message>
-    <message>
-        <source>Version %1, with Qt %2</source>
-        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
-        <translation>Version %1, with Qt %2</translation>
-    </message>
-    <message>
-        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
-        <translation>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</translation>
-    </message>
-    <message>
-        <source>Free software under the Apache License 2.0.</source>
-        <translation>Free software under the Apache License 2.0.</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <extracomment>Button: closes a window that only shows information.</extracomment>
-        <translation>Close</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::AccessCheck</name>
     <message>
         <source>Write a path, such as /app/shop.</source>
@@ -444,6 +492,7 @@
     </message>
     <message>
         <source>Updated</source>
+        <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Updated</translation>
     </message>
 </context>
@@ -479,6 +528,10 @@
     <message>
         <source>New &amp;Token for This Application…</source>
         <translation>New &amp;Token for This Application…</translation>
+    </message>
+    <message>
+        <source>Delete Schema…</source>
+        <translation>Delete Schema…</translation>
     </message>
 </context>
 <context>
@@ -516,190 +569,6 @@
     <message>
         <source>Dismiss</source>
         <translation>Dismiss</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkChange</name>
-    <message>
-        <source>This connection is read-only.</source>
-        <translation>This connection is read-only.</translation>
-    </message>
-    <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Your token has no right to change it.</translation>
-    </message>
-    <message>
-        <source>Its earlier content is no longer known.</source>
-        <translation>Its earlier content is no longer known.</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it.</source>
-        <translation>Another user has just changed it.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkDialog</name>
-    <message>
-        <source>Reading the resources. Nothing has been changed yet.</source>
-        <translation>Reading the resources. Nothing has been changed yet.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) will be changed on %1.</source>
-        <extracomment>%1: address of a node.</extracomment>
-        <translation>
-            <numerusform>%Ln resource will be changed on %1.</numerusform>
-            <numerusform>%Ln resources will be changed on %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Sending…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed. The others are in the list.</source>
-        <translation>
-            <numerusform>%Ln resource changed. The others are in the list.</numerusform>
-            <numerusform>%Ln resources changed. The others are in the list.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln cannot be changed: the list says why.</source>
-        <translation>
-            <numerusform>%Ln cannot be changed: the list says why.</numerusform>
-            <numerusform>%Ln cannot be changed: the list says why.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Review Again</source>
-        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
-        <translation>&amp;Review Again</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>&amp;Send</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
-        <translation>&amp;Stop</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Close</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancel</translation>
-    </message>
-    <message>
-        <source>Review the Changes</source>
-        <translation>Review the Changes</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Titles of two columns: path of a resource, and whether it was changed, or why not.</extracomment>
-        <translation>Resource</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Result</translation>
-    </message>
-    <message>
-        <source>Resources</source>
-        <translation>Resources</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Progress</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Now</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>After sending</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkOperations</name>
-    <message>
-        <source>Replace “%1” with “%2”</source>
-        <extracomment>%1 and %2 are texts in resources.</extracomment>
-        <translation>Replace “%1” with “%2”</translation>
-    </message>
-    <message>
-        <source>It has been deleted.</source>
-        <translation>It has been deleted.</translation>
-    </message>
-    <message>
-        <source>Change the rights of a token on the page Tokens.</source>
-        <translation>Change the rights of a token on the page Tokens.</translation>
-    </message>
-    <message>
-        <source>Only its name or its time contains the text.</source>
-        <translation>Only its name or its time contains the text.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Undo %Ln change(s)</source>
-        <translation>
-            <numerusform>Undo %Ln change</numerusform>
-            <numerusform>Undo %Ln changes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its earlier content is not known.</source>
-        <translation>Its earlier content is not known.</translation>
-    </message>
-    <message>
-        <source>Restore it alone: its secret will be new, and is shown only once.</source>
-        <translation>Restore it alone: its secret will be new, and is shown only once.</translation>
-    </message>
-    <message>
-        <source>It has been changed since.</source>
-        <translation>It has been changed since.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed</source>
-        <translation>
-            <numerusform>%Ln resource changed</numerusform>
-            <numerusform>%Ln resources changed</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>Undo…</translation>
-    </message>
-    <message>
-        <source>Its file does not contain the text.</source>
-        <translation>Its file does not contain the text.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ChangeDialog</name>
-    <message>
-        <source>Changed Elsewhere</source>
-        <translation>Changed Elsewhere</translation>
-    </message>
-    <message>
-        <source>What was changed elsewhere in %1</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>What was changed elsewhere in %1</translation>
-    </message>
-    <message>
-        <source>When you began</source>
-        <extracomment>Title of the version that the user began to edit.</extracomment>
-        <translation>When you began</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Title of the version that is stored on the server.</extracomment>
-        <translation>Now</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Close</translation>
     </message>
 </context>
 <context>
@@ -744,13 +613,94 @@
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>came back</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, and %Ln more change(s) of hosts</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>
+            <numerusform>%1, and %Ln more change of a host</numerusform>
+            <numerusform>%1, and %Ln more changes of hosts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeSet</name>
+    <message>
+        <source>Order of the members</source>
+        <translation>Order of the members</translation>
+    </message>
+    <message>
+        <source>Order in %1</source>
+        <translation>Order in %1</translation>
+    </message>
+    <message>
+        <source>The whole resource</source>
+        <translation>The whole resource</translation>
+    </message>
+    <message>
+        <source>%1 (document)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (document)</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Encoding of the file</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Line break at the end</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Line breaks</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>File</translation>
+    </message>
+    <message>
+        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <translation>A file and its values must agree. Choose all of their changes, or none.</translation>
+    </message>
+    <message>
+        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <translation>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</translation>
+    </message>
+    <message>
+        <source>This choice is not valid: %1</source>
+        <translation>This choice is not valid: %1</translation>
+    </message>
+    <message>
+        <source>Line %L1</source>
+        <translation>Line %L1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeView</name>
+    <message>
+        <source>secret</source>
+        <extracomment>A note on a change: it has a password or a key.</extracomment>
+        <translation>secret</translation>
+    </message>
+    <message>
+        <source>for some hosts</source>
+        <extracomment>A note on a change: it only applies to certain hosts.</extracomment>
+        <translation>for some hosts</translation>
+    </message>
+    <message>
+        <source>List of changes</source>
+        <translation>List of changes</translation>
+    </message>
+    <message>
+        <source>Choose &amp;All Changes</source>
+        <translation>Choose &amp;All Changes</translation>
+    </message>
+    <message>
+        <source>Choose &amp;No Change</source>
+        <translation>Choose &amp;No Change</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangesPage</name>
-    <message>
-        <source>The history could not be read</source>
-        <translation>The history could not be read</translation>
-    </message>
     <message>
         <source>Then</source>
         <translation>Then</translation>
@@ -758,23 +708,6 @@
     <message>
         <source>Now</source>
         <translation>Now</translation>
-    </message>
-    <message>
-        <source>The current version could not be read</source>
-        <translation>The current version could not be read</translation>
-    </message>
-    <message>
-        <source>%1 was restored</source>
-        <translation>%1 was restored</translation>
-    </message>
-    <message>
-        <source>%1 was not restored</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 was not restored</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it. Try again.</source>
-        <translation>Another user has just changed it. Try again.</translation>
     </message>
     <message>
         <source>Changes</source>
@@ -866,14 +799,6 @@
         <translation>&amp;Pause</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file</source>
-        <translation>Writes the listed changes to a file</translation>
-    </message>
-    <message>
-        <source>Filter by author or path</source>
-        <translation>Filter by author or path</translation>
-    </message>
-    <message>
         <source>Brings this version back. Shows the difference before anything is sent.</source>
         <translation>Brings this version back. Shows the difference before anything is sent.</translation>
     </message>
@@ -891,8 +816,37 @@
         <translation>E&amp;xport…</translation>
     </message>
     <message>
-        <source>The earlier version could not be read.</source>
-        <translation>The earlier version could not be read.</translation>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>The difference is not known: the history does not have the earlier version.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>The difference is not known. %1</translation>
+    </message>
+    <message>
+        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <translation>Some selected changes are not undone, because later ones of the same resource are not selected.</translation>
+    </message>
+    <message>
+        <source>Writes the listed changes to a file, also the older ones</source>
+        <translation>Writes the listed changes to a file, also the older ones</translation>
+    </message>
+    <message>
+        <source>Filter by path, author or reason</source>
+        <translation>Filter by path, author or reason</translation>
+    </message>
+    <message>
+        <source>&amp;Load All</source>
+        <extracomment>Button: reads the whole history.</extracomment>
+        <translation>&amp;Load All</translation>
+    </message>
+    <message>
+        <source>Show h&amp;osts</source>
+        <translation>Show h&amp;osts</translation>
+    </message>
+    <message>
+        <source>Each instance changes its host when it gets a new configuration</source>
+        <translation>Each instance changes its host when it gets a new configuration</translation>
     </message>
 </context>
 <context>
@@ -1076,7 +1030,6 @@
     </message>
     <message>
         <source>Copy to %1…</source>
-        <extracomment>Button: copies the selected resources to a cluster. %1: its name.</extracomment>
         <translation>Copy to %1…</translation>
     </message>
     <message>
@@ -1090,6 +1043,49 @@
     <message>
         <source>&amp;Close</source>
         <translation>&amp;Close</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>The file is incomplete: its member “gaps” lists what is missing.</translation>
+    </message>
+    <message>
+        <source>A comparison needs a token that may read everything.</source>
+        <translation>A comparison needs a token that may read everything.</translation>
+    </message>
+    <message>
+        <source>%1 could not be read. %2</source>
+        <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
+        <translation>%1 could not be read. %2</translation>
+    </message>
+    <message>
+        <source>Restore in %1 the State of %2</source>
+        <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
+        <translation>Restore in %1 the State of %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) restored in %1</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%Ln resource restored in %1</numerusform>
+            <numerusform>%Ln resources restored in %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) copied to %1</source>
+        <translation>
+            <numerusform>%Ln resource copied to %1</numerusform>
+            <numerusform>%Ln resources copied to %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. The button “Undo” is in the main window.</source>
+        <extracomment>%1: what was done.</extracomment>
+        <translation>%1. The button “Undo” is in the main window.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
+        <translation>&amp;Restore…</translation>
     </message>
 </context>
 <context>
@@ -1106,10 +1102,6 @@
     <message>
         <source>All files (*)</source>
         <translation>All files (*)</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>Compare</translation>
     </message>
     <message>
         <source>Compare %1 With</source>
@@ -1140,6 +1132,30 @@
         <source>%1 could not be read</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>%1 could not be read</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ConfigEditor</name>
+    <message>
+        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <translation>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</translation>
+    </message>
+    <message>
+        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <translation>The configuration cannot be shown. Correct the tab “Document” first.</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <extracomment>Of a configuration, such as YAML.</extracomment>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>With “JSON”, only the values are stored. All other formats store the text as a file, with its comments.</source>
+        <translation>With “JSON”, only the values are stored. All other formats store the text as a file, with its comments.</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Configuration</translation>
     </message>
 </context>
 <context>
@@ -1213,6 +1229,18 @@
         <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
         <translation>Its data may be out of date, and your changes reach the other nodes only later.</translation>
     </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more.</source>
+        <translation>The cluster doesn’t accept your token any more.</translation>
+    </message>
+    <message>
+        <source>Sign in to see its data.</source>
+        <translation>Sign in to see its data.</translation>
+    </message>
+    <message>
+        <source>The node accepts only HTTPS.</source>
+        <translation>The node accepts only HTTPS.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1255,15 +1283,6 @@
     <message>
         <source>A&amp;ddresses of nodes</source>
         <translation>A&amp;ddresses of nodes</translation>
-    </message>
-    <message>
-        <source>One is enough: the console learns of the others from it. With several, between commas, it also starts while one of them is down.</source>
-        <translation>One is enough: the console learns of the others from it. With several, between commas, it also starts while one of them is down.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <extracomment>Button: discards the changes that were made in the dialog.</extracomment>
-        <translation>Cancel</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -1309,25 +1328,25 @@
         <source>Read-on&amp;ly: the console changes nothing in this cluster</source>
         <translation>Read-on&amp;ly: the console changes nothing in this cluster</translation>
     </message>
+    <message>
+        <source>Also deletes the saved token of the connection.</source>
+        <translation>Also deletes the saved token of the connection.</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>Sign &amp;In…</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Si&amp;gn Out</translation>
+    </message>
+    <message>
+        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
+        <translation>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
-    <message>
-        <source>Token</source>
-        <translation>Token</translation>
-    </message>
-    <message>
-        <source>This cluster needs a token. Its administrator can create one for you.</source>
-        <translation>This cluster needs a token. Its administrator can create one for you.</translation>
-    </message>
-    <message>
-        <source>The cluster does not accept this token any more. Enter another one.</source>
-        <translation>The cluster does not accept this token any more. Enter another one.</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Connect</translation>
-    </message>
     <message>
         <source>Unknown Certificate</source>
         <translation>Unknown Certificate</translation>
@@ -1365,44 +1384,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Entry of the command palette: searches the contents of all resources for the text that was typed.</extracomment>
         <translation>Search for “%1” in contents</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::CopyJob</name>
     <message>
-        <source>The new name is the old one.</source>
-        <translation>The new name is the old one.</translation>
+        <source>Unsent changes will be lost if the console ends</source>
+        <translation>Unsent changes will be lost if the console ends</translation>
     </message>
     <message>
-        <source>A name is 1 to 128 letters, digits, dots, dashes or underscores of ASCII.</source>
-        <translation>A name is 1 to 128 letters, digits, dots, dashes or underscores of ASCII.</translation>
+        <source>Unsent changes from an earlier start are back</source>
+        <translation>Unsent changes from an earlier start are back</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
-        <translation>This web-hook has a secret, which nodes do not show: create the new one with its secret.</translation>
+        <source>Show</source>
+        <extracomment>Button: opens the first resource that has unsent changes.</extracomment>
+        <translation>Show</translation>
     </message>
-    <message>
-        <source>The node&apos;s answer is not a resource.</source>
-        <translation>The node&apos;s answer is not a resource.</translation>
-    </message>
-    <message>
-        <source>%1 exists already.</source>
-        <translation>%1 exists already.</translation>
-    </message>
-    <message>
-        <source>It is not known whether %1 was created.</source>
-        <translation>It is not known whether %1 was created.</translation>
-    </message>
-    <message>
-        <source>%1 was changed elsewhere meanwhile, so it was not deleted.</source>
-        <translation>%1 was changed elsewhere meanwhile, so it was not deleted.</translation>
-    </message>
-    <message>
-        <source>%1 could not be deleted.</source>
-        <translation>%1 could not be deleted.</translation>
-    </message>
-    <message>
-        <source>%1 was created: both exist now.</source>
-        <translation>%1 was created: both exist now.</translation>
+    <message numerus="yes">
+        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <extracomment>The total number of resources is not known.</extracomment>
+        <translation>
+            <numerusform>Reading what there is in the cluster: %Ln resource so far…</numerusform>
+            <numerusform>Reading what there is in the cluster: %Ln resources so far…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1430,127 +1431,39 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: creates the resource on the node.</extracomment>
         <translation>C&amp;reate</translation>
     </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Discard what you have entered?</translation>
+    </message>
+    <message>
+        <source>Keep &amp;Editing</source>
+        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
+        <translation>Keep &amp;Editing</translation>
+    </message>
+    <message>
+        <source>&amp;Discard Changes</source>
+        <extracomment>Button: discards the unsaved changes.</extracomment>
+        <translation>&amp;Discard Changes</translation>
+    </message>
 </context>
 <context>
-    <name>nesoi::DeleteDialog</name>
+    <name>nesoi::CredentialStore</name>
     <message>
-        <source>Delete the application %1?</source>
-        <translation>Delete the application %1?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n application(s)?</source>
-        <translation>
-            <numerusform>Delete %n application?</numerusform>
-            <numerusform>Delete %n applications?</numerusform>
-        </translation>
+        <source>No keyring is available, so the token was saved as plain text in %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>No keyring is available, so the token was saved as plain text in %1.</translation>
     </message>
     <message>
-        <source>Delete the host %1 of %2?</source>
-        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
-        <translation>Delete the host %1 of %2?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n host(s)?</source>
-        <translation>
-            <numerusform>Delete %n host?</numerusform>
-            <numerusform>Delete %n hosts?</numerusform>
-        </translation>
+        <source>The token was not saved: no keyring is available, and %1 can’t be written.</source>
+        <translation>The token was not saved: no keyring is available, and %1 can’t be written.</translation>
     </message>
     <message>
-        <source>Remove the web-hook %1?</source>
-        <translation>Remove the web-hook %1?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n web-hook(s)?</source>
-        <translation>
-            <numerusform>Remove %n web-hook?</numerusform>
-            <numerusform>Remove %n web-hooks?</numerusform>
-        </translation>
+        <source>The token could not be deleted from %1. Delete it there.</source>
+        <translation>The token could not be deleted from %1. Delete it there.</translation>
     </message>
     <message>
-        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
-        <translation>Clients no longer find it. If it is still running, it may register itself again.</translation>
-    </message>
-    <message>
-        <source>Its receiver will no longer be notified.</source>
-        <translation>Its receiver will no longer be notified.</translation>
-    </message>
-    <message>
-        <source>Its configuration is gone for good.</source>
-        <translation>Its configuration is gone for good.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Their configurations are gone for good.</source>
-        <translation>
-            <numerusform>Its configuration is gone for good.</numerusform>
-            <numerusform>Their configurations are gone for good.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n web-hook(s) stay, and are notified of the deletion.</source>
-        <translation>
-            <numerusform>%n web-hook stays, and is notified of the deletion.</numerusform>
-            <numerusform>%n web-hooks stay, and are notified of the deletion.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Delete</translation>
-    </message>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…and %n more</numerusform>
-            <numerusform>…and %n more</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What will be deleted</source>
-        <translation>What will be deleted</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancel</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Delete</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %n</source>
-        <translation>
-            <numerusform>&amp;Delete %n</numerusform>
-            <numerusform>&amp;Delete %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
-        <translation>Clients no longer find them. Those that are still running may register themselves again.</translation>
-    </message>
-    <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
-        <extracomment>%1: name of a service.</extracomment>
-        <translation>The service %1 has no other hosts, so it is gone as well.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n service(s) have no other hosts, so they are gone as well.</source>
-        <translation>
-            <numerusform>%n service has no other hosts, so it is gone as well.</numerusform>
-            <numerusform>%n services have no other hosts, so they are gone as well.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete the token %1?</source>
-        <translation>Delete the token %1?</translation>
-    </message>
-    <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
-        <translation>Its users lose access at once. A new token of this name has another secret.</translation>
-    </message>
-    <message>
-        <source>Hosts that come back before they are deleted are kept.</source>
-        <translation>Hosts that come back before they are deleted are kept.</translation>
+        <source>The keyring did not delete the token. Delete the entry “%1” there.</source>
+        <translation>The keyring did not delete the token. Delete the entry “%1” there.</translation>
     </message>
 </context>
 <context>
@@ -1623,6 +1536,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The receiver&apos;s answer</source>
         <translation>The receiver&apos;s answer</translation>
     </message>
+    <message>
+        <source>The node&apos;s answer is no list of deliveries.</source>
+        <translation>The node&apos;s answer is no list of deliveries.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s answer is no delivery.</source>
+        <translation>The node&apos;s answer is no delivery.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nodes keep only the last %Ln attempt(s).</source>
+        <translation>
+            <numerusform>Nodes keep only %Ln attempt, the last one.</numerusform>
+            <numerusform>Nodes keep only the last %Ln attempts.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -1659,11 +1587,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a web-hook was notified: &quot;change&quot; or &quot;test&quot;.</extracomment>
         <translation>Cause</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <extracomment>Title of a column: the node that sent a notification.</extracomment>
-        <translation>Node</translation>
     </message>
     <message>
         <source>received</source>
@@ -1704,6 +1627,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 s</source>
         <extracomment>A number of seconds.</extracomment>
         <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>The receiver responded with status %1.</source>
+        <extracomment>%1: an HTTP status, such as 503.</extracomment>
+        <translation>The receiver responded with status %1.</translation>
+    </message>
+    <message>
+        <source>The receiver did not respond within %1.</source>
+        <extracomment>%1: a duration, such as &quot;10.0 s&quot;.</extracomment>
+        <translation>The receiver did not respond within %1.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Dialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancel</translation>
     </message>
 </context>
 <context>
@@ -1769,6 +1709,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>The selected change in a text: &quot;Change 2 of 5&quot;.</extracomment>
         <translation>Change %1 of %2</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Show secrets</translation>
+    </message>
+    <message>
+        <source>All lines</source>
+        <extracomment>Shows the unchanged lines of a text, too.</extracomment>
+        <translation>All lines</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>%Ln unchanged line</numerusform>
+            <numerusform>%Ln unchanged lines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other members of the document</source>
+        <translation>Other members of the document</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -1781,6 +1741,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Text</source>
         <extracomment>Tab: shows the JSON text of a resource. The other tab shows it as a form.</extracomment>
         <translation>Text</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <extracomment>Tab: shows the configuration file of an application.</extracomment>
+        <translation>Configuration</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <extracomment>Tab: shows all of an application as JSON.</extracomment>
+        <translation>Document</translation>
     </message>
 </context>
 <context>
@@ -1815,6 +1785,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::EditSession</name>
+    <message>
+        <source>%1 was not saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 was not saved</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <extracomment>Button: shows the resource that could not be saved.</extracomment>
+        <translation>Show it</translation>
+    </message>
+    <message>
+        <source>What was changed elsewhere in %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>What was changed elsewhere in %1</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Close</translation>
+    </message>
+    <message>
+        <source>When you began</source>
+        <extracomment>Title of the version that the user began to edit.</extracomment>
+        <translation>When you began</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Title of the version that is stored on the server.</extracomment>
+        <translation>Now</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditedDelegate</name>
     <message>
         <source>%1 •</source>
@@ -1825,6 +1827,86 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1, edited</source>
         <extracomment>Read out by screen readers for a resource with unsaved changes. %1: its name.</extracomment>
         <translation>%1, edited</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::EditorHints</name>
+    <message>
+        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <translation>Your text is kept. Saving shows both, to be merged.</translation>
+    </message>
+    <message>
+        <source>It was changed elsewhere while you edited it</source>
+        <translation>It was changed elsewhere while you edited it</translation>
+    </message>
+    <message>
+        <source>Changed by %1.</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>Changed by %1.</translation>
+    </message>
+    <message>
+        <source>Show what changed</source>
+        <extracomment>Button: shows the difference between two texts.</extracomment>
+        <translation>Show what changed</translation>
+    </message>
+    <message>
+        <source>Merge…</source>
+        <extracomment>Button: merges two texts.</extracomment>
+        <translation>Merge…</translation>
+    </message>
+    <message>
+        <source>Take theirs</source>
+        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
+        <translation>Take theirs</translation>
+    </message>
+    <message>
+        <source>This application has no schema yet</source>
+        <translation>This application has no schema yet</translation>
+    </message>
+    <message>
+        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <translation>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</translation>
+    </message>
+    <message>
+        <source>It was deleted elsewhere</source>
+        <translation>It was deleted elsewhere</translation>
+    </message>
+    <message>
+        <source>What you see here is all that is left of it.</source>
+        <translation>What you see here is all that is left of it.</translation>
+    </message>
+    <message>
+        <source>Create again…</source>
+        <translation>Create again…</translation>
+    </message>
+    <message>
+        <source>You can read it, but not change it</source>
+        <translation>You can read it, but not change it</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To change that, open File → Connections.</source>
+        <translation>This connection is read-only. To change that, open File → Connections.</translation>
+    </message>
+    <message>
+        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
+        <translation>Your token “%1” has no right to write %2. Ask an administrator for it.</translation>
+    </message>
+    <message>
+        <source>It could not be read</source>
+        <translation>It could not be read</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was saved</source>
+        <translation>It is not known whether it was saved</translation>
+    </message>
+    <message>
+        <source>It was not saved</source>
+        <translation>It was not saved</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Retry</translation>
     </message>
 </context>
 <context>
@@ -1839,6 +1921,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ExportJob</name>
+    <message>
+        <source>The connection has changed.</source>
+        <translation>The connection has changed.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::FileExchange</name>
     <message>
         <source>Export</source>
@@ -1846,9 +1935,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>JSON (*.json)</source>
-        <extracomment>Kind of file.
-----------
-Kinds of files.</extracomment>
+        <extracomment>Kind of file.</extracomment>
         <translation>JSON (*.json)</translation>
     </message>
     <message>
@@ -1857,6 +1944,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>All files (*)</source>
+        <extracomment>Kinds of files.</extracomment>
         <translation>All files (*)</translation>
     </message>
     <message>
@@ -1902,6 +1990,24 @@ Kinds of files.</extracomment>
         <source>Import %1</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>Import %1</translation>
+    </message>
+    <message>
+        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
+        <translation>%1 lacks what was deleted meanwhile, or what your token may not read: %2</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>Reading %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) imported from %1</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>
+            <numerusform>%Ln resource imported from %1</numerusform>
+            <numerusform>%Ln resources imported from %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1969,6 +2075,27 @@ Kinds of files.</extracomment>
         <source>%1 of %2</source>
         <extracomment>Which match of a search is selected: &quot;3 of 12&quot;.</extracomment>
         <translation>%1 of %2</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Replace with</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <extracomment>Button: replaces the selected match of a search.</extracomment>
+        <translation>Replace</translation>
+    </message>
+    <message>
+        <source>Replace All</source>
+        <translation>Replace All</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replaced</source>
+        <extracomment>How many matches of a search were replaced.</extracomment>
+        <translation>
+            <numerusform>%Ln replaced</numerusform>
+            <numerusform>%Ln replaced</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2120,16 +2247,51 @@ Kinds of files.</extracomment>
             <numerusform>%Ln hosts expired: they missed their heartbeats.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::HookDeliveries</name>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
-        <translation>The node&apos;s answer is no list of deliveries.</translation>
+        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <comment>a member</comment>
+        <translation>%1 is cut off from the majority of the members. Its data may be out of date.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln member is cut off from the majority: %1</numerusform>
+            <numerusform>%Ln members are cut off from the majority: %1</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
-        <translation>The node&apos;s answer is no delivery.</translation>
+        <source>%1 has not finished any backup. See its log.</source>
+        <comment>a member</comment>
+        <translation>%1 has not finished any backup. See its log.</translation>
+    </message>
+    <message>
+        <source>The last backup of %1 is old (%2). See its log.</source>
+        <translation>The last backup of %1 is old (%2). See its log.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) have no recent backup: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln member has no recent backup: %1</numerusform>
+            <numerusform>%Ln members have no recent backup: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <extracomment>%1 is a list of software versions</extracomment>
+        <translation>The members run different versions: %1. Finish the upgrade.</translation>
+    </message>
+    <message>
+        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <translation>Your token may not read everything, so problems can be missing here. Use another token.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HitModel</name>
+    <message>
+        <source>Names, tokens and the values that come from a file are not replaced here.</source>
+        <translation>Names, tokens and the values that come from a file are not replaced here.</translation>
     </message>
 </context>
 <context>
@@ -2239,6 +2401,10 @@ Kinds of files.</extracomment>
     <message>
         <source>All receivers accept their notifications.</source>
         <translation>All receivers accept their notifications.</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Show secrets</translation>
     </message>
 </context>
 <context>
@@ -2418,10 +2584,6 @@ Kinds of files.</extracomment>
         <translation>Hosts of %1</translation>
     </message>
     <message>
-        <source>Filter by name or endpoint</source>
-        <translation>Filter by name or endpoint</translation>
-    </message>
-    <message>
         <source>New Host…</source>
         <translation>New Host…</translation>
     </message>
@@ -2445,10 +2607,6 @@ Kinds of files.</extracomment>
         <translation>The service is back as soon as a host registers itself for it, or you create one.</translation>
     </message>
     <message>
-        <source>Names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Names and endpoints are searched; in each host, all the words have to be found.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Reading hosts…</translation>
     </message>
@@ -2459,10 +2617,6 @@ Kinds of files.</extracomment>
     <message>
         <source>Expired hosts</source>
         <translation>Expired hosts</translation>
-    </message>
-    <message>
-        <source>Filter by service, name or endpoint</source>
-        <translation>Filter by service, name or endpoint</translation>
     </message>
     <message numerus="yes">
         <source>%Ln expired host(s)</source>
@@ -2480,8 +2634,41 @@ Kinds of files.</extracomment>
         <translation>No host has missed its heartbeats.</translation>
     </message>
     <message>
-        <source>Services, names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Services, names and endpoints are searched; in each host, all the words have to be found.</translation>
+        <source>Filter by name, label or endpoint</source>
+        <translation>Filter by name, label or endpoint</translation>
+    </message>
+    <message>
+        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>Names, labels and endpoints are searched; in each host, all the words have to be found.</translation>
+    </message>
+    <message>
+        <source>Filter by service, name, label or endpoint</source>
+        <translation>Filter by service, name, label or endpoint</translation>
+    </message>
+    <message>
+        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <extracomment>The hosts that use an application.</extracomment>
+        <translation>Instances</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s)</source>
+        <translation>
+            <numerusform>%Ln instance</numerusform>
+            <numerusform>%Ln instances</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No instance is registered</source>
+        <translation>No instance is registered</translation>
+    </message>
+    <message>
+        <source>A rollout needs instances. Start them with:</source>
+        <extracomment>A command follows.</extracomment>
+        <translation>A rollout needs instances. Start them with:</translation>
     </message>
 </context>
 <context>
@@ -2541,13 +2728,92 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3 min ago&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
         <translation>Configuration</translation>
     </message>
     <message>
         <source>Service</source>
         <extracomment>Title of a column: the service to which a host belongs.</extracomment>
         <translation>Service</translation>
+    </message>
+    <message>
+        <source>It uses %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>It uses %1 of %2.</translation>
+    </message>
+    <message>
+        <source>It has refused %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>It has refused %1 of %2.</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
+        <translation>Labels</translation>
+    </message>
+    <message>
+        <source>current, refused the change</source>
+        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
+        <translation>current, refused the change</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>refused</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
+        <translation>current</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
+        <translation>old</translation>
+    </message>
+    <message>
+        <source>trying</source>
+        <translation>trying</translation>
+    </message>
+    <message>
+        <source>Its --verify command has not accepted the change.</source>
+        <translation>Its --verify command has not accepted the change.</translation>
+    </message>
+    <message>
+        <source>Its --verify command refuses the change with exit code %1.</source>
+        <translation>Its --verify command refuses the change with exit code %1.</translation>
+    </message>
+    <message>
+        <source>Its program cannot be started with the change.</source>
+        <translation>Its program cannot be started with the change.</translation>
+    </message>
+    <message>
+        <source>Its program has ended with exit code %1 since the change.</source>
+        <translation>Its program has ended with exit code %1 since the change.</translation>
+    </message>
+    <message>
+        <source>Its check fails since the change.</source>
+        <extracomment>The health check of an instance.</extracomment>
+        <translation>Its check fails since the change.</translation>
+    </message>
+    <message>
+        <source>It cannot write the new file.</source>
+        <translation>It cannot write the new file.</translation>
+    </message>
+    <message>
+        <source>It has expired since the change.</source>
+        <translation>It has expired since the change.</translation>
+    </message>
+    <message>
+        <source>It has restarted again and again since the change.</source>
+        <translation>It has restarted again and again since the change.</translation>
+    </message>
+    <message>
+        <source>It has ended, and has not registered again in time.</source>
+        <translation>It has ended, and has not registered again in time.</translation>
+    </message>
+    <message>
+        <source>It has not become healthy with the change in time.</source>
+        <translation>It has not become healthy with the change in time.</translation>
     </message>
 </context>
 <context>
@@ -2582,129 +2848,23 @@ Kinds of files.</extracomment>
     </message>
 </context>
 <context>
-    <name>nesoi::ImportDialog</name>
+    <name>nesoi::ImportPlan</name>
     <message>
-        <source>Nothing has been changed yet. Create: %1, replace: %2, unchanged: %3, refused: %4.</source>
-        <extracomment>What an import would do. %1 to %4 are numbers of resources.</extracomment>
-        <translation>Nothing has been changed yet. Create: %1, replace: %2, unchanged: %3, refused: %4.</translation>
+        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Left out, because they are no applications, schemas, hosts or web-hooks: %1</translation>
     </message>
     <message>
-        <source>Written: %1, failed: %2, not tried: %3.</source>
-        <extracomment>What an import has done. %1 to %3 are numbers of resources.</extracomment>
-        <translation>Written: %1, failed: %2, not tried: %3.</translation>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>The file is incomplete: its member “gaps” lists what is missing.</translation>
     </message>
-    <message>
-        <source>Try the &amp;Rest Again</source>
-        <extracomment>Button: sends the resources that were not written yet.</extracomment>
-        <translation>Try the &amp;Rest Again</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops writing. Resources that were not written yet are not changed.</extracomment>
-        <translation>&amp;Stop</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Close</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancel</translation>
-    </message>
-    <message>
-        <source>What happens to each resource</source>
-        <translation>What happens to each resource</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Progress</translation>
-    </message>
-    <message>
-        <source>Comparing with what is there…</source>
-        <translation>Comparing with what is there…</translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Sending…</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>&amp;Send</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Now</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>After sending</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportJob</name>
-    <message>
-        <source>This is the path of no application, host or web-hook.</source>
-        <translation>This is the path of no application, host or web-hook.</translation>
-    </message>
-    <message>
-        <source>It was cancelled; it may have been written or not.</source>
-        <translation>It was cancelled; it may have been written or not.</translation>
-    </message>
-    <message>
-        <source>It has been deleted since the dry run.</source>
-        <translation>It has been deleted since the dry run.</translation>
-    </message>
-    <message>
-        <source>It has been changed since the dry run.</source>
-        <translation>It has been changed since the dry run.</translation>
-    </message>
-    <message>
-        <source>Nodes do not show the secret of this web-hook. Write it in the file instead of “true”, or create the web-hook yourself.</source>
-        <translation>Nodes do not show the secret of this web-hook. Write it in the file instead of “true”, or create the web-hook yourself.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportModel</name>
-    <message>
-        <source>Create</source>
-        <extracomment>What an import does to a resource: creates it.</extracomment>
-        <translation>Create</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <extracomment>What an import does to a resource: replaces its content.</extracomment>
-        <translation>Replace</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <extracomment>What an import does to a resource: nothing, because it already has this content.</extracomment>
-        <translation>Unchanged</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <extracomment>What an import does to a resource: nothing, because nodes would not accept it.</extracomment>
-        <translation>Refused</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <extracomment>Result of importing a resource: it was written.</extracomment>
-        <translation>Done</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of an application, a host or a web-hook.</extracomment>
-        <translation>Resource</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <extracomment>Title of a column: what an import does to a resource.</extracomment>
-        <translation>Action</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <extracomment>Title of a column: the result of importing a resource, or the reason why it failed.</extracomment>
-        <translation>Outcome</translation>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>
+            <numerusform>%1 and %Ln more</numerusform>
+            <numerusform>%1 and %Ln more</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2810,6 +2970,22 @@ Kinds of files.</extracomment>
         <extracomment>The position of the text cursor.</extracomment>
         <translation>Line %1, column %2</translation>
     </message>
+    <message>
+        <source>Rep&amp;lace…</source>
+        <translation>Rep&amp;lace…</translation>
+    </message>
+    <message>
+        <source>&amp;Wrap Lines</source>
+        <translation>&amp;Wrap Lines</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln more error(s))</source>
+        <extracomment>%1: the description of one error.</extracomment>
+        <translation>
+            <numerusform>%1 (%Ln more error)</numerusform>
+            <numerusform>%1 (%Ln more errors)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -2821,17 +2997,6 @@ Kinds of files.</extracomment>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Follow the system</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::LoadingNotice</name>
-    <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
-        <extracomment>The total number of resources is not known.</extracomment>
-        <translation>
-            <numerusform>Reading what there is in the cluster: %Ln resource so far…</numerusform>
-            <numerusform>Reading what there is in the cluster: %Ln resources so far…</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -2859,6 +3024,36 @@ Kinds of files.</extracomment>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>Connecting to %1…</translation>
     </message>
+    <message>
+        <source>About Nesoi</source>
+        <translation>About Nesoi</translation>
+    </message>
+    <message>
+        <source>Version %1, with Qt %2</source>
+        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
+        <translation>Version %1, with Qt %2</translation>
+    </message>
+    <message>
+        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
+        <translation>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</translation>
+    </message>
+    <message>
+        <source>Free software under the Apache License 2.0.</source>
+        <translation>Free software under the Apache License 2.0.</translation>
+    </message>
+    <message>
+        <source>&amp;Sign In…</source>
+        <translation>&amp;Sign In…</translation>
+    </message>
+    <message>
+        <source>&amp;Use HTTPS</source>
+        <translation>&amp;Use HTTPS</translation>
+    </message>
+    <message>
+        <source>%1 needs a token</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>%1 needs a token</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MapLegend</name>
@@ -2876,17 +3071,6 @@ Kinds of files.</extracomment>
         <source>8, alarm</source>
         <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
         <translation>8, alarm</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MatchDelegate</name>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <extracomment>Number of lines in which a text was found.</extracomment>
-        <translation>
-            <numerusform>%Ln line</numerusform>
-            <numerusform>%Ln lines</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -3251,6 +3435,11 @@ Kinds of files.</extracomment>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 was changed elsewhere</translation>
     </message>
+    <message>
+        <source>The file of %1 was changed elsewhere</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>The file of %1 was changed elsewhere</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -3274,10 +3463,6 @@ Kinds of files.</extracomment>
     <message>
         <source>&amp;Previous Conflict</source>
         <translation>&amp;Previous Conflict</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Save</translation>
     </message>
     <message>
         <source>&amp;Cancel</source>
@@ -3331,6 +3516,11 @@ Kinds of files.</extracomment>
         <source>Conflict %1 of %2</source>
         <extracomment>The selected conflict: &quot;Conflict 2 of 5&quot;.</extracomment>
         <translation>Conflict %1 of %2</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <extracomment>Button: ends the merging. The user then reviews the result.</extracomment>
+        <translation>C&amp;ontinue</translation>
     </message>
 </context>
 <context>
@@ -3450,6 +3640,10 @@ Kinds of files.</extracomment>
             <numerusform>Last known state, %n days old. Reconnecting…</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Sign In…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>
@@ -3564,13 +3758,486 @@ Kinds of files.</extracomment>
         <extracomment>State of the web-hooks.</extracomment>
         <translation>none failing</translation>
     </message>
+    <message>
+        <source>no right</source>
+        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
+        <translation>no right</translation>
+    </message>
+    <message>
+        <source>only a part</source>
+        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
+        <translation>only a part</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanDialog</name>
+    <message>
+        <source>Undo…</source>
+        <translation>Undo…</translation>
+    </message>
+    <message>
+        <source>Redo…</source>
+        <translation>Redo…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Redo %Ln change(s)</source>
+        <translation>
+            <numerusform>Redo %Ln change</numerusform>
+            <numerusform>Redo %Ln changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) redone</source>
+        <translation>
+            <numerusform>%Ln change redone</numerusform>
+            <numerusform>%Ln changes redone</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) came back and were kept</source>
+        <translation>
+            <numerusform>%Ln host came back and was kept</numerusform>
+            <numerusform>%Ln hosts came back and were kept</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed</source>
+        <translation>
+            <numerusform>%Ln resource changed</numerusform>
+            <numerusform>%Ln resources changed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln other(s) could not be changed.</source>
+        <translation>
+            <numerusform>%Ln other could not be changed.</numerusform>
+            <numerusform>%Ln others could not be changed.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Resources</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
+        <translation>Now</translation>
+    </message>
+    <message>
+        <source>After sending</source>
+        <translation>After sending</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Reason</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Reason, for the history (optional)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progress</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Reading the resources…</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>Sending…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed. The others are in the list.</source>
+        <translation>
+            <numerusform>%Ln resource changed. The others are in the list.</numerusform>
+            <numerusform>%Ln resources changed. The others are in the list.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This has not worked.</source>
+        <translation>This has not worked.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) will be changed on %1.</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%Ln resource will be changed on %1.</numerusform>
+            <numerusform>%Ln resources will be changed on %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cannot be changed: the list says why.</source>
+        <translation>
+            <numerusform>%Ln cannot be changed: the list says why.</numerusform>
+            <numerusform>%Ln cannot be changed: the list says why.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln need(s) no change.</source>
+        <translation>
+            <numerusform>%Ln needs no change.</numerusform>
+            <numerusform>%Ln need no change.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %Ln resource(s), changes are left out. Secrets and “for” are sent only if you choose them.</source>
+        <translation>
+            <numerusform>In %Ln resource, changes are left out. Secrets and “for” are sent only if you choose them.</numerusform>
+            <numerusform>In %Ln resources, changes are left out. Secrets and “for” are sent only if you choose them.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Send</source>
+        <extracomment>Button: sends the displayed changes to the node.</extracomment>
+        <translation>&amp;Send</translation>
+    </message>
+    <message>
+        <source>&amp;Review Again</source>
+        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
+        <translation>&amp;Review Again</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Close</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancel</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
+        <translation>S&amp;top</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanEffects</name>
+    <message numerus="yes">
+        <source>…and %Ln more</source>
+        <extracomment>Ends a list that does not show all entries.</extracomment>
+        <translation>
+            <numerusform>…and %Ln more</numerusform>
+            <numerusform>…and %Ln more</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <translation>Your token may not read all hosts, so it is not known which instances are affected.</translation>
+    </message>
+    <message>
+        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
+        <translation>The hosts are still being read, so it is not known yet which instances are affected.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) affected: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln running instance affected: %1</numerusform>
+            <numerusform>%Ln running instances affected: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) use an application that will no longer exist: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln running instance uses an application that will no longer exist: %1</numerusform>
+            <numerusform>%Ln running instances use an application that will no longer exist: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No registered instance is affected.</source>
+        <translation>No registered instance is affected.</translation>
+    </message>
+    <message>
+        <source>everything</source>
+        <extracomment>In parentheses after the name of a patch: it replaces the whole configuration.</extracomment>
+        <translation>everything</translation>
+    </message>
+    <message>
+        <source>Patches for %1: %2</source>
+        <extracomment>%1: names of hosts. %2: names of patches in the member “for”, each with the keys that it sets.</extracomment>
+        <translation>Patches for %1: %2</translation>
+    </message>
+    <message>
+        <source>“for” has no effect, because it is not an object.</source>
+        <translation>“for” has no effect, because it is not an object.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” replaces the whole configuration. Only an object can change single keys of an object.</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>The patch “%1” replaces the whole configuration. Only an object can change single keys of an object.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” adds a key “config”. Write its keys without “config” around them.</source>
+        <extracomment>Do not translate “config”.</extracomment>
+        <translation>The patch “%1” adds a key “config”. Write its keys without “config” around them.</translation>
+    </message>
+    <message>
+        <source>No running instance has the name or the label “%1”.</source>
+        <translation>No running instance has the name or the label “%1”.</translation>
+    </message>
+    <message>
+        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <translation>The present secret of the web-hook is lost. Undo cannot bring it back.</translation>
+    </message>
+    <message>
+        <source>“nesoi run” writes this host, so its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>“nesoi run” writes this host, so its next heartbeat reverts the change.</translation>
+    </message>
+    <message>
+        <source>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanModel</name>
+    <message>
+        <source>left out</source>
+        <extracomment>What a plan does to a resource: nothing, because the user has not chosen it.</extracomment>
+        <translation>left out</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes</source>
+        <extracomment>How many of the changes of a resource the user has chosen.</extracomment>
+        <translation>%L1 of %L2 changes</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>delete</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>create</translation>
+    </message>
+    <message>
+        <source>change</source>
+        <translation>change</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRun</name>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>This connection is read-only.</translation>
+    </message>
+    <message>
+        <source>Your token has no right to change it.</source>
+        <translation>Your token has no right to change it.</translation>
+    </message>
+    <message>
+        <source>Another user has just changed it.</source>
+        <translation>Another user has just changed it.</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was changed: review it again.</source>
+        <translation>It is not known whether it was changed: review it again.</translation>
+    </message>
+    <message>
+        <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
+        <translation>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is no longer known.</source>
+        <translation>Its earlier content is no longer known.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Planners</name>
+    <message>
+        <source>The token gets a new secret, which is shown only once.</source>
+        <translation>The token gets a new secret, which is shown only once.</translation>
+    </message>
+    <message>
+        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <translation>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</translation>
+    </message>
+    <message>
+        <source>It has been changed since.</source>
+        <translation>It has been changed since.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is not known.</source>
+        <translation>Its earlier content is not known.</translation>
+    </message>
+    <message>
+        <source>Delete the application %1?</source>
+        <translation>Delete the application %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln application(s)?</source>
+        <translation>
+            <numerusform>Delete %Ln application?</numerusform>
+            <numerusform>Delete %Ln applications?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the host %1 of %2?</source>
+        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
+        <translation>Delete the host %1 of %2?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln host(s)?</source>
+        <translation>
+            <numerusform>Delete %Ln host?</numerusform>
+            <numerusform>Delete %Ln hosts?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the token %1?</source>
+        <translation>Delete the token %1?</translation>
+    </message>
+    <message>
+        <source>Delete the schema of %1?</source>
+        <translation>Delete the schema of %1?</translation>
+    </message>
+    <message>
+        <source>Remove the web-hook %1?</source>
+        <translation>Remove the web-hook %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %Ln web-hook(s)?</source>
+        <translation>
+            <numerusform>Remove %Ln web-hook?</numerusform>
+            <numerusform>Remove %Ln web-hooks?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>The service %1 has no other hosts, so it is gone as well.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <translation>
+            <numerusform>%Ln service has no other hosts, so it is gone as well.</numerusform>
+            <numerusform>%Ln services have no other hosts, so they are gone as well.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hosts that come back before they are deleted are kept.</source>
+        <translation>Hosts that come back before they are deleted are kept.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
+        <translation>Clients no longer find it. If it is still running, it may register itself again.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
+        <translation>Clients no longer find them. Those that are still running may register themselves again.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln web-hook(s) stay, and are notified of the deletion.</source>
+        <translation>
+            <numerusform>%Ln web-hook stays, and is notified of the deletion.</numerusform>
+            <numerusform>%Ln web-hooks stay, and are notified of the deletion.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <translation>Its users lose access at once. A new token of this name has another secret.</translation>
+    </message>
+    <message>
+        <source>Its receiver will no longer be notified.</source>
+        <translation>Its receiver will no longer be notified.</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>It has been deleted.</translation>
+    </message>
+    <message>
+        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <translation>This web-hook has a secret, which nodes do not show: create the new one with its secret.</translation>
+    </message>
+    <message>
+        <source>It was changed after it was copied, so both exist now.</source>
+        <translation>It was changed after it was copied, so both exist now.</translation>
+    </message>
+    <message>
+        <source>%1 exists already.</source>
+        <translation>%1 exists already.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Undo %Ln change(s)</source>
+        <translation>
+            <numerusform>Undo %Ln change</numerusform>
+            <numerusform>Undo %Ln changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) undone</source>
+        <translation>
+            <numerusform>%Ln change undone</numerusform>
+            <numerusform>%Ln changes undone</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Restore %1</translation>
+    </message>
+    <message>
+        <source>%1 was restored</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 was restored</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Save %1</translation>
+    </message>
+    <message>
+        <source>%1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 was saved</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Delete</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <extracomment>%1: name of a resource.</extracomment>
+        <translation>%1 was deleted</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) deleted</source>
+        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
+        <translation>
+            <numerusform>%Ln resource deleted</numerusform>
+            <numerusform>%Ln resources deleted</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It has come back, and is kept.</source>
+        <translation>It has come back, and is kept.</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>Rename %1 to %2</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <extracomment>Button: changes the name of the resource.</extracomment>
+        <translation>&amp;Rename</translation>
+    </message>
+    <message>
+        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <translation>Web-hooks, the rules of tokens and the history stay with the old name.</translation>
+    </message>
+    <message>
+        <source>%1 is now called %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>%1 is now called %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
-    <message>
-        <source>Rename</source>
-        <translation>Rename</translation>
-    </message>
     <message>
         <source>Rename %1</source>
         <extracomment>%1: name of an application, a host or a web-hook.</extracomment>
@@ -3581,21 +4248,16 @@ Kinds of files.</extracomment>
         <translation>&amp;New name</translation>
     </message>
     <message>
-        <source>It is registered under its new name, and removed under the old one.</source>
-        <translation>It is registered under its new name, and removed under the old one.</translation>
+        <source>&amp;Review…</source>
+        <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
+        <translation>&amp;Review…</translation>
     </message>
+</context>
+<context>
+    <name>nesoi::RequestQueue</name>
     <message>
-        <source>It is created under the new name and deleted under the old one. The old name no longer exists then; web-hooks stay with it.</source>
-        <translation>It is created under the new name and deleted under the old one. The old name no longer exists then; web-hooks stay with it.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancel</translation>
-    </message>
-    <message>
-        <source>&amp;Rename</source>
-        <extracomment>Button: changes the name of the resource.</extracomment>
-        <translation>&amp;Rename</translation>
+        <source>The response of the node is incomplete.</source>
+        <translation>The response of the node is incomplete.</translation>
     </message>
 </context>
 <context>
@@ -3682,64 +4344,6 @@ Kinds of files.</extracomment>
     <message>
         <source>JSON of %1</source>
         <translation>JSON of %1</translation>
-    </message>
-    <message>
-        <source>%1 was not saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 was not saved</translation>
-    </message>
-    <message>
-        <source>Show it</source>
-        <extracomment>Button: shows the resource that could not be saved.</extracomment>
-        <translation>Show it</translation>
-    </message>
-    <message>
-        <source>%1 was saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 was saved</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>It was changed elsewhere while you edited it</translation>
-    </message>
-    <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
-        <translation>Your text is kept. Saving shows both, to be merged.</translation>
-    </message>
-    <message>
-        <source>Show what changed</source>
-        <extracomment>Button: shows the difference between two texts.</extracomment>
-        <translation>Show what changed</translation>
-    </message>
-    <message>
-        <source>Merge…</source>
-        <extracomment>Button: merges two texts.</extracomment>
-        <translation>Merge…</translation>
-    </message>
-    <message>
-        <source>Take theirs</source>
-        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
-        <translation>Take theirs</translation>
-    </message>
-    <message>
-        <source>It was deleted elsewhere</source>
-        <translation>It was deleted elsewhere</translation>
-    </message>
-    <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>What you see here is all that is left of it.</translation>
-    </message>
-    <message>
-        <source>Create again…</source>
-        <translation>Create again…</translation>
-    </message>
-    <message>
-        <source>It is not known whether it was saved</source>
-        <translation>It is not known whether it was saved</translation>
-    </message>
-    <message>
-        <source>It was not saved</source>
-        <translation>It was not saved</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -3833,22 +4437,14 @@ Kinds of files.</extracomment>
         <translation>More</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>You can read it, but not change it</translation>
-    </message>
-    <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
-        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Your token “%1” has no right to write %2. Ask an administrator for it.</translation>
-    </message>
-    <message>
         <source>&amp;History</source>
         <extracomment>Shows all versions of a resource.</extracomment>
         <translation>&amp;History</translation>
     </message>
     <message>
-        <source>This connection is read-only. To change that, open File → Connections.</source>
-        <translation>This connection is read-only. To change that, open File → Connections.</translation>
+        <source>Schema</source>
+        <extracomment>Tab: the JSON Schema of an application.</extracomment>
+        <translation>Schema</translation>
     </message>
 </context>
 <context>
@@ -3895,6 +4491,14 @@ Kinds of files.</extracomment>
         <source>This connection is read-only</source>
         <translation>This connection is read-only</translation>
     </message>
+    <message>
+        <source>No access</source>
+        <translation>No access</translation>
+    </message>
+    <message>
+        <source>None that you may read</source>
+        <translation>None that you may read</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceOperations</name>
@@ -3932,64 +4536,6 @@ Kinds of files.</extracomment>
         <translation>%1 was created</translation>
     </message>
     <message>
-        <source>%1 is now called %2</source>
-        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
-        <translation>%1 is now called %2</translation>
-    </message>
-    <message>
-        <source>%1 was created, but %2 is there as well</source>
-        <extracomment>%1: the new name of a resource, %2: the old one.</extracomment>
-        <translation>%1 was created, but %2 is there as well</translation>
-    </message>
-    <message>
-        <source>%1 was not renamed</source>
-        <translation>%1 was not renamed</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere just now. Look at it again.</source>
-        <translation>It was changed elsewhere just now. Look at it again.</translation>
-    </message>
-    <message>
-        <source>Deleting…</source>
-        <extracomment>Shown while resources are being deleted.</extracomment>
-        <translation>Deleting…</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>Progress</comment>
-        <extracomment>Progress: how many of how many resources.</extracomment>
-        <translation>%1 of %2</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <extracomment>Button: stops deleting. Resources that were not deleted yet are kept.</extracomment>
-        <translation>Stop</translation>
-    </message>
-    <message>
-        <source>%1 was deleted</source>
-        <extracomment>%1: name of a resource.</extracomment>
-        <translation>%1 was deleted</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) deleted</source>
-        <translation>
-            <numerusform>%Ln resource deleted</numerusform>
-            <numerusform>%Ln resources deleted</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln could not be deleted</source>
-        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
-        <translation>
-            <numerusform>%Ln could not be deleted</numerusform>
-            <numerusform>%Ln could not be deleted</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Retry</translation>
-    </message>
-    <message>
         <source>New Service</source>
         <translation>New Service</translation>
     </message>
@@ -4006,52 +4552,320 @@ Kinds of files.</extracomment>
         <source>New Token</source>
         <translation>New Token</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln host(s) came back and were kept</source>
-        <translation>
-            <numerusform>%Ln host came back and was kept</numerusform>
-            <numerusform>%Ln hosts came back and were kept</numerusform>
-        </translation>
+</context>
+<context>
+    <name>nesoi::RightsNotice</name>
+    <message>
+        <source>Your token may read only some applications.</source>
+        <translation>Your token may read only some applications.</translation>
+    </message>
+    <message>
+        <source>Your token may not read applications.</source>
+        <translation>Your token may not read applications.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some services.</source>
+        <translation>Your token may read only some services.</translation>
+    </message>
+    <message>
+        <source>Your token may not read services.</source>
+        <translation>Your token may not read services.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some web-hooks.</source>
+        <translation>Your token may read only some web-hooks.</translation>
+    </message>
+    <message>
+        <source>Your token may not read web-hooks.</source>
+        <translation>Your token may not read web-hooks.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some resources.</source>
+        <translation>Your token may read only some resources.</translation>
+    </message>
+    <message>
+        <source>Your token may not read any resource.</source>
+        <translation>Your token may not read any resource.</translation>
+    </message>
+    <message>
+        <source>Your token may read only a part of %1.</source>
+        <extracomment>%1 is a path such as /srv/shop.</extracomment>
+        <translation>Your token may read only a part of %1.</translation>
+    </message>
+    <message>
+        <source>Your token may not read %1.</source>
+        <translation>Your token may not read %1.</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Sign In…</translation>
+    </message>
+    <message>
+        <source>Use Another Token…</source>
+        <translation>Use Another Token…</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::ReviewDialog</name>
+    <name>nesoi::RolloutPlans</name>
     <message>
-        <source>Create %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Create %1 on %2</translation>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>any</translation>
     </message>
     <message>
-        <source>Replace %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Replace %1 on %2</translation>
+        <source>Steps</source>
+        <translation>Steps</translation>
     </message>
     <message>
-        <source>Delete %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Delete %1 on %2</translation>
+        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <translation>How many instances have the change after each step: growing counts or percentages.</translation>
     </message>
     <message>
-        <source>Review the Change</source>
-        <translation>Review the Change</translation>
+        <source>First label</source>
+        <translation>First label</translation>
     </message>
     <message>
-        <source>&amp;Send</source>
-        <extracomment>A button: sends the displayed change to the node.</extracomment>
-        <translation>&amp;Send</translation>
+        <source>The instances with this label get the change first.</source>
+        <translation>The instances with this label get the change first.</translation>
     </message>
     <message>
-        <source>&amp;Back to Editing</source>
-        <translation>&amp;Back to Editing</translation>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Bake time in seconds</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>How long the instances of a step must stay healthy.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Timeout in seconds</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>How long an instance may take to become healthy with the change.</translation>
+    </message>
+    <message>
+        <source>Roll out the change of %1</source>
+        <translation>Roll out the change of %1</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Start Rollout</translation>
+    </message>
+    <message>
+        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
+        <translation>A few instances get the change first. If one of them fails, the cluster takes it back.</translation>
+    </message>
+    <message>
+        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <translation>A rollout carries a file, so the configuration will be stored as a JSON file.</translation>
+    </message>
+    <message>
+        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
+        <translation>The application was changed elsewhere. Merge that change in the editor first.</translation>
+    </message>
+    <message>
+        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <extracomment>%1: names of members of a JSON document.</extracomment>
+        <translation>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</translation>
+    </message>
+    <message>
+        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <translation>No running instance could try the change. Start one, or save without a rollout.</translation>
+    </message>
+    <message>
+        <source>Promote the rollout of %1</source>
+        <translation>Promote the rollout of %1</translation>
+    </message>
+    <message>
+        <source>Promote</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Promote</translation>
+    </message>
+    <message>
+        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <translation>All instances get the change at once. It is no longer taken back if one of them fails.</translation>
+    </message>
+    <message>
+        <source>Abort the rollout of %1</source>
+        <translation>Abort the rollout of %1</translation>
+    </message>
+    <message>
+        <source>Abort Rollout</source>
+        <translation>Abort Rollout</translation>
+    </message>
+    <message>
+        <source>Only instances that try the change go back. The application stays as it is.</source>
+        <translation>Only instances that try the change go back. The application stays as it is.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutView</name>
+    <message>
+        <source>Skipped because not alive: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Skipped because not alive: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because nesoi is too old: %1</source>
+        <translation>Skipped because nesoi is too old: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because it does not reload: %1</source>
+        <translation>Skipped because it does not reload: %1</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>Skipped: %1</translation>
+    </message>
+    <message>
+        <source>%1 has failed. %2</source>
+        <extracomment>%1: name of a host; %2: a sentence about it, such as &quot;Its check fails since the change.&quot;</extracomment>
+        <translation>%1 has failed. %2</translation>
+    </message>
+    <message>
+        <source>The rollout has not changed the application.</source>
+        <translation>The rollout has not changed the application.</translation>
+    </message>
+    <message>
+        <source>Rollout in step %1 of %2</source>
+        <translation>Rollout in step %1 of %2</translation>
+    </message>
+    <message>
+        <source>In this step: %1. Bake time: %2.</source>
+        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>In this step: %1. Bake time: %2.</translation>
+    </message>
+    <message>
+        <source>Being promoted</source>
+        <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
+        <translation>Being promoted</translation>
+    </message>
+    <message>
+        <source>Promoted</source>
+        <extracomment>State of a rollout: its change was stored for all instances.</extracomment>
+        <translation>Promoted</translation>
+    </message>
+    <message>
+        <source>The change was stored.</source>
+        <translation>The change was stored.</translation>
+    </message>
+    <message>
+        <source>Taken back in step %1 of %2</source>
+        <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
+        <translation>Taken back in step %1 of %2</translation>
+    </message>
+    <message>
+        <source>Aborted in step %1 of %2</source>
+        <translation>Aborted in step %1 of %2</translation>
+    </message>
+    <message>
+        <source>Superseded in step %1 of %2</source>
+        <translation>Superseded in step %1 of %2</translation>
+    </message>
+    <message>
+        <source>Another change of the application has ended the rollout.</source>
+        <translation>Another change of the application has ended the rollout.</translation>
+    </message>
+    <message>
+        <source>Reading the rollout…</source>
+        <translation>Reading the rollout…</translation>
+    </message>
+    <message>
+        <source>This node is too old for rollouts and schemas</source>
+        <translation>This node is too old for rollouts and schemas</translation>
+    </message>
+    <message>
+        <source>Upgrade all members to use them.</source>
+        <translation>Upgrade all members to use them.</translation>
+    </message>
+    <message>
+        <source>The rollout cannot be read</source>
+        <translation>The rollout cannot be read</translation>
+    </message>
+    <message>
+        <source>Your token may not read it.</source>
+        <translation>Your token may not read it.</translation>
+    </message>
+    <message>
+        <source>No rollout yet</source>
+        <translation>No rollout yet</translation>
+    </message>
+    <message>
+        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
+        <translation>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</translation>
+    </message>
+    <message>
+        <source>Started by %1, %2.</source>
+        <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Started by %1, %2.</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>Reason: %1</translation>
+    </message>
+    <message>
+        <source>Rollout</source>
+        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
+        <translation>Rollout</translation>
+    </message>
+    <message>
+        <source>Roll Out…</source>
+        <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
+        <translation>Roll Out…</translation>
+    </message>
+    <message>
+        <source>Gives your edits to a few instances first, if no other rollout is running</source>
+        <translation>Gives your edits to a few instances first, if no other rollout is running</translation>
+    </message>
+    <message>
+        <source>Promote…</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Promote…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>Abort…</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Undo…</translation>
+    </message>
+    <message>
+        <source>Edit This Change</source>
+        <translation>Edit This Change</translation>
+    </message>
+    <message>
+        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <translation>Some instances try another configuration. Saving a change ends the rollout.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Show</translation>
     </message>
     <message>
         <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
         <translation>Now</translation>
     </message>
     <message>
-        <source>After sending</source>
-        <translation>After sending</translation>
+        <source>Before</source>
+        <translation>Before</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>With the rollout</translation>
+    </message>
+    <message>
+        <source>Save or discard your edits first.</source>
+        <translation>Save or discard your edits first.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutWatch</name>
+    <message>
+        <source>It needs a newer console.</source>
+        <translation>It needs a newer console.</translation>
     </message>
 </context>
 <context>
@@ -4065,23 +4879,9 @@ Kinds of files.</extracomment>
         <source>&amp;Search</source>
         <translation>&amp;Search</translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Replace in %Ln resource(s)…</source>
-        <translation>
-            <numerusform>&amp;Replace in %Ln resource…</numerusform>
-            <numerusform>&amp;Replace in %Ln resources…</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Replace…</source>
         <translation>&amp;Replace…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Found in %Ln resource(s).</source>
-        <translation>
-            <numerusform>Found in %Ln resource.</numerusform>
-            <numerusform>Found in %Ln resources.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Searching after %1…</source>
@@ -4168,6 +4968,79 @@ Kinds of files.</extracomment>
         <source>Searc&amp;h in Contents…</source>
         <extracomment>Opens the page that searches the contents of all resources.</extracomment>
         <translation>Searc&amp;h in Contents…</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>It has been deleted.</translation>
+    </message>
+    <message>
+        <source>It has been changed since the search. Search again.</source>
+        <translation>It has been changed since the search. Search again.</translation>
+    </message>
+    <message>
+        <source>Replace “%1” with “%2”</source>
+        <extracomment>%1 and %2 are texts in resources.</extracomment>
+        <translation>Replace “%1” with “%2”</translation>
+    </message>
+    <message>
+        <source>The search is not complete. Other resources may contain the text, too.</source>
+        <translation>The search is not complete. Other resources may contain the text, too.</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replace %Ln hit(s)…</source>
+        <translation>
+            <numerusform>&amp;Replace %Ln hit…</numerusform>
+            <numerusform>&amp;Replace %Ln hits…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2.</source>
+        <extracomment>%1: such as &quot;3 hits&quot;. %2: such as &quot;2 resources&quot;.</extracomment>
+        <translation>%1 in %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hit(s)</source>
+        <translation>
+            <numerusform>%Ln hit</numerusform>
+            <numerusform>%Ln hits</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s)</source>
+        <translation>
+            <numerusform>%Ln resource</numerusform>
+            <numerusform>%Ln resources</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The search was stopped</source>
+        <translation>The search was stopped</translation>
+    </message>
+    <message>
+        <source>Nothing that you may read contains “%1”</source>
+        <translation>Nothing that you may read contains “%1”</translation>
+    </message>
+    <message>
+        <source>Schemas and the secrets of web-hooks and tokens are not searched.</source>
+        <translation>Schemas and the secrets of web-hooks and tokens are not searched.</translation>
+    </message>
+    <message>
+        <source>&amp;Whole word</source>
+        <translation>&amp;Whole word</translation>
+    </message>
+    <message>
+        <source>&amp;All</source>
+        <extracomment>Box above the hits of a search: all of them are to be replaced.</extracomment>
+        <translation>&amp;All</translation>
+    </message>
+    <message>
+        <source>Search &amp;More</source>
+        <extracomment>Button: continues a search.</extracomment>
+        <translation>Search &amp;More</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Show secrets</translation>
     </message>
 </context>
 <context>
@@ -4451,6 +5324,33 @@ Kinds of files.</extracomment>
         <extracomment>Tool tip: %1 is a page&apos;s name, %2 a shortcut.</extracomment>
         <translation>%1 (%2)</translation>
     </message>
+    <message>
+        <source>Token: %1</source>
+        <extracomment>%1 is the name of the token that the console uses.</extracomment>
+        <translation>Token: %1</translation>
+    </message>
+    <message>
+        <source>Open cluster</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>Open cluster</translation>
+    </message>
+    <message>
+        <source>Token not checked</source>
+        <translation>Token not checked</translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation>Not signed in</translation>
+    </message>
+    <message>
+        <source>Anonymous</source>
+        <extracomment>The console uses no token.</extracomment>
+        <translation>Anonymous</translation>
+    </message>
+    <message>
+        <source>Everybody who reaches a node may read and change everything.</source>
+        <translation>Everybody who reaches a node may read and change everything.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SidebarButton</name>
@@ -4463,6 +5363,59 @@ Kinds of files.</extracomment>
         <source>%1, %2</source>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SignInDialog</name>
+    <message>
+        <source>&amp;Remember the token on this computer</source>
+        <translation>&amp;Remember the token on this computer</translation>
+    </message>
+    <message>
+        <source>Sign In to %1</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>Sign In to %1</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more. Enter another one.</source>
+        <translation>The cluster doesn’t accept your token any more. Enter another one.</translation>
+    </message>
+    <message>
+        <source>Enter a token. The cluster’s administrator can create one for you.</source>
+        <translation>Enter a token. The cluster’s administrator can create one for you.</translation>
+    </message>
+    <message>
+        <source>On a node, this command prints the administrator’s token:
+nesoid --cluster-key-file FILE --admin-token</source>
+        <extracomment>The command stays as it is.</extracomment>
+        <translation>On a node, this command prints the administrator’s token:
+nesoid --cluster-key-file FILE --admin-token</translation>
+    </message>
+    <message>
+        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>It then goes to your keyring or, if there is none, as plain text to %1.</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>A token has no spaces or special characters. Copy only the token itself.</source>
+        <translation>A token has no spaces or special characters. Copy only the token itself.</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <extracomment>Button, while the console tries a token.</extracomment>
+        <translation>Checking…</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept this token. It may be mistyped, expired, or meant for another cluster.</source>
+        <translation>The cluster doesn’t accept this token. It may be mistyped, expired, or meant for another cluster.</translation>
+    </message>
+    <message>
+        <source>Sign In</source>
+        <translation>Sign In</translation>
     </message>
 </context>
 <context>
@@ -4675,10 +5628,6 @@ Kinds of files.</extracomment>
         <translation>For the &amp;application</translation>
     </message>
     <message>
-        <source>The token may then read the configuration of this application, and nothing else. Leave this empty to choose other rules.</source>
-        <translation>The token may then read the configuration of this application, and nothing else. Leave this empty to choose other rules.</translation>
-    </message>
-    <message>
         <source>No token selected</source>
         <translation>No token selected</translation>
     </message>
@@ -4694,6 +5643,26 @@ Kinds of files.</extracomment>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>This token cannot be used. Delete it, or save a change to get a new secret.</translation>
+    </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>The console knows no application with this name. Check the spelling.</translation>
+    </message>
+    <message>
+        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <translation>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>No access</translation>
+    </message>
+    <message>
+        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <translation>Your token may not read tokens. An administrator’s token may.</translation>
+    </message>
+    <message>
+        <source>Reading tokens…</source>
+        <translation>Reading tokens…</translation>
     </message>
 </context>
 <context>
@@ -4734,11 +5703,70 @@ Kinds of files.</extracomment>
         <source>Changes</source>
         <translation>Changes</translation>
     </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation>The history could not be read. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading the history: %Ln change(s) so far…</source>
+        <translation>
+            <numerusform>Reading the history: %Ln change so far…</numerusform>
+            <numerusform>Reading the history: %Ln changes so far…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only the newest %Ln change(s) have been read.</source>
+        <translation>
+            <numerusform>Only %Ln change has been read, the newest one.</numerusform>
+            <numerusform>Only the newest %Ln changes have been read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln change(s).</source>
+        <extracomment>%1: the number of changes that the filter leaves.</extracomment>
+        <translation>
+            <numerusform>%1 of %Ln change.</numerusform>
+            <numerusform>%1 of %Ln changes.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The history has no changes here.</source>
+        <translation>The history has no changes here.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s).</source>
+        <translation>
+            <numerusform>%Ln change.</numerusform>
+            <numerusform>%Ln changes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) of hosts are left out.</source>
+        <translation>
+            <numerusform>%Ln change of a host is left out.</numerusform>
+            <numerusform>%Ln changes of hosts are left out.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %Ln gap(s): some versions are not kept.</source>
+        <translation>
+            <numerusform>The history has %Ln gap: some versions are not kept.</numerusform>
+            <numerusform>The history has %Ln gaps: some versions are not kept.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) do not respond, and may have more.</source>
+        <translation>
+            <numerusform>%Ln member does not respond, and may have more.</numerusform>
+            <numerusform>%Ln members do not respond, and may have more.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::VersionModel</name>
     <message>
         <source>%1, but overwritten</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. Another user changed it at the same time and won.</extracomment>
         <translation>%1, but overwritten</translation>
     </message>
     <message>
@@ -4761,6 +5789,16 @@ Kinds of files.</extracomment>
     <message>
         <source>Size</source>
         <translation>Size</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <extracomment>Title of a column: why a change was made.</extracomment>
+        <translation>Reason</translation>
+    </message>
+    <message>
+        <source>%1, after a gap</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
+        <translation>%1, after a gap</translation>
     </message>
 </context>
 <context>
@@ -4886,6 +5924,18 @@ Kinds of files.</extracomment>
     <message>
         <source>Cl&amp;ose Window</source>
         <translation>Cl&amp;ose Window</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Si&amp;gn Out</translation>
+    </message>
+    <message>
+        <source>Use Another &amp;Token…</source>
+        <translation>Use Another &amp;Token…</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>Sign &amp;In…</translation>
     </message>
 </context>
 </TS>

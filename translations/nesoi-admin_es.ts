@@ -101,9 +101,87 @@
         <translation>Una regla necesita la ruta de una aplicación o un servicio, como /app/shop, una colección entera, como /srv, o un comienzo, como /app/shop*.</translation>
     </message>
     <message>
-        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
-        <extracomment>Do not translate the words in quotes.</extracomment>
-        <translation>Esta aplicación tiene un archivo y «config» debe contener sus valores. Cambie el archivo con el comando «nesoi edit».</translation>
+        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <extracomment>Do not translate the word in quotes.</extracomment>
+        <translation>La configuración va en el miembro «config», que aquí falta.</translation>
+    </message>
+    <message>
+        <source>Add the member “%1”.</source>
+        <translation>Añada el miembro «%1».</translation>
+    </message>
+    <message>
+        <source>This must be the name of the resource. To change it, use More → Rename.</source>
+        <translation>Debe ser el nombre del recurso. Para cambiarlo, use Más → Renombrar.</translation>
+    </message>
+    <message>
+        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Los puntos de acceso son nombres con textos, por ejemplo {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+    </message>
+    <message>
+        <source>Only true or false belongs here.</source>
+        <translation>Aquí solo va true o false.</translation>
+    </message>
+    <message>
+        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>Aquí va una fecha y hora en UTC, por ejemplo &quot;2027-01-31 12:00:00&quot;.</translation>
+    </message>
+    <message>
+        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <extracomment>Do not translate &quot;config&quot;.</extracomment>
+        <translation>«config» debe tener los valores del archivo de la aplicación. Edite el archivo en la pestaña «Configuración».</translation>
+    </message>
+    <message>
+        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <extracomment>Do not translate &quot;for&quot;.</extracomment>
+        <translation>Los parches de «for» solo funcionan con JSON. Quítelos o elija ese formato.</translation>
+    </message>
+    <message>
+        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
+        <translation>El archivo tiene un carácter que no existe en su codificación, Latin-1. Quítelo o ponga «encoding» en utf-8 en la pestaña «Documento».</translation>
+    </message>
+    <message>
+        <source>%1 To keep the text as it is, choose the format “%2”.</source>
+        <extracomment>%1: a sentence that says what is wrong. %2: such as &quot;YAML&quot;.</extracomment>
+        <translation>%1 Para conservar el texto tal cual, elija el formato «%2».</translation>
+    </message>
+    <message>
+        <source>This is %1, not JSON.</source>
+        <translation>Esto es %1, no JSON.</translation>
+    </message>
+    <message>
+        <source>JSON has no comments.</source>
+        <translation>JSON no admite comentarios.</translation>
+    </message>
+    <message>
+        <source>Not valid as %1: %2.</source>
+        <extracomment>%1: such as &quot;YAML&quot;. %2: the cause, in English.</extracomment>
+        <translation>No es válido como %1: %2.</translation>
+    </message>
+    <message>
+        <source>Schema, with the patch “%1” in “for”: %2.</source>
+        <extracomment>%1: name of a patch. %2: in English, such as &quot;pool.max must be at most 100&quot;. Do not translate &quot;for&quot;.</extracomment>
+        <translation>Esquema, con el parche «%1» de «for»: %2.</translation>
+    </message>
+    <message>
+        <source>Schema: %1. In this format, all values are strings.</source>
+        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
+        <translation>Esquema: %1. En este formato, todos los valores son cadenas.</translation>
+    </message>
+    <message>
+        <source>Schema: %1.</source>
+        <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
+        <translation>Esquema: %1.</translation>
+    </message>
+    <message>
+        <source>JSON file</source>
+        <extracomment>A format. It keeps comments and white space, unlike the format &quot;JSON&quot;.</extracomment>
+        <translation>Archivo JSON</translation>
+    </message>
+    <message>
+        <source>Plain text</source>
+        <extracomment>A format: any text.</extracomment>
+        <translation>Texto plano</translation>
     </message>
 </context>
 <context>
@@ -275,36 +353,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AboutDialog</name>
-    <message>
-        <source>About Nesoi</source>
-        <translation>Acerca de Nesoi</translation>
-    </message>
-    <message>
-        <source>Nesoi Console</source>
-        <extracomment>Name of the program. Do not translate &quot;Nesoi&quot;.</extracomment>
-        <translation>Consola de Nesoi</translation>
-    </message>
-    <message>
-        <source>Version %1, with Qt %2</source>
-        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
-        <translation>Versión %1, con Qt %2</translation>
-    </message>
-    <message>
-        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
-        <translation>Muestra y edita lo que contiene un clúster de Nesoi: aplicaciones y su configuración, servicios y sus hosts, web-hooks. Nesoi significa islas en griego.</translation>
-    </message>
-    <message>
-        <source>Free software under the Apache License 2.0.</source>
-        <translation>Software libre con la licencia Apache 2.0.</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <extracomment>Button: closes a window that only shows information.</extracomment>
-        <translation>Cerrar</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::AccessCheck</name>
     <message>
         <source>Write a path, such as /app/shop.</source>
@@ -444,6 +492,7 @@
     </message>
     <message>
         <source>Updated</source>
+        <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Actualización</translation>
     </message>
 </context>
@@ -479,6 +528,10 @@
     <message>
         <source>New &amp;Token for This Application…</source>
         <translation>Nuevo &amp;token para esta aplicación…</translation>
+    </message>
+    <message>
+        <source>Delete Schema…</source>
+        <translation>Eliminar esquema…</translation>
     </message>
 </context>
 <context>
@@ -516,190 +569,6 @@
     <message>
         <source>Dismiss</source>
         <translation>Descartar</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkChange</name>
-    <message>
-        <source>This connection is read-only.</source>
-        <translation>Esta conexión es de solo lectura.</translation>
-    </message>
-    <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Su token no tiene derecho a modificarlo.</translation>
-    </message>
-    <message>
-        <source>Its earlier content is no longer known.</source>
-        <translation>Ya no se conoce su contenido anterior.</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it.</source>
-        <translation>Alguien acaba de modificarlo.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkDialog</name>
-    <message>
-        <source>Reading the resources. Nothing has been changed yet.</source>
-        <translation>Leyendo los recursos. Todavía no se ha cambiado nada.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) will be changed on %1.</source>
-        <extracomment>%1: address of a node.</extracomment>
-        <translation>
-            <numerusform>Se cambiará %Ln recurso en %1.</numerusform>
-            <numerusform>Se cambiarán %Ln recursos en %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Enviando…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed. The others are in the list.</source>
-        <translation>
-            <numerusform>Se cambió %Ln recurso. Los demás están en la lista.</numerusform>
-            <numerusform>Se cambiaron %Ln recursos. Los demás están en la lista.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln cannot be changed: the list says why.</source>
-        <translation>
-            <numerusform>%Ln no se puede cambiar: la lista indica por qué.</numerusform>
-            <numerusform>%Ln no se pueden cambiar: la lista indica por qué.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Review Again</source>
-        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
-        <translation>&amp;Revisar de nuevo</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>&amp;Enviar</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
-        <translation>&amp;Detener</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Cerrar</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Review the Changes</source>
-        <translation>Revisar los cambios</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Titles of two columns: path of a resource, and whether it was changed, or why not.</extracomment>
-        <translation>Recurso</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Resultado</translation>
-    </message>
-    <message>
-        <source>Resources</source>
-        <translation>Recursos</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Progreso</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Ahora</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>Tras el envío</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkOperations</name>
-    <message>
-        <source>Replace “%1” with “%2”</source>
-        <extracomment>%1 and %2 are texts in resources.</extracomment>
-        <translation>Reemplazar «%1» por «%2»</translation>
-    </message>
-    <message>
-        <source>It has been deleted.</source>
-        <translation>Se ha eliminado.</translation>
-    </message>
-    <message>
-        <source>Change the rights of a token on the page Tokens.</source>
-        <translation>Cambie los derechos de un token en la página «Tokens».</translation>
-    </message>
-    <message>
-        <source>Only its name or its time contains the text.</source>
-        <translation>Solo su nombre o su hora contiene el texto.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Undo %Ln change(s)</source>
-        <translation>
-            <numerusform>Deshacer %Ln cambio</numerusform>
-            <numerusform>Deshacer %Ln cambios</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its earlier content is not known.</source>
-        <translation>No se conoce su contenido anterior.</translation>
-    </message>
-    <message>
-        <source>Restore it alone: its secret will be new, and is shown only once.</source>
-        <translation>Restáurelo por separado: su secreto será nuevo y se muestra una sola vez.</translation>
-    </message>
-    <message>
-        <source>It has been changed since.</source>
-        <translation>Se ha cambiado desde entonces.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed</source>
-        <translation>
-            <numerusform>Se cambió %Ln recurso</numerusform>
-            <numerusform>Se cambiaron %Ln recursos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>Deshacer…</translation>
-    </message>
-    <message>
-        <source>Its file does not contain the text.</source>
-        <translation>Su archivo no contiene el texto.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ChangeDialog</name>
-    <message>
-        <source>Changed Elsewhere</source>
-        <translation>Cambiado en otro lugar</translation>
-    </message>
-    <message>
-        <source>What was changed elsewhere in %1</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>Lo que se cambió en otro lugar en %1</translation>
-    </message>
-    <message>
-        <source>When you began</source>
-        <extracomment>Title of the version that the user began to edit.</extracomment>
-        <translation>Al empezar</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Title of the version that is stored on the server.</extracomment>
-        <translation>Ahora</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Cerrar</translation>
     </message>
 </context>
 <context>
@@ -744,13 +613,94 @@
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>volvió</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, and %Ln more change(s) of hosts</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>
+            <numerusform>%1 y %Ln cambio más de hosts</numerusform>
+            <numerusform>%1 y %Ln cambios más de hosts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeSet</name>
+    <message>
+        <source>Order of the members</source>
+        <translation>Orden de los miembros</translation>
+    </message>
+    <message>
+        <source>Order in %1</source>
+        <translation>Orden en %1</translation>
+    </message>
+    <message>
+        <source>The whole resource</source>
+        <translation>Todo el recurso</translation>
+    </message>
+    <message>
+        <source>%1 (document)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (documento)</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Codificación del archivo</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Salto de línea final</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Saltos de línea</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Archivo</translation>
+    </message>
+    <message>
+        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <translation>Un archivo y sus valores deben coincidir. Elija todos sus cambios o ninguno.</translation>
+    </message>
+    <message>
+        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <translation>Con esta selección, la línea %L1 del archivo no es válida. Elija juntos los cambios que la rodean.</translation>
+    </message>
+    <message>
+        <source>This choice is not valid: %1</source>
+        <translation>Esta selección no es válida: %1</translation>
+    </message>
+    <message>
+        <source>Line %L1</source>
+        <translation>Línea %L1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeView</name>
+    <message>
+        <source>secret</source>
+        <extracomment>A note on a change: it has a password or a key.</extracomment>
+        <translation>secreto</translation>
+    </message>
+    <message>
+        <source>for some hosts</source>
+        <extracomment>A note on a change: it only applies to certain hosts.</extracomment>
+        <translation>para algunos hosts</translation>
+    </message>
+    <message>
+        <source>List of changes</source>
+        <translation>Lista de cambios</translation>
+    </message>
+    <message>
+        <source>Choose &amp;All Changes</source>
+        <translation>Elegir &amp;todos los cambios</translation>
+    </message>
+    <message>
+        <source>Choose &amp;No Change</source>
+        <translation>No elegir &amp;ningún cambio</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangesPage</name>
-    <message>
-        <source>The history could not be read</source>
-        <translation>No se pudo leer el historial</translation>
-    </message>
     <message>
         <source>Then</source>
         <translation>Entonces</translation>
@@ -758,23 +708,6 @@
     <message>
         <source>Now</source>
         <translation>Ahora</translation>
-    </message>
-    <message>
-        <source>The current version could not be read</source>
-        <translation>No se pudo leer la versión actual</translation>
-    </message>
-    <message>
-        <source>%1 was restored</source>
-        <translation>%1 se ha restaurado</translation>
-    </message>
-    <message>
-        <source>%1 was not restored</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 no se ha restaurado</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it. Try again.</source>
-        <translation>Alguien acaba de modificarlo. Inténtelo de nuevo.</translation>
     </message>
     <message>
         <source>Changes</source>
@@ -866,14 +799,6 @@
         <translation>&amp;Pausar</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file</source>
-        <translation>Escribe los cambios de la lista en un archivo</translation>
-    </message>
-    <message>
-        <source>Filter by author or path</source>
-        <translation>Filtrar por autor o ruta</translation>
-    </message>
-    <message>
         <source>Brings this version back. Shows the difference before anything is sent.</source>
         <translation>Recupera esta versión. Muestra la diferencia antes de enviar nada.</translation>
     </message>
@@ -891,8 +816,37 @@
         <translation>E&amp;xportar…</translation>
     </message>
     <message>
-        <source>The earlier version could not be read.</source>
-        <translation>No se pudo leer la versión anterior.</translation>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>No se conoce la diferencia: el historial no tiene la versión anterior.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>No se conoce la diferencia. %1</translation>
+    </message>
+    <message>
+        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <translation>Algunos cambios seleccionados no se deshacen, porque no se han seleccionado otros posteriores del mismo recurso.</translation>
+    </message>
+    <message>
+        <source>Writes the listed changes to a file, also the older ones</source>
+        <translation>Escribe los cambios de la lista en un archivo, también los más antiguos</translation>
+    </message>
+    <message>
+        <source>Filter by path, author or reason</source>
+        <translation>Filtrar por ruta, autor o motivo</translation>
+    </message>
+    <message>
+        <source>&amp;Load All</source>
+        <extracomment>Button: reads the whole history.</extracomment>
+        <translation>Car&amp;gar todo</translation>
+    </message>
+    <message>
+        <source>Show h&amp;osts</source>
+        <translation>Mostrar &amp;hosts</translation>
+    </message>
+    <message>
+        <source>Each instance changes its host when it gets a new configuration</source>
+        <translation>Cada instancia cambia su host cuando recibe una configuración nueva</translation>
     </message>
 </context>
 <context>
@@ -1076,7 +1030,6 @@
     </message>
     <message>
         <source>Copy to %1…</source>
-        <extracomment>Button: copies the selected resources to a cluster. %1: its name.</extracomment>
         <translation>Copiar a %1…</translation>
     </message>
     <message>
@@ -1090,6 +1043,49 @@
     <message>
         <source>&amp;Close</source>
         <translation>&amp;Cerrar</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>El archivo está incompleto: su miembro «gaps» indica lo que falta.</translation>
+    </message>
+    <message>
+        <source>A comparison needs a token that may read everything.</source>
+        <translation>Para comparar se necesita un token que permita leerlo todo.</translation>
+    </message>
+    <message>
+        <source>%1 could not be read. %2</source>
+        <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
+        <translation>No se pudo leer %1. %2</translation>
+    </message>
+    <message>
+        <source>Restore in %1 the State of %2</source>
+        <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
+        <translation>Restaurar en %1 el estado de %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) restored in %1</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%Ln recurso restaurado en %1</numerusform>
+            <numerusform>%Ln recursos restaurados en %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) copied to %1</source>
+        <translation>
+            <numerusform>%Ln recurso copiado a %1</numerusform>
+            <numerusform>%Ln recursos copiados a %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. The button “Undo” is in the main window.</source>
+        <extracomment>%1: what was done.</extracomment>
+        <translation>%1. El botón «Deshacer» está en la ventana principal.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
+        <translation>&amp;Restaurar…</translation>
     </message>
 </context>
 <context>
@@ -1106,10 +1102,6 @@
     <message>
         <source>All files (*)</source>
         <translation>Todos los archivos (*)</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>Comparar</translation>
     </message>
     <message>
         <source>Compare %1 With</source>
@@ -1140,6 +1132,30 @@
         <source>%1 could not be read</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>No se pudo leer %1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ConfigEditor</name>
+    <message>
+        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <translation>El archivo guardado no coincide con estos valores, que son los que reciben los programas. Para cambiarlos, elija primero un formato abajo. Esto reemplaza el archivo.</translation>
+    </message>
+    <message>
+        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <translation>No se puede mostrar la configuración. Corrija primero la pestaña «Documento».</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <extracomment>Of a configuration, such as YAML.</extracomment>
+        <translation>Formato</translation>
+    </message>
+    <message>
+        <source>With “JSON”, only the values are stored. All other formats store the text as a file, with its comments.</source>
+        <translation>Con «JSON» solo se guardan los valores. Los demás formatos guardan el texto como archivo, con sus comentarios.</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Configuración</translation>
     </message>
 </context>
 <context>
@@ -1213,6 +1229,18 @@
         <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
         <translation>Sus datos pueden estar desactualizados, y los cambios solo llegarán más tarde a los demás nodos.</translation>
     </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more.</source>
+        <translation>El clúster ya no acepta su token.</translation>
+    </message>
+    <message>
+        <source>Sign in to see its data.</source>
+        <translation>Inicie sesión para ver sus datos.</translation>
+    </message>
+    <message>
+        <source>The node accepts only HTTPS.</source>
+        <translation>El nodo solo acepta HTTPS.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1255,15 +1283,6 @@
     <message>
         <source>A&amp;ddresses of nodes</source>
         <translation>&amp;Direcciones de nodos</translation>
-    </message>
-    <message>
-        <source>One is enough: the console learns of the others from it. With several, between commas, it also starts while one of them is down.</source>
-        <translation>Basta una: la consola conoce los demás por ese nodo. Con varias, separadas por comas, también arranca cuando uno de ellos está caído.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <extracomment>Button: discards the changes that were made in the dialog.</extracomment>
-        <translation>Cancelar</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -1309,25 +1328,25 @@
         <source>Read-on&amp;ly: the console changes nothing in this cluster</source>
         <translation>Solo &amp;lectura: la consola no cambia nada en este clúster</translation>
     </message>
+    <message>
+        <source>Also deletes the saved token of the connection.</source>
+        <translation>También elimina el token guardado de la conexión.</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>&amp;Iniciar sesión…</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Ce&amp;rrar sesión</translation>
+    </message>
+    <message>
+        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
+        <translation>Basta con una: la consola guarda las direcciones de los demás miembros y las usa mientras este esté caído.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
-    <message>
-        <source>Token</source>
-        <translation>Token</translation>
-    </message>
-    <message>
-        <source>This cluster needs a token. Its administrator can create one for you.</source>
-        <translation>Este clúster requiere un token. Su administrador puede crear uno para usted.</translation>
-    </message>
-    <message>
-        <source>The cluster does not accept this token any more. Enter another one.</source>
-        <translation>El clúster ya no acepta este token. Introduzca otro.</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Conectar</translation>
-    </message>
     <message>
         <source>Unknown Certificate</source>
         <translation>Certificado desconocido</translation>
@@ -1365,44 +1384,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Entry of the command palette: searches the contents of all resources for the text that was typed.</extracomment>
         <translation>Buscar «%1» en los contenidos</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::CopyJob</name>
     <message>
-        <source>The new name is the old one.</source>
-        <translation>El nombre nuevo es igual al antiguo.</translation>
+        <source>Unsent changes will be lost if the console ends</source>
+        <translation>Los cambios sin enviar se perderán si se cierra la consola</translation>
     </message>
     <message>
-        <source>A name is 1 to 128 letters, digits, dots, dashes or underscores of ASCII.</source>
-        <translation>Un nombre consta de 1 a 128 letras, dígitos, puntos, guiones o guiones bajos ASCII.</translation>
+        <source>Unsent changes from an earlier start are back</source>
+        <translation>Se han recuperado cambios sin enviar de una ejecución anterior</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
-        <translation>Este web-hook tiene un secreto, que los nodos no muestran: cree el nuevo con su secreto.</translation>
+        <source>Show</source>
+        <extracomment>Button: opens the first resource that has unsent changes.</extracomment>
+        <translation>Mostrar</translation>
     </message>
-    <message>
-        <source>The node&apos;s answer is not a resource.</source>
-        <translation>La respuesta del nodo no es un recurso.</translation>
-    </message>
-    <message>
-        <source>%1 exists already.</source>
-        <translation>%1 ya existe.</translation>
-    </message>
-    <message>
-        <source>It is not known whether %1 was created.</source>
-        <translation>No se sabe si se creó %1.</translation>
-    </message>
-    <message>
-        <source>%1 was changed elsewhere meanwhile, so it was not deleted.</source>
-        <translation>%1 se cambió entretanto en otro lugar, así que no se eliminó.</translation>
-    </message>
-    <message>
-        <source>%1 could not be deleted.</source>
-        <translation>No se pudo eliminar %1.</translation>
-    </message>
-    <message>
-        <source>%1 was created: both exist now.</source>
-        <translation>Se creó %1: ahora existen ambos.</translation>
+    <message numerus="yes">
+        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <extracomment>The total number of resources is not known.</extracomment>
+        <translation>
+            <numerusform>Leyendo lo que hay en el clúster: %Ln recurso hasta ahora…</numerusform>
+            <numerusform>Leyendo lo que hay en el clúster: %Ln recursos hasta ahora…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1430,127 +1431,39 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: creates the resource on the node.</extracomment>
         <translation>C&amp;rear</translation>
     </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>¿Descartar lo que ha introducido?</translation>
+    </message>
+    <message>
+        <source>Keep &amp;Editing</source>
+        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
+        <translation>Seguir &amp;editando</translation>
+    </message>
+    <message>
+        <source>&amp;Discard Changes</source>
+        <extracomment>Button: discards the unsaved changes.</extracomment>
+        <translation>&amp;Descartar los cambios</translation>
+    </message>
 </context>
 <context>
-    <name>nesoi::DeleteDialog</name>
+    <name>nesoi::CredentialStore</name>
     <message>
-        <source>Delete the application %1?</source>
-        <translation>¿Eliminar la aplicación %1?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n application(s)?</source>
-        <translation>
-            <numerusform>¿Eliminar %n aplicación?</numerusform>
-            <numerusform>¿Eliminar %n aplicaciones?</numerusform>
-        </translation>
+        <source>No keyring is available, so the token was saved as plain text in %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>No hay ningún llavero disponible, así que el token se guardó como texto plano en %1.</translation>
     </message>
     <message>
-        <source>Delete the host %1 of %2?</source>
-        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
-        <translation>¿Eliminar el host %1 de %2?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n host(s)?</source>
-        <translation>
-            <numerusform>¿Eliminar %n host?</numerusform>
-            <numerusform>¿Eliminar %n hosts?</numerusform>
-        </translation>
+        <source>The token was not saved: no keyring is available, and %1 can’t be written.</source>
+        <translation>El token no se guardó: no hay ningún llavero disponible y no se puede escribir en %1.</translation>
     </message>
     <message>
-        <source>Remove the web-hook %1?</source>
-        <translation>¿Quitar el web-hook %1?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n web-hook(s)?</source>
-        <translation>
-            <numerusform>¿Quitar %n web-hook?</numerusform>
-            <numerusform>¿Quitar %n web-hooks?</numerusform>
-        </translation>
+        <source>The token could not be deleted from %1. Delete it there.</source>
+        <translation>No se pudo eliminar el token de %1. Elimínelo allí.</translation>
     </message>
     <message>
-        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
-        <translation>Los clientes dejarán de encontrarlo. Si sigue en marcha, puede volver a registrarse.</translation>
-    </message>
-    <message>
-        <source>Its receiver will no longer be notified.</source>
-        <translation>Su receptor dejará de recibir avisos.</translation>
-    </message>
-    <message>
-        <source>Its configuration is gone for good.</source>
-        <translation>Su configuración se pierde para siempre.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Their configurations are gone for good.</source>
-        <translation>
-            <numerusform>Su configuración se pierde para siempre.</numerusform>
-            <numerusform>Sus configuraciones se pierden para siempre.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n web-hook(s) stay, and are notified of the deletion.</source>
-        <translation>
-            <numerusform>%n web-hook permanece y recibe aviso de la eliminación.</numerusform>
-            <numerusform>%n web-hooks permanecen y reciben aviso de la eliminación.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Eliminar</translation>
-    </message>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…y %n más</numerusform>
-            <numerusform>…y %n más</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What will be deleted</source>
-        <translation>Lo que se eliminará</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Eliminar</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %n</source>
-        <translation>
-            <numerusform>&amp;Eliminar %n</numerusform>
-            <numerusform>&amp;Eliminar %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
-        <translation>Los clientes dejarán de encontrarlos. Los que sigan en marcha pueden volver a registrarse.</translation>
-    </message>
-    <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
-        <extracomment>%1: name of a service.</extracomment>
-        <translation>El servicio %1 no tiene otros hosts, así que también desaparece.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n service(s) have no other hosts, so they are gone as well.</source>
-        <translation>
-            <numerusform>%n servicio no tiene otros hosts, así que también desaparece.</numerusform>
-            <numerusform>%n servicios no tienen otros hosts, así que también desaparecen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete the token %1?</source>
-        <translation>¿Eliminar el token %1?</translation>
-    </message>
-    <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
-        <translation>Quien lo use pierde el acceso de inmediato. Un nuevo token con este nombre tendrá otro secreto.</translation>
-    </message>
-    <message>
-        <source>Hosts that come back before they are deleted are kept.</source>
-        <translation>Los hosts que vuelvan antes de ser eliminados se conservan.</translation>
+        <source>The keyring did not delete the token. Delete the entry “%1” there.</source>
+        <translation>El llavero no eliminó el token. Elimine allí la entrada «%1».</translation>
     </message>
 </context>
 <context>
@@ -1623,6 +1536,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The receiver&apos;s answer</source>
         <translation>Respuesta del receptor</translation>
     </message>
+    <message>
+        <source>The node&apos;s answer is no list of deliveries.</source>
+        <translation>La respuesta del nodo no es una lista de entregas.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s answer is no delivery.</source>
+        <translation>La respuesta del nodo no es una entrega.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nodes keep only the last %Ln attempt(s).</source>
+        <translation>
+            <numerusform>Los nodos solo conservan %Ln intento, el último.</numerusform>
+            <numerusform>Los nodos solo conservan los últimos %Ln intentos.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -1659,11 +1587,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a web-hook was notified: &quot;change&quot; or &quot;test&quot;.</extracomment>
         <translation>Causa</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <extracomment>Title of a column: the node that sent a notification.</extracomment>
-        <translation>Nodo</translation>
     </message>
     <message>
         <source>received</source>
@@ -1704,6 +1627,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 s</source>
         <extracomment>A number of seconds.</extracomment>
         <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>The receiver responded with status %1.</source>
+        <extracomment>%1: an HTTP status, such as 503.</extracomment>
+        <translation>El receptor respondió con el código %1.</translation>
+    </message>
+    <message>
+        <source>The receiver did not respond within %1.</source>
+        <extracomment>%1: a duration, such as &quot;10.0 s&quot;.</extracomment>
+        <translation>El receptor no respondió en %1.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Dialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
     </message>
 </context>
 <context>
@@ -1769,6 +1709,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>The selected change in a text: &quot;Change 2 of 5&quot;.</extracomment>
         <translation>Cambio %1 de %2</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Mostrar secretos</translation>
+    </message>
+    <message>
+        <source>All lines</source>
+        <extracomment>Shows the unchanged lines of a text, too.</extracomment>
+        <translation>Todas las líneas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>%Ln línea sin cambios</numerusform>
+            <numerusform>%Ln líneas sin cambios</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other members of the document</source>
+        <translation>Otros miembros del documento</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -1781,6 +1741,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Text</source>
         <extracomment>Tab: shows the JSON text of a resource. The other tab shows it as a form.</extracomment>
         <translation>Texto</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <extracomment>Tab: shows the configuration file of an application.</extracomment>
+        <translation>Configuración</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <extracomment>Tab: shows all of an application as JSON.</extracomment>
+        <translation>Documento</translation>
     </message>
 </context>
 <context>
@@ -1815,6 +1785,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::EditSession</name>
+    <message>
+        <source>%1 was not saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 no se guardó</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <extracomment>Button: shows the resource that could not be saved.</extracomment>
+        <translation>Mostrarlo</translation>
+    </message>
+    <message>
+        <source>What was changed elsewhere in %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Lo que se cambió en otro lugar en %1</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Cerrar</translation>
+    </message>
+    <message>
+        <source>When you began</source>
+        <extracomment>Title of the version that the user began to edit.</extracomment>
+        <translation>Al empezar</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Title of the version that is stored on the server.</extracomment>
+        <translation>Ahora</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditedDelegate</name>
     <message>
         <source>%1 •</source>
@@ -1825,6 +1827,86 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1, edited</source>
         <extracomment>Read out by screen readers for a resource with unsaved changes. %1: its name.</extracomment>
         <translation>%1, editado</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::EditorHints</name>
+    <message>
+        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <translation>Su texto se conserva. Al guardar se muestran ambos para combinarlos.</translation>
+    </message>
+    <message>
+        <source>It was changed elsewhere while you edited it</source>
+        <translation>Se cambió en otro lugar mientras lo editaba</translation>
+    </message>
+    <message>
+        <source>Changed by %1.</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>Cambiado por %1.</translation>
+    </message>
+    <message>
+        <source>Show what changed</source>
+        <extracomment>Button: shows the difference between two texts.</extracomment>
+        <translation>Mostrar qué cambió</translation>
+    </message>
+    <message>
+        <source>Merge…</source>
+        <extracomment>Button: merges two texts.</extracomment>
+        <translation>Combinar…</translation>
+    </message>
+    <message>
+        <source>Take theirs</source>
+        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
+        <translation>Tomar lo suyo</translation>
+    </message>
+    <message>
+        <source>This application has no schema yet</source>
+        <translation>Esta aplicación aún no tiene esquema</translation>
+    </message>
+    <message>
+        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <translation>Esta es una propuesta basada en su configuración actual. Cuando la guarde, los nodos rechazarán las configuraciones que no la cumplan.</translation>
+    </message>
+    <message>
+        <source>It was deleted elsewhere</source>
+        <translation>Se eliminó en otro lugar</translation>
+    </message>
+    <message>
+        <source>What you see here is all that is left of it.</source>
+        <translation>Lo que ve aquí es todo lo que queda.</translation>
+    </message>
+    <message>
+        <source>Create again…</source>
+        <translation>Volver a crear…</translation>
+    </message>
+    <message>
+        <source>You can read it, but not change it</source>
+        <translation>Puede leerlo, pero no modificarlo</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To change that, open File → Connections.</source>
+        <translation>Esta conexión es de solo lectura. Para cambiarlo, abra Archivo → Conexiones.</translation>
+    </message>
+    <message>
+        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
+        <translation>Su token «%1» no tiene derecho a escribir %2. Pídaselo a un administrador.</translation>
+    </message>
+    <message>
+        <source>It could not be read</source>
+        <translation>No se pudo leer</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was saved</source>
+        <translation>No se sabe si se guardó</translation>
+    </message>
+    <message>
+        <source>It was not saved</source>
+        <translation>No se guardó</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Reintentar</translation>
     </message>
 </context>
 <context>
@@ -1839,6 +1921,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ExportJob</name>
+    <message>
+        <source>The connection has changed.</source>
+        <translation>La conexión ha cambiado.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::FileExchange</name>
     <message>
         <source>Export</source>
@@ -1846,9 +1935,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>JSON (*.json)</source>
-        <extracomment>Kind of file.
-----------
-Kinds of files.</extracomment>
+        <extracomment>Kind of file.</extracomment>
         <translation>JSON (*.json)</translation>
     </message>
     <message>
@@ -1857,6 +1944,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>All files (*)</source>
+        <extracomment>Kinds of files.</extracomment>
         <translation>Todos los archivos (*)</translation>
     </message>
     <message>
@@ -1902,6 +1990,24 @@ Kinds of files.</extracomment>
         <source>Import %1</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>Importar %1</translation>
+    </message>
+    <message>
+        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
+        <translation>En %1 falta lo que se eliminó entretanto o lo que su token no permite leer: %2</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>Leyendo %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) imported from %1</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>
+            <numerusform>%Ln recurso importado de %1</numerusform>
+            <numerusform>%Ln recursos importados de %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1969,6 +2075,27 @@ Kinds of files.</extracomment>
         <source>%1 of %2</source>
         <extracomment>Which match of a search is selected: &quot;3 of 12&quot;.</extracomment>
         <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Reemplazar por</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <extracomment>Button: replaces the selected match of a search.</extracomment>
+        <translation>Reemplazar</translation>
+    </message>
+    <message>
+        <source>Replace All</source>
+        <translation>Reemplazar todo</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replaced</source>
+        <extracomment>How many matches of a search were replaced.</extracomment>
+        <translation>
+            <numerusform>%Ln reemplazo</numerusform>
+            <numerusform>%Ln reemplazos</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2120,16 +2247,51 @@ Kinds of files.</extracomment>
             <numerusform>%Ln hosts han caducado: dejaron de enviar latidos.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::HookDeliveries</name>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
-        <translation>La respuesta del nodo no es una lista de entregas.</translation>
+        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <comment>a member</comment>
+        <translation>%1 está aislado de la mayoría de los miembros. Sus datos pueden estar desactualizados.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln miembro está aislado de la mayoría: %1</numerusform>
+            <numerusform>%Ln miembros están aislados de la mayoría: %1</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
-        <translation>La respuesta del nodo no es una entrega.</translation>
+        <source>%1 has not finished any backup. See its log.</source>
+        <comment>a member</comment>
+        <translation>%1 no ha terminado ninguna copia de seguridad. Consulte su registro.</translation>
+    </message>
+    <message>
+        <source>The last backup of %1 is old (%2). See its log.</source>
+        <translation>La última copia de seguridad de %1 es antigua (%2). Consulte su registro.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) have no recent backup: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln miembro no tiene una copia de seguridad reciente: %1</numerusform>
+            <numerusform>%Ln miembros no tienen una copia de seguridad reciente: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <extracomment>%1 is a list of software versions</extracomment>
+        <translation>Los miembros ejecutan versiones distintas: %1. Termine la actualización.</translation>
+    </message>
+    <message>
+        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <translation>Su token no permite leerlo todo, así que aquí pueden faltar problemas. Use otro token.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HitModel</name>
+    <message>
+        <source>Names, tokens and the values that come from a file are not replaced here.</source>
+        <translation>Los nombres, los tokens y los valores que vienen de un archivo no se reemplazan aquí.</translation>
     </message>
 </context>
 <context>
@@ -2239,6 +2401,10 @@ Kinds of files.</extracomment>
     <message>
         <source>All receivers accept their notifications.</source>
         <translation>Todos los receptores aceptan sus notificaciones.</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Mostrar secretos</translation>
     </message>
 </context>
 <context>
@@ -2418,10 +2584,6 @@ Kinds of files.</extracomment>
         <translation>Hosts de %1</translation>
     </message>
     <message>
-        <source>Filter by name or endpoint</source>
-        <translation>Filtrar por nombre o punto de acceso</translation>
-    </message>
-    <message>
         <source>New Host…</source>
         <translation>Nuevo host…</translation>
     </message>
@@ -2445,10 +2607,6 @@ Kinds of files.</extracomment>
         <translation>El servicio vuelve en cuanto un host se registra en él o usted crea uno.</translation>
     </message>
     <message>
-        <source>Names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Se busca en los nombres y los puntos de acceso; cada host debe contener todas las palabras.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Leyendo hosts…</translation>
     </message>
@@ -2459,10 +2617,6 @@ Kinds of files.</extracomment>
     <message>
         <source>Expired hosts</source>
         <translation>Hosts caducados</translation>
-    </message>
-    <message>
-        <source>Filter by service, name or endpoint</source>
-        <translation>Filtrar por servicio, nombre o punto de acceso</translation>
     </message>
     <message numerus="yes">
         <source>%Ln expired host(s)</source>
@@ -2480,8 +2634,41 @@ Kinds of files.</extracomment>
         <translation>Todos los hosts envían sus latidos.</translation>
     </message>
     <message>
-        <source>Services, names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Se busca en los servicios, los nombres y los puntos de acceso; cada host debe contener todas las palabras.</translation>
+        <source>Filter by name, label or endpoint</source>
+        <translation>Filtrar por nombre, etiqueta o punto de acceso</translation>
+    </message>
+    <message>
+        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>Se busca en los nombres, las etiquetas y los puntos de acceso; cada host debe contener todas las palabras.</translation>
+    </message>
+    <message>
+        <source>Filter by service, name, label or endpoint</source>
+        <translation>Filtrar por servicio, nombre, etiqueta o punto de acceso</translation>
+    </message>
+    <message>
+        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>Se busca en los servicios, los nombres, las etiquetas y los puntos de acceso; cada host debe contener todas las palabras.</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <extracomment>The hosts that use an application.</extracomment>
+        <translation>Instancias</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s)</source>
+        <translation>
+            <numerusform>%Ln instancia</numerusform>
+            <numerusform>%Ln instancias</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No instance is registered</source>
+        <translation>No hay ninguna instancia registrada</translation>
+    </message>
+    <message>
+        <source>A rollout needs instances. Start them with:</source>
+        <extracomment>A command follows.</extracomment>
+        <translation>Un despliegue necesita instancias. Inícielas con:</translation>
     </message>
 </context>
 <context>
@@ -2541,13 +2728,92 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3 min ago&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
         <translation>Configuración</translation>
     </message>
     <message>
         <source>Service</source>
         <extracomment>Title of a column: the service to which a host belongs.</extracomment>
         <translation>Servicio</translation>
+    </message>
+    <message>
+        <source>It uses %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>Usa %1 en la versión de %2.</translation>
+    </message>
+    <message>
+        <source>It has refused %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>Ha rechazado %1 en la versión de %2.</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
+        <translation>Etiquetas</translation>
+    </message>
+    <message>
+        <source>current, refused the change</source>
+        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
+        <translation>actual, rechazó el cambio</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>rechazada</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
+        <translation>actual</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
+        <translation>antigua</translation>
+    </message>
+    <message>
+        <source>trying</source>
+        <translation>en prueba</translation>
+    </message>
+    <message>
+        <source>Its --verify command has not accepted the change.</source>
+        <translation>Su orden --verify no ha aceptado el cambio.</translation>
+    </message>
+    <message>
+        <source>Its --verify command refuses the change with exit code %1.</source>
+        <translation>Su orden --verify rechaza el cambio con el código de salida %1.</translation>
+    </message>
+    <message>
+        <source>Its program cannot be started with the change.</source>
+        <translation>Su programa no se puede iniciar con el cambio.</translation>
+    </message>
+    <message>
+        <source>Its program has ended with exit code %1 since the change.</source>
+        <translation>Su programa ha terminado con el código de salida %1 tras el cambio.</translation>
+    </message>
+    <message>
+        <source>Its check fails since the change.</source>
+        <extracomment>The health check of an instance.</extracomment>
+        <translation>Su comprobación de salud falla desde el cambio.</translation>
+    </message>
+    <message>
+        <source>It cannot write the new file.</source>
+        <translation>No puede escribir el archivo nuevo.</translation>
+    </message>
+    <message>
+        <source>It has expired since the change.</source>
+        <translation>Ha caducado tras el cambio.</translation>
+    </message>
+    <message>
+        <source>It has restarted again and again since the change.</source>
+        <translation>Se ha reiniciado una y otra vez desde el cambio.</translation>
+    </message>
+    <message>
+        <source>It has ended, and has not registered again in time.</source>
+        <translation>Ha terminado y no se ha vuelto a registrar a tiempo.</translation>
+    </message>
+    <message>
+        <source>It has not become healthy with the change in time.</source>
+        <translation>No ha llegado a estar sano a tiempo con el cambio.</translation>
     </message>
 </context>
 <context>
@@ -2582,129 +2848,23 @@ Kinds of files.</extracomment>
     </message>
 </context>
 <context>
-    <name>nesoi::ImportDialog</name>
+    <name>nesoi::ImportPlan</name>
     <message>
-        <source>Nothing has been changed yet. Create: %1, replace: %2, unchanged: %3, refused: %4.</source>
-        <extracomment>What an import would do. %1 to %4 are numbers of resources.</extracomment>
-        <translation>Todavía no se ha cambiado nada. Crear: %1, reemplazar: %2, sin cambios: %3, rechazados: %4.</translation>
+        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Se omiten porque no son aplicaciones, esquemas, hosts ni web-hooks: %1</translation>
     </message>
     <message>
-        <source>Written: %1, failed: %2, not tried: %3.</source>
-        <extracomment>What an import has done. %1 to %3 are numbers of resources.</extracomment>
-        <translation>Escritos: %1, fallidos: %2, no intentados: %3.</translation>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>El archivo está incompleto: su miembro «gaps» indica lo que falta.</translation>
     </message>
-    <message>
-        <source>Try the &amp;Rest Again</source>
-        <extracomment>Button: sends the resources that were not written yet.</extracomment>
-        <translation>&amp;Reintentar el resto</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops writing. Resources that were not written yet are not changed.</extracomment>
-        <translation>&amp;Detener</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Cerrar</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>What happens to each resource</source>
-        <translation>Lo que ocurre con cada recurso</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Progreso</translation>
-    </message>
-    <message>
-        <source>Comparing with what is there…</source>
-        <translation>Comparando con lo que hay…</translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Enviando…</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>&amp;Enviar</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Ahora</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>Tras el envío</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportJob</name>
-    <message>
-        <source>This is the path of no application, host or web-hook.</source>
-        <translation>Esta no es la ruta de una aplicación, un host o un web-hook.</translation>
-    </message>
-    <message>
-        <source>It was cancelled; it may have been written or not.</source>
-        <translation>Se canceló; puede haberse escrito o no.</translation>
-    </message>
-    <message>
-        <source>It has been deleted since the dry run.</source>
-        <translation>Se eliminó después de la simulación.</translation>
-    </message>
-    <message>
-        <source>It has been changed since the dry run.</source>
-        <translation>Otra persona lo cambió después de la simulación.</translation>
-    </message>
-    <message>
-        <source>Nodes do not show the secret of this web-hook. Write it in the file instead of “true”, or create the web-hook yourself.</source>
-        <translation>Los nodos no muestran el secreto de este web-hook. Escríbalo en el archivo en lugar de «true», o cree usted el web-hook.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportModel</name>
-    <message>
-        <source>Create</source>
-        <extracomment>What an import does to a resource: creates it.</extracomment>
-        <translation>Crear</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <extracomment>What an import does to a resource: replaces its content.</extracomment>
-        <translation>Reemplazar</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <extracomment>What an import does to a resource: nothing, because it already has this content.</extracomment>
-        <translation>Sin cambios</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <extracomment>What an import does to a resource: nothing, because nodes would not accept it.</extracomment>
-        <translation>Rechazado</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <extracomment>Result of importing a resource: it was written.</extracomment>
-        <translation>Hecho</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of an application, a host or a web-hook.</extracomment>
-        <translation>Recurso</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <extracomment>Title of a column: what an import does to a resource.</extracomment>
-        <translation>Acción</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <extracomment>Title of a column: the result of importing a resource, or the reason why it failed.</extracomment>
-        <translation>Resultado</translation>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>
+            <numerusform>%1 y %Ln más</numerusform>
+            <numerusform>%1 y %Ln más</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2810,6 +2970,22 @@ Kinds of files.</extracomment>
         <extracomment>The position of the text cursor.</extracomment>
         <translation>Línea %1, columna %2</translation>
     </message>
+    <message>
+        <source>Rep&amp;lace…</source>
+        <translation>Reemp&amp;lazar…</translation>
+    </message>
+    <message>
+        <source>&amp;Wrap Lines</source>
+        <translation>A&amp;justar líneas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln more error(s))</source>
+        <extracomment>%1: the description of one error.</extracomment>
+        <translation>
+            <numerusform>%1 (%Ln error más)</numerusform>
+            <numerusform>%1 (%Ln errores más)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -2821,17 +2997,6 @@ Kinds of files.</extracomment>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Seguir al sistema</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::LoadingNotice</name>
-    <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
-        <extracomment>The total number of resources is not known.</extracomment>
-        <translation>
-            <numerusform>Leyendo lo que hay en el clúster: %Ln recurso hasta ahora…</numerusform>
-            <numerusform>Leyendo lo que hay en el clúster: %Ln recursos hasta ahora…</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -2859,6 +3024,36 @@ Kinds of files.</extracomment>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>Conectando con %1…</translation>
     </message>
+    <message>
+        <source>About Nesoi</source>
+        <translation>Acerca de Nesoi</translation>
+    </message>
+    <message>
+        <source>Version %1, with Qt %2</source>
+        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
+        <translation>Versión %1, con Qt %2</translation>
+    </message>
+    <message>
+        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
+        <translation>Muestra y edita lo que contiene un clúster de Nesoi: aplicaciones y su configuración, servicios y sus hosts, web-hooks. Nesoi significa islas en griego.</translation>
+    </message>
+    <message>
+        <source>Free software under the Apache License 2.0.</source>
+        <translation>Software libre con la licencia Apache 2.0.</translation>
+    </message>
+    <message>
+        <source>&amp;Sign In…</source>
+        <translation>Iniciar &amp;sesión…</translation>
+    </message>
+    <message>
+        <source>&amp;Use HTTPS</source>
+        <translation>&amp;Usar HTTPS</translation>
+    </message>
+    <message>
+        <source>%1 needs a token</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>%1 necesita un token</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MapLegend</name>
@@ -2876,17 +3071,6 @@ Kinds of files.</extracomment>
         <source>8, alarm</source>
         <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
         <translation>8, alarma</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MatchDelegate</name>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <extracomment>Number of lines in which a text was found.</extracomment>
-        <translation>
-            <numerusform>%Ln línea</numerusform>
-            <numerusform>%Ln líneas</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -3251,6 +3435,11 @@ Kinds of files.</extracomment>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 se cambió en otro lugar</translation>
     </message>
+    <message>
+        <source>The file of %1 was changed elsewhere</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>El archivo de %1 se cambió en otro lugar</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -3274,10 +3463,6 @@ Kinds of files.</extracomment>
     <message>
         <source>&amp;Previous Conflict</source>
         <translation>Conflicto an&amp;terior</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Guardar</translation>
     </message>
     <message>
         <source>&amp;Cancel</source>
@@ -3331,6 +3516,11 @@ Kinds of files.</extracomment>
         <source>Conflict %1 of %2</source>
         <extracomment>The selected conflict: &quot;Conflict 2 of 5&quot;.</extracomment>
         <translation>Conflicto %1 de %2</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <extracomment>Button: ends the merging. The user then reviews the result.</extracomment>
+        <translation>C&amp;ontinuar</translation>
     </message>
 </context>
 <context>
@@ -3450,6 +3640,10 @@ Kinds of files.</extracomment>
             <numerusform>Último estado conocido, de hace %n días. Reconectando…</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Iniciar sesión…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>
@@ -3564,13 +3758,486 @@ Kinds of files.</extracomment>
         <extracomment>State of the web-hooks.</extracomment>
         <translation>ninguno falla</translation>
     </message>
+    <message>
+        <source>no right</source>
+        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
+        <translation>sin permiso</translation>
+    </message>
+    <message>
+        <source>only a part</source>
+        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
+        <translation>solo una parte</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanDialog</name>
+    <message>
+        <source>Undo…</source>
+        <translation>Deshacer…</translation>
+    </message>
+    <message>
+        <source>Redo…</source>
+        <translation>Rehacer…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Redo %Ln change(s)</source>
+        <translation>
+            <numerusform>Rehacer %Ln cambio</numerusform>
+            <numerusform>Rehacer %Ln cambios</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) redone</source>
+        <translation>
+            <numerusform>%Ln cambio rehecho</numerusform>
+            <numerusform>%Ln cambios rehechos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) came back and were kept</source>
+        <translation>
+            <numerusform>%Ln host volvió y se conservó</numerusform>
+            <numerusform>%Ln hosts volvieron y se conservaron</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed</source>
+        <translation>
+            <numerusform>Se cambió %Ln recurso</numerusform>
+            <numerusform>Se cambiaron %Ln recursos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln other(s) could not be changed.</source>
+        <translation>
+            <numerusform>No se pudo cambiar %Ln más.</numerusform>
+            <numerusform>No se pudieron cambiar %Ln más.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Recursos</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
+        <translation>Ahora</translation>
+    </message>
+    <message>
+        <source>After sending</source>
+        <translation>Tras el envío</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motivo</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Motivo, para el historial (opcional)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progreso</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Leyendo los recursos…</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>Enviando…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed. The others are in the list.</source>
+        <translation>
+            <numerusform>Se cambió %Ln recurso. Los demás están en la lista.</numerusform>
+            <numerusform>Se cambiaron %Ln recursos. Los demás están en la lista.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This has not worked.</source>
+        <translation>No ha funcionado.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) will be changed on %1.</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>Se cambiará %Ln recurso en %1.</numerusform>
+            <numerusform>Se cambiarán %Ln recursos en %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cannot be changed: the list says why.</source>
+        <translation>
+            <numerusform>%Ln no se puede cambiar: la lista indica por qué.</numerusform>
+            <numerusform>%Ln no se pueden cambiar: la lista indica por qué.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln need(s) no change.</source>
+        <translation>
+            <numerusform>%Ln no necesita cambios.</numerusform>
+            <numerusform>%Ln no necesitan cambios.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %Ln resource(s), changes are left out. Secrets and “for” are sent only if you choose them.</source>
+        <translation>
+            <numerusform>En %Ln recurso se omiten cambios. Los secretos y «for» solo se envían si los elige.</numerusform>
+            <numerusform>En %Ln recursos se omiten cambios. Los secretos y «for» solo se envían si los elige.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Send</source>
+        <extracomment>Button: sends the displayed changes to the node.</extracomment>
+        <translation>&amp;Enviar</translation>
+    </message>
+    <message>
+        <source>&amp;Review Again</source>
+        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
+        <translation>&amp;Revisar de nuevo</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Cerrar</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
+        <translation>&amp;Detener</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanEffects</name>
+    <message numerus="yes">
+        <source>…and %Ln more</source>
+        <extracomment>Ends a list that does not show all entries.</extracomment>
+        <translation>
+            <numerusform>…y %Ln más</numerusform>
+            <numerusform>…y %Ln más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <translation>Su token no permite leer todos los hosts, así que no se sabe qué instancias se ven afectadas.</translation>
+    </message>
+    <message>
+        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
+        <translation>Todavía se están leyendo los hosts, así que aún no se sabe qué instancias se ven afectadas.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) affected: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln instancia en ejecución afectada: %1</numerusform>
+            <numerusform>%Ln instancias en ejecución afectadas: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) use an application that will no longer exist: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln instancia en ejecución usa una aplicación que dejará de existir: %1</numerusform>
+            <numerusform>%Ln instancias en ejecución usan una aplicación que dejará de existir: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No registered instance is affected.</source>
+        <translation>Ninguna instancia registrada se ve afectada.</translation>
+    </message>
+    <message>
+        <source>everything</source>
+        <extracomment>In parentheses after the name of a patch: it replaces the whole configuration.</extracomment>
+        <translation>todo</translation>
+    </message>
+    <message>
+        <source>Patches for %1: %2</source>
+        <extracomment>%1: names of hosts. %2: names of patches in the member “for”, each with the keys that it sets.</extracomment>
+        <translation>Parches para %1: %2</translation>
+    </message>
+    <message>
+        <source>“for” has no effect, because it is not an object.</source>
+        <translation>«for» no tiene efecto, porque no es un objeto.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” replaces the whole configuration. Only an object can change single keys of an object.</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>El parche «%1» reemplaza toda la configuración. Solo un objeto puede cambiar claves sueltas de un objeto.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” adds a key “config”. Write its keys without “config” around them.</source>
+        <extracomment>Do not translate “config”.</extracomment>
+        <translation>El parche «%1» añade una clave «config». Escriba sus claves sin envolverlas en «config».</translation>
+    </message>
+    <message>
+        <source>No running instance has the name or the label “%1”.</source>
+        <translation>Ninguna instancia en ejecución tiene el nombre o la etiqueta «%1».</translation>
+    </message>
+    <message>
+        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <translation>El secreto actual del web-hook se pierde. No se recupera al deshacer.</translation>
+    </message>
+    <message>
+        <source>“nesoi run” writes this host, so its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>«nesoi run» escribe este host, así que su próximo latido revertirá el cambio.</translation>
+    </message>
+    <message>
+        <source>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>Si «nesoi run» u otro programa escribe este host, su próximo latido revertirá el cambio.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanModel</name>
+    <message>
+        <source>left out</source>
+        <extracomment>What a plan does to a resource: nothing, because the user has not chosen it.</extracomment>
+        <translation>omitido</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes</source>
+        <extracomment>How many of the changes of a resource the user has chosen.</extracomment>
+        <translation>%L1 de %L2 cambios</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>eliminar</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>crear</translation>
+    </message>
+    <message>
+        <source>change</source>
+        <translation>cambio</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRun</name>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>Esta conexión es de solo lectura.</translation>
+    </message>
+    <message>
+        <source>Your token has no right to change it.</source>
+        <translation>Su token no tiene derecho a modificarlo.</translation>
+    </message>
+    <message>
+        <source>Another user has just changed it.</source>
+        <translation>Alguien acaba de modificarlo.</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was changed: review it again.</source>
+        <translation>No se sabe si se cambió: revíselo de nuevo.</translation>
+    </message>
+    <message>
+        <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
+        <translation>El web-hook pierde su secreto, porque los nodos nunca lo muestran. Vuelva a introducirlo después.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is no longer known.</source>
+        <translation>Ya no se conoce su contenido anterior.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Planners</name>
+    <message>
+        <source>The token gets a new secret, which is shown only once.</source>
+        <translation>El token recibe un secreto nuevo, que solo se muestra una vez.</translation>
+    </message>
+    <message>
+        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <translation>Si el web-hook tenía un secreto, vuelve sin él. Vuelva a introducirlo después.</translation>
+    </message>
+    <message>
+        <source>It has been changed since.</source>
+        <translation>Se ha cambiado desde entonces.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is not known.</source>
+        <translation>No se conoce su contenido anterior.</translation>
+    </message>
+    <message>
+        <source>Delete the application %1?</source>
+        <translation>¿Eliminar la aplicación %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln application(s)?</source>
+        <translation>
+            <numerusform>¿Eliminar %Ln aplicación?</numerusform>
+            <numerusform>¿Eliminar %Ln aplicaciones?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the host %1 of %2?</source>
+        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
+        <translation>¿Eliminar el host %1 de %2?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln host(s)?</source>
+        <translation>
+            <numerusform>¿Eliminar %Ln host?</numerusform>
+            <numerusform>¿Eliminar %Ln hosts?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the token %1?</source>
+        <translation>¿Eliminar el token %1?</translation>
+    </message>
+    <message>
+        <source>Delete the schema of %1?</source>
+        <translation>¿Eliminar el esquema de %1?</translation>
+    </message>
+    <message>
+        <source>Remove the web-hook %1?</source>
+        <translation>¿Quitar el web-hook %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %Ln web-hook(s)?</source>
+        <translation>
+            <numerusform>¿Quitar %Ln web-hook?</numerusform>
+            <numerusform>¿Quitar %Ln web-hooks?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>El servicio %1 no tiene otros hosts, así que también desaparece.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <translation>
+            <numerusform>%Ln servicio no tiene otros hosts, así que también desaparece.</numerusform>
+            <numerusform>%Ln servicios no tienen otros hosts, así que también desaparecen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hosts that come back before they are deleted are kept.</source>
+        <translation>Los hosts que vuelvan antes de ser eliminados se conservan.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
+        <translation>Los clientes dejarán de encontrarlo. Si sigue en marcha, puede volver a registrarse.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
+        <translation>Los clientes dejarán de encontrarlos. Los que sigan en marcha pueden volver a registrarse.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln web-hook(s) stay, and are notified of the deletion.</source>
+        <translation>
+            <numerusform>%Ln web-hook se conserva y recibe una notificación de la eliminación.</numerusform>
+            <numerusform>%Ln web-hooks se conservan y reciben una notificación de la eliminación.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <translation>Quien lo use pierde el acceso de inmediato. Un nuevo token con este nombre tendrá otro secreto.</translation>
+    </message>
+    <message>
+        <source>Its receiver will no longer be notified.</source>
+        <translation>Su receptor dejará de recibir avisos.</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>Se ha eliminado.</translation>
+    </message>
+    <message>
+        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <translation>Este web-hook tiene un secreto, que los nodos no muestran: cree el nuevo con su secreto.</translation>
+    </message>
+    <message>
+        <source>It was changed after it was copied, so both exist now.</source>
+        <translation>Se cambió después de copiarse, así que ahora existen ambos.</translation>
+    </message>
+    <message>
+        <source>%1 exists already.</source>
+        <translation>%1 ya existe.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Undo %Ln change(s)</source>
+        <translation>
+            <numerusform>Deshacer %Ln cambio</numerusform>
+            <numerusform>Deshacer %Ln cambios</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) undone</source>
+        <translation>
+            <numerusform>%Ln cambio deshecho</numerusform>
+            <numerusform>%Ln cambios deshechos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Restaurar %1</translation>
+    </message>
+    <message>
+        <source>%1 was restored</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 se ha restaurado</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Guardar %1</translation>
+    </message>
+    <message>
+        <source>%1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 se guardó</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Eliminar</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <extracomment>%1: name of a resource.</extracomment>
+        <translation>Se eliminó %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) deleted</source>
+        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
+        <translation>
+            <numerusform>Se eliminó %Ln</numerusform>
+            <numerusform>Se eliminaron %Ln</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It has come back, and is kept.</source>
+        <translation>Ha vuelto y se conserva.</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>Renombrar %1 como %2</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <extracomment>Button: changes the name of the resource.</extracomment>
+        <translation>&amp;Renombrar</translation>
+    </message>
+    <message>
+        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <translation>Los web-hooks, las reglas de los tokens y el historial se quedan con el nombre anterior.</translation>
+    </message>
+    <message>
+        <source>%1 is now called %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>%1 se llama ahora %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
-    <message>
-        <source>Rename</source>
-        <translation>Renombrar</translation>
-    </message>
     <message>
         <source>Rename %1</source>
         <extracomment>%1: name of an application, a host or a web-hook.</extracomment>
@@ -3581,21 +4248,16 @@ Kinds of files.</extracomment>
         <translation>&amp;Nuevo nombre</translation>
     </message>
     <message>
-        <source>It is registered under its new name, and removed under the old one.</source>
-        <translation>Se registra con su nombre nuevo y se quita con el antiguo.</translation>
+        <source>&amp;Review…</source>
+        <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
+        <translation>&amp;Revisar…</translation>
     </message>
+</context>
+<context>
+    <name>nesoi::RequestQueue</name>
     <message>
-        <source>It is created under the new name and deleted under the old one. The old name no longer exists then; web-hooks stay with it.</source>
-        <translation>Se crea con el nombre nuevo y se elimina con el antiguo. Quien pregunte por el nombre antiguo ya no lo encontrará; los web-hooks se quedan con el nombre antiguo.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>&amp;Rename</source>
-        <extracomment>Button: changes the name of the resource.</extracomment>
-        <translation>&amp;Renombrar</translation>
+        <source>The response of the node is incomplete.</source>
+        <translation>La respuesta del nodo está incompleta.</translation>
     </message>
 </context>
 <context>
@@ -3682,64 +4344,6 @@ Kinds of files.</extracomment>
     <message>
         <source>JSON of %1</source>
         <translation>JSON de %1</translation>
-    </message>
-    <message>
-        <source>%1 was not saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 no se guardó</translation>
-    </message>
-    <message>
-        <source>Show it</source>
-        <extracomment>Button: shows the resource that could not be saved.</extracomment>
-        <translation>Mostrarlo</translation>
-    </message>
-    <message>
-        <source>%1 was saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 se guardó</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>Se cambió en otro lugar mientras lo editaba</translation>
-    </message>
-    <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
-        <translation>Su texto se conserva. Al guardar se muestran ambos para combinarlos.</translation>
-    </message>
-    <message>
-        <source>Show what changed</source>
-        <extracomment>Button: shows the difference between two texts.</extracomment>
-        <translation>Mostrar qué cambió</translation>
-    </message>
-    <message>
-        <source>Merge…</source>
-        <extracomment>Button: merges two texts.</extracomment>
-        <translation>Combinar…</translation>
-    </message>
-    <message>
-        <source>Take theirs</source>
-        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
-        <translation>Tomar lo suyo</translation>
-    </message>
-    <message>
-        <source>It was deleted elsewhere</source>
-        <translation>Se eliminó en otro lugar</translation>
-    </message>
-    <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>Lo que ve aquí es todo lo que queda.</translation>
-    </message>
-    <message>
-        <source>Create again…</source>
-        <translation>Volver a crear…</translation>
-    </message>
-    <message>
-        <source>It is not known whether it was saved</source>
-        <translation>No se sabe si se guardó</translation>
-    </message>
-    <message>
-        <source>It was not saved</source>
-        <translation>No se guardó</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -3833,22 +4437,14 @@ Kinds of files.</extracomment>
         <translation>Más</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>Puede leerlo, pero no modificarlo</translation>
-    </message>
-    <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
-        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Su token «%1» no tiene derecho a escribir %2. Pídaselo a un administrador.</translation>
-    </message>
-    <message>
         <source>&amp;History</source>
         <extracomment>Shows all versions of a resource.</extracomment>
         <translation>&amp;Historial</translation>
     </message>
     <message>
-        <source>This connection is read-only. To change that, open File → Connections.</source>
-        <translation>Esta conexión es de solo lectura. Para cambiarlo, abra Archivo → Conexiones.</translation>
+        <source>Schema</source>
+        <extracomment>Tab: the JSON Schema of an application.</extracomment>
+        <translation>Esquema</translation>
     </message>
 </context>
 <context>
@@ -3895,6 +4491,14 @@ Kinds of files.</extracomment>
         <source>This connection is read-only</source>
         <translation>Esta conexión es de solo lectura</translation>
     </message>
+    <message>
+        <source>No access</source>
+        <translation>Sin acceso</translation>
+    </message>
+    <message>
+        <source>None that you may read</source>
+        <translation>Nada que pueda leer</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceOperations</name>
@@ -3932,64 +4536,6 @@ Kinds of files.</extracomment>
         <translation>Se creó %1</translation>
     </message>
     <message>
-        <source>%1 is now called %2</source>
-        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
-        <translation>%1 se llama ahora %2</translation>
-    </message>
-    <message>
-        <source>%1 was created, but %2 is there as well</source>
-        <extracomment>%1: the new name of a resource, %2: the old one.</extracomment>
-        <translation>Se creó %1, pero %2 también sigue existiendo</translation>
-    </message>
-    <message>
-        <source>%1 was not renamed</source>
-        <translation>%1 no se renombró</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere just now. Look at it again.</source>
-        <translation>Acaba de cambiarse en otro lugar. Revíselo de nuevo.</translation>
-    </message>
-    <message>
-        <source>Deleting…</source>
-        <extracomment>Shown while resources are being deleted.</extracomment>
-        <translation>Eliminando…</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>Progress</comment>
-        <extracomment>Progress: how many of how many resources.</extracomment>
-        <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <extracomment>Button: stops deleting. Resources that were not deleted yet are kept.</extracomment>
-        <translation>Detener</translation>
-    </message>
-    <message>
-        <source>%1 was deleted</source>
-        <extracomment>%1: name of a resource.</extracomment>
-        <translation>Se eliminó %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) deleted</source>
-        <translation>
-            <numerusform>Se eliminó %Ln</numerusform>
-            <numerusform>Se eliminaron %Ln</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln could not be deleted</source>
-        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
-        <translation>
-            <numerusform>No se pudo eliminar %Ln</numerusform>
-            <numerusform>No se pudieron eliminar %Ln</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Reintentar</translation>
-    </message>
-    <message>
         <source>New Service</source>
         <translation>Nuevo servicio</translation>
     </message>
@@ -4006,52 +4552,320 @@ Kinds of files.</extracomment>
         <source>New Token</source>
         <translation>Nuevo token</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln host(s) came back and were kept</source>
-        <translation>
-            <numerusform>%Ln host volvió y se conservó</numerusform>
-            <numerusform>%Ln hosts volvieron y se conservaron</numerusform>
-        </translation>
+</context>
+<context>
+    <name>nesoi::RightsNotice</name>
+    <message>
+        <source>Your token may read only some applications.</source>
+        <translation>Su token solo permite leer algunas aplicaciones.</translation>
+    </message>
+    <message>
+        <source>Your token may not read applications.</source>
+        <translation>Su token no permite leer aplicaciones.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some services.</source>
+        <translation>Su token solo permite leer algunos servicios.</translation>
+    </message>
+    <message>
+        <source>Your token may not read services.</source>
+        <translation>Su token no permite leer servicios.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some web-hooks.</source>
+        <translation>Su token solo permite leer algunos web-hooks.</translation>
+    </message>
+    <message>
+        <source>Your token may not read web-hooks.</source>
+        <translation>Su token no permite leer web-hooks.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some resources.</source>
+        <translation>Su token solo permite leer algunos recursos.</translation>
+    </message>
+    <message>
+        <source>Your token may not read any resource.</source>
+        <translation>Su token no permite leer ningún recurso.</translation>
+    </message>
+    <message>
+        <source>Your token may read only a part of %1.</source>
+        <extracomment>%1 is a path such as /srv/shop.</extracomment>
+        <translation>Su token solo permite leer una parte de %1.</translation>
+    </message>
+    <message>
+        <source>Your token may not read %1.</source>
+        <translation>Su token no permite leer %1.</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Iniciar sesión…</translation>
+    </message>
+    <message>
+        <source>Use Another Token…</source>
+        <translation>Usar otro token…</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::ReviewDialog</name>
+    <name>nesoi::RolloutPlans</name>
     <message>
-        <source>Create %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Crear %1 en %2</translation>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>cualquiera</translation>
     </message>
     <message>
-        <source>Replace %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Reemplazar %1 en %2</translation>
+        <source>Steps</source>
+        <translation>Pasos</translation>
     </message>
     <message>
-        <source>Delete %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Eliminar %1 en %2</translation>
+        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <translation>Cuántas instancias tienen el cambio tras cada paso: cantidades o porcentajes crecientes.</translation>
     </message>
     <message>
-        <source>Review the Change</source>
-        <translation>Revisar el cambio</translation>
+        <source>First label</source>
+        <translation>Primera etiqueta</translation>
     </message>
     <message>
-        <source>&amp;Send</source>
-        <extracomment>A button: sends the displayed change to the node.</extracomment>
-        <translation>&amp;Enviar</translation>
+        <source>The instances with this label get the change first.</source>
+        <translation>Las instancias con esta etiqueta reciben el cambio primero.</translation>
     </message>
     <message>
-        <source>&amp;Back to Editing</source>
-        <translation>&amp;Volver a la edición</translation>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Observación en segundos</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Cuánto tiempo deben seguir sanas las instancias de un paso.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Tiempo límite en segundos</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Cuánto puede tardar una instancia en estar sana con el cambio.</translation>
+    </message>
+    <message>
+        <source>Roll out the change of %1</source>
+        <translation>Desplegar el cambio de %1</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Iniciar despliegue</translation>
+    </message>
+    <message>
+        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
+        <translation>Unas pocas instancias reciben el cambio primero. Si una falla, el clúster lo revierte.</translation>
+    </message>
+    <message>
+        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <translation>Un despliegue lleva un archivo, así que la configuración se guardará como archivo JSON.</translation>
+    </message>
+    <message>
+        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
+        <translation>La aplicación se cambió en otro lugar. Combine primero ese cambio en el editor.</translation>
+    </message>
+    <message>
+        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <extracomment>%1: names of members of a JSON document.</extracomment>
+        <translation>Un despliegue solo lleva la configuración. Deshaga sus cambios de %1 o guarde sin despliegue.</translation>
+    </message>
+    <message>
+        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <translation>Ninguna instancia en ejecución podría probar el cambio. Inicie una o guarde sin despliegue.</translation>
+    </message>
+    <message>
+        <source>Promote the rollout of %1</source>
+        <translation>Promover el despliegue de %1</translation>
+    </message>
+    <message>
+        <source>Promote</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Promover</translation>
+    </message>
+    <message>
+        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <translation>Todas las instancias reciben el cambio a la vez. Ya no se revierte si una falla.</translation>
+    </message>
+    <message>
+        <source>Abort the rollout of %1</source>
+        <translation>Abortar el despliegue de %1</translation>
+    </message>
+    <message>
+        <source>Abort Rollout</source>
+        <translation>Abortar despliegue</translation>
+    </message>
+    <message>
+        <source>Only instances that try the change go back. The application stays as it is.</source>
+        <translation>Solo vuelven atrás las instancias que prueban el cambio. La aplicación queda como está.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutView</name>
+    <message>
+        <source>Skipped because not alive: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Omitidos por no estar vivos: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because nesoi is too old: %1</source>
+        <translation>Omitidos porque nesoi es demasiado antiguo: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because it does not reload: %1</source>
+        <translation>Omitidos porque no recargan: %1</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>Omitidos: %1</translation>
+    </message>
+    <message>
+        <source>%1 has failed. %2</source>
+        <extracomment>%1: name of a host; %2: a sentence about it, such as &quot;Its check fails since the change.&quot;</extracomment>
+        <translation>%1 ha fallado. %2</translation>
+    </message>
+    <message>
+        <source>The rollout has not changed the application.</source>
+        <translation>El despliegue no ha cambiado la aplicación.</translation>
+    </message>
+    <message>
+        <source>Rollout in step %1 of %2</source>
+        <translation>Despliegue en el paso %1 de %2</translation>
+    </message>
+    <message>
+        <source>In this step: %1. Bake time: %2.</source>
+        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>En este paso: %1. Tiempo de observación: %2.</translation>
+    </message>
+    <message>
+        <source>Being promoted</source>
+        <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
+        <translation>Promoviendo</translation>
+    </message>
+    <message>
+        <source>Promoted</source>
+        <extracomment>State of a rollout: its change was stored for all instances.</extracomment>
+        <translation>Promovido</translation>
+    </message>
+    <message>
+        <source>The change was stored.</source>
+        <translation>El cambio se guardó.</translation>
+    </message>
+    <message>
+        <source>Taken back in step %1 of %2</source>
+        <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
+        <translation>Revertido en el paso %1 de %2</translation>
+    </message>
+    <message>
+        <source>Aborted in step %1 of %2</source>
+        <translation>Abortado en el paso %1 de %2</translation>
+    </message>
+    <message>
+        <source>Superseded in step %1 of %2</source>
+        <translation>Sustituido en el paso %1 de %2</translation>
+    </message>
+    <message>
+        <source>Another change of the application has ended the rollout.</source>
+        <translation>Otro cambio de la aplicación ha puesto fin al despliegue.</translation>
+    </message>
+    <message>
+        <source>Reading the rollout…</source>
+        <translation>Leyendo el despliegue…</translation>
+    </message>
+    <message>
+        <source>This node is too old for rollouts and schemas</source>
+        <translation>Este nodo es demasiado antiguo para despliegues y esquemas</translation>
+    </message>
+    <message>
+        <source>Upgrade all members to use them.</source>
+        <translation>Actualice todos los miembros para usarlos.</translation>
+    </message>
+    <message>
+        <source>The rollout cannot be read</source>
+        <translation>No se puede leer el despliegue</translation>
+    </message>
+    <message>
+        <source>Your token may not read it.</source>
+        <translation>Su token no permite leerlo.</translation>
+    </message>
+    <message>
+        <source>No rollout yet</source>
+        <translation>Aún no hay despliegues</translation>
+    </message>
+    <message>
+        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
+        <translation>Para probar un cambio primero en unas pocas instancias, edite la configuración y elija «Desplegar…» en lugar de «Guardar…».</translation>
+    </message>
+    <message>
+        <source>Started by %1, %2.</source>
+        <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Iniciado por %1, %2.</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>Motivo: %1</translation>
+    </message>
+    <message>
+        <source>Rollout</source>
+        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
+        <translation>Despliegue</translation>
+    </message>
+    <message>
+        <source>Roll Out…</source>
+        <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
+        <translation>Desplegar…</translation>
+    </message>
+    <message>
+        <source>Gives your edits to a few instances first, if no other rollout is running</source>
+        <translation>Aplica sus cambios primero a unas pocas instancias, si no hay otro despliegue en curso</translation>
+    </message>
+    <message>
+        <source>Promote…</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Promover…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>Abortar…</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Deshacer…</translation>
+    </message>
+    <message>
+        <source>Edit This Change</source>
+        <translation>Editar este cambio</translation>
+    </message>
+    <message>
+        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <translation>Algunas instancias prueban otra configuración. Guardar un cambio pone fin al despliegue.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
     </message>
     <message>
         <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
         <translation>Ahora</translation>
     </message>
     <message>
-        <source>After sending</source>
-        <translation>Tras el envío</translation>
+        <source>Before</source>
+        <translation>Antes</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>Con el despliegue</translation>
+    </message>
+    <message>
+        <source>Save or discard your edits first.</source>
+        <translation>Guarde o descarte primero sus cambios.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutWatch</name>
+    <message>
+        <source>It needs a newer console.</source>
+        <translation>Necesita una consola más reciente.</translation>
     </message>
 </context>
 <context>
@@ -4065,23 +4879,9 @@ Kinds of files.</extracomment>
         <source>&amp;Search</source>
         <translation>&amp;Buscar</translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Replace in %Ln resource(s)…</source>
-        <translation>
-            <numerusform>&amp;Reemplazar en %Ln recurso…</numerusform>
-            <numerusform>&amp;Reemplazar en %Ln recursos…</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Replace…</source>
         <translation>&amp;Reemplazar…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Found in %Ln resource(s).</source>
-        <translation>
-            <numerusform>Encontrado en %Ln recurso.</numerusform>
-            <numerusform>Encontrado en %Ln recursos.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Searching after %1…</source>
@@ -4168,6 +4968,79 @@ Kinds of files.</extracomment>
         <source>Searc&amp;h in Contents…</source>
         <extracomment>Opens the page that searches the contents of all resources.</extracomment>
         <translation>Buscar en los co&amp;ntenidos…</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>Se ha eliminado.</translation>
+    </message>
+    <message>
+        <source>It has been changed since the search. Search again.</source>
+        <translation>Ha cambiado desde la búsqueda. Busque de nuevo.</translation>
+    </message>
+    <message>
+        <source>Replace “%1” with “%2”</source>
+        <extracomment>%1 and %2 are texts in resources.</extracomment>
+        <translation>Reemplazar «%1» por «%2»</translation>
+    </message>
+    <message>
+        <source>The search is not complete. Other resources may contain the text, too.</source>
+        <translation>La búsqueda no está completa. Otros recursos también pueden contener el texto.</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replace %Ln hit(s)…</source>
+        <translation>
+            <numerusform>&amp;Reemplazar %Ln coincidencia…</numerusform>
+            <numerusform>&amp;Reemplazar %Ln coincidencias…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2.</source>
+        <extracomment>%1: such as &quot;3 hits&quot;. %2: such as &quot;2 resources&quot;.</extracomment>
+        <translation>%1 en %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hit(s)</source>
+        <translation>
+            <numerusform>%Ln coincidencia</numerusform>
+            <numerusform>%Ln coincidencias</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s)</source>
+        <translation>
+            <numerusform>%Ln recurso</numerusform>
+            <numerusform>%Ln recursos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The search was stopped</source>
+        <translation>La búsqueda se detuvo</translation>
+    </message>
+    <message>
+        <source>Nothing that you may read contains “%1”</source>
+        <translation>Nada de lo que puede leer contiene «%1»</translation>
+    </message>
+    <message>
+        <source>Schemas and the secrets of web-hooks and tokens are not searched.</source>
+        <translation>No se busca en los esquemas ni en los secretos de web-hooks y tokens.</translation>
+    </message>
+    <message>
+        <source>&amp;Whole word</source>
+        <translation>&amp;Palabra completa</translation>
+    </message>
+    <message>
+        <source>&amp;All</source>
+        <extracomment>Box above the hits of a search: all of them are to be replaced.</extracomment>
+        <translation>&amp;Todas</translation>
+    </message>
+    <message>
+        <source>Search &amp;More</source>
+        <extracomment>Button: continues a search.</extracomment>
+        <translation>Se&amp;guir buscando</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Mostrar secretos</translation>
     </message>
 </context>
 <context>
@@ -4451,6 +5324,33 @@ Kinds of files.</extracomment>
         <extracomment>Tool tip: %1 is a page&apos;s name, %2 a shortcut.</extracomment>
         <translation>%1 (%2)</translation>
     </message>
+    <message>
+        <source>Token: %1</source>
+        <extracomment>%1 is the name of the token that the console uses.</extracomment>
+        <translation>Token: %1</translation>
+    </message>
+    <message>
+        <source>Open cluster</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>Clúster abierto</translation>
+    </message>
+    <message>
+        <source>Token not checked</source>
+        <translation>Token sin comprobar</translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation>Sesión no iniciada</translation>
+    </message>
+    <message>
+        <source>Anonymous</source>
+        <extracomment>The console uses no token.</extracomment>
+        <translation>Anónimo</translation>
+    </message>
+    <message>
+        <source>Everybody who reaches a node may read and change everything.</source>
+        <translation>Cualquiera que llegue a un nodo puede leerlo y modificarlo todo.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SidebarButton</name>
@@ -4463,6 +5363,59 @@ Kinds of files.</extracomment>
         <source>%1, %2</source>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SignInDialog</name>
+    <message>
+        <source>&amp;Remember the token on this computer</source>
+        <translation>&amp;Recordar el token en este equipo</translation>
+    </message>
+    <message>
+        <source>Sign In to %1</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>Iniciar sesión en %1</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more. Enter another one.</source>
+        <translation>El clúster ya no acepta su token. Introduzca otro.</translation>
+    </message>
+    <message>
+        <source>Enter a token. The cluster’s administrator can create one for you.</source>
+        <translation>Introduzca un token. El administrador del clúster puede crearle uno.</translation>
+    </message>
+    <message>
+        <source>On a node, this command prints the administrator’s token:
+nesoid --cluster-key-file FILE --admin-token</source>
+        <extracomment>The command stays as it is.</extracomment>
+        <translation>En un nodo, esta orden muestra el token del administrador:
+nesoid --cluster-key-file FILE --admin-token</translation>
+    </message>
+    <message>
+        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>Se guardará en su llavero o, si no hay ninguno, como texto plano en %1.</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>A token has no spaces or special characters. Copy only the token itself.</source>
+        <translation>Un token no tiene espacios ni caracteres especiales. Copie solo el token.</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <extracomment>Button, while the console tries a token.</extracomment>
+        <translation>Comprobando…</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept this token. It may be mistyped, expired, or meant for another cluster.</source>
+        <translation>El clúster no acepta este token. Puede estar mal escrito, haber caducado o ser de otro clúster.</translation>
+    </message>
+    <message>
+        <source>Sign In</source>
+        <translation>Iniciar sesión</translation>
     </message>
 </context>
 <context>
@@ -4675,10 +5628,6 @@ Kinds of files.</extracomment>
         <translation>Para la &amp;aplicación</translation>
     </message>
     <message>
-        <source>The token may then read the configuration of this application, and nothing else. Leave this empty to choose other rules.</source>
-        <translation>Así, el token permite leer la configuración de esta aplicación y nada más. Deje el campo vacío para elegir otras reglas.</translation>
-    </message>
-    <message>
         <source>No token selected</source>
         <translation>Ningún token seleccionado</translation>
     </message>
@@ -4694,6 +5643,26 @@ Kinds of files.</extracomment>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Nadie puede usar este token. Elimínelo o guarde un cambio para obtener un secreto nuevo.</translation>
+    </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>La consola no conoce ninguna aplicación con este nombre. Compruebe cómo está escrito.</translation>
+    </message>
+    <message>
+        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <translation>El token permitirá leer esta aplicación con su historial, esquema, despliegue y web-hooks, y no modificar nada. Déjelo vacío para elegir otras reglas.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>Sin acceso</translation>
+    </message>
+    <message>
+        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <translation>Su token no permite leer tokens. El de un administrador sí.</translation>
+    </message>
+    <message>
+        <source>Reading tokens…</source>
+        <translation>Leyendo tokens…</translation>
     </message>
 </context>
 <context>
@@ -4734,11 +5703,70 @@ Kinds of files.</extracomment>
         <source>Changes</source>
         <translation>Cambios</translation>
     </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation>No se pudo leer el historial. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading the history: %Ln change(s) so far…</source>
+        <translation>
+            <numerusform>Leyendo el historial: %Ln cambio hasta ahora…</numerusform>
+            <numerusform>Leyendo el historial: %Ln cambios hasta ahora…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only the newest %Ln change(s) have been read.</source>
+        <translation>
+            <numerusform>Solo se ha leído %Ln cambio, el más reciente.</numerusform>
+            <numerusform>Solo se han leído los %Ln cambios más recientes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln change(s).</source>
+        <extracomment>%1: the number of changes that the filter leaves.</extracomment>
+        <translation>
+            <numerusform>%1 de %Ln cambio.</numerusform>
+            <numerusform>%1 de %Ln cambios.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The history has no changes here.</source>
+        <translation>El historial no tiene cambios aquí.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s).</source>
+        <translation>
+            <numerusform>%Ln cambio.</numerusform>
+            <numerusform>%Ln cambios.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) of hosts are left out.</source>
+        <translation>
+            <numerusform>Se omite %Ln cambio de hosts.</numerusform>
+            <numerusform>Se omiten %Ln cambios de hosts.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %Ln gap(s): some versions are not kept.</source>
+        <translation>
+            <numerusform>El historial tiene %Ln laguna: algunas versiones no se conservan.</numerusform>
+            <numerusform>El historial tiene %Ln lagunas: algunas versiones no se conservan.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) do not respond, and may have more.</source>
+        <translation>
+            <numerusform>%Ln miembro no responde y puede tener más cambios.</numerusform>
+            <numerusform>%Ln miembros no responden y pueden tener más cambios.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::VersionModel</name>
     <message>
         <source>%1, but overwritten</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. Another user changed it at the same time and won.</extracomment>
         <translation>%1, pero sobrescrito</translation>
     </message>
     <message>
@@ -4761,6 +5789,16 @@ Kinds of files.</extracomment>
     <message>
         <source>Size</source>
         <translation>Tamaño</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <extracomment>Title of a column: why a change was made.</extracomment>
+        <translation>Motivo</translation>
+    </message>
+    <message>
+        <source>%1, after a gap</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
+        <translation>%1, tras una laguna</translation>
     </message>
 </context>
 <context>
@@ -4886,6 +5924,18 @@ Kinds of files.</extracomment>
     <message>
         <source>Cl&amp;ose Window</source>
         <translation>C&amp;errar ventana</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Ce&amp;rrar sesión</translation>
+    </message>
+    <message>
+        <source>Use Another &amp;Token…</source>
+        <translation>Usar otro &amp;token…</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>&amp;Iniciar sesión…</translation>
     </message>
 </context>
 </TS>

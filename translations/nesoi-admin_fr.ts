@@ -101,9 +101,87 @@
         <translation>Une règle a besoin du chemin d’une application ou d’un service, comme /app/shop, d’une collection entière, comme /srv, ou d’un début, comme /app/shop*.</translation>
     </message>
     <message>
-        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
-        <extracomment>Do not translate the words in quotes.</extracomment>
-        <translation>Cette application a un fichier, et «&#xa0;config&#xa0;» doit en contenir les valeurs. Modifiez le fichier avec la commande «&#xa0;nesoi edit&#xa0;».</translation>
+        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <extracomment>Do not translate the word in quotes.</extracomment>
+        <translation>La configuration va dans le membre «&#xa0;config&#xa0;», qui manque ici.</translation>
+    </message>
+    <message>
+        <source>Add the member “%1”.</source>
+        <translation>Ajoutez le membre «&#xa0;%1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>This must be the name of the resource. To change it, use More → Rename.</source>
+        <translation>Ce doit être le nom de la ressource. Pour le changer, utilisez Plus → Renommer.</translation>
+    </message>
+    <message>
+        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Les points d’accès sont des noms associés à des textes, par exemple {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+    </message>
+    <message>
+        <source>Only true or false belongs here.</source>
+        <translation>Seul true ou false est admis ici.</translation>
+    </message>
+    <message>
+        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>Une date et une heure UTC sont attendues ici, par exemple &quot;2027-01-31 12:00:00&quot;.</translation>
+    </message>
+    <message>
+        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <extracomment>Do not translate &quot;config&quot;.</extracomment>
+        <translation>«&#xa0;config&#xa0;» doit avoir les valeurs du fichier de l’application. Modifiez le fichier dans l’onglet «&#xa0;Configuration&#xa0;».</translation>
+    </message>
+    <message>
+        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <extracomment>Do not translate &quot;for&quot;.</extracomment>
+        <translation>Les patchs de «&#xa0;for&#xa0;» ne fonctionnent qu’avec JSON. Supprimez-les ou choisissez ce format.</translation>
+    </message>
+    <message>
+        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
+        <translation>Le fichier contient un caractère absent de son encodage, Latin-1. Supprimez-le ou réglez «&#xa0;encoding&#xa0;» sur utf-8 dans l’onglet «&#xa0;Document&#xa0;».</translation>
+    </message>
+    <message>
+        <source>%1 To keep the text as it is, choose the format “%2”.</source>
+        <extracomment>%1: a sentence that says what is wrong. %2: such as &quot;YAML&quot;.</extracomment>
+        <translation>%1 Pour garder le texte tel quel, choisissez le format «&#xa0;%2&#xa0;».</translation>
+    </message>
+    <message>
+        <source>This is %1, not JSON.</source>
+        <translation>C’est du %1, pas du JSON.</translation>
+    </message>
+    <message>
+        <source>JSON has no comments.</source>
+        <translation>JSON n’admet pas de commentaires.</translation>
+    </message>
+    <message>
+        <source>Not valid as %1: %2.</source>
+        <extracomment>%1: such as &quot;YAML&quot;. %2: the cause, in English.</extracomment>
+        <translation>Non valide au format %1&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>Schema, with the patch “%1” in “for”: %2.</source>
+        <extracomment>%1: name of a patch. %2: in English, such as &quot;pool.max must be at most 100&quot;. Do not translate &quot;for&quot;.</extracomment>
+        <translation>Schéma, avec le patch «&#xa0;%1&#xa0;» de «&#xa0;for&#xa0;»&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>Schema: %1. In this format, all values are strings.</source>
+        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
+        <translation>Schéma&#xa0;: %1. Dans ce format, toutes les valeurs sont des chaînes.</translation>
+    </message>
+    <message>
+        <source>Schema: %1.</source>
+        <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
+        <translation>Schéma&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>JSON file</source>
+        <extracomment>A format. It keeps comments and white space, unlike the format &quot;JSON&quot;.</extracomment>
+        <translation>Fichier JSON</translation>
+    </message>
+    <message>
+        <source>Plain text</source>
+        <extracomment>A format: any text.</extracomment>
+        <translation>Texte brut</translation>
     </message>
 </context>
 <context>
@@ -275,36 +353,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AboutDialog</name>
-    <message>
-        <source>About Nesoi</source>
-        <translation>À propos de Nesoi</translation>
-    </message>
-    <message>
-        <source>Nesoi Console</source>
-        <extracomment>Name of the program. Do not translate &quot;Nesoi&quot;.</extracomment>
-        <translation>Console Nesoi</translation>
-    </message>
-    <message>
-        <source>Version %1, with Qt %2</source>
-        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
-        <translation>Version %1, avec Qt %2</translation>
-    </message>
-    <message>
-        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
-        <translation>Affiche et modifie ce que contient une grappe Nesoi&#xa0;: les applications et leur configuration, les services et leurs hôtes, les web-hooks. Nesoi signifie «&#xa0;îles&#xa0;» en grec.</translation>
-    </message>
-    <message>
-        <source>Free software under the Apache License 2.0.</source>
-        <translation>Logiciel libre sous licence Apache 2.0.</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <extracomment>Button: closes a window that only shows information.</extracomment>
-        <translation>Fermer</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::AccessCheck</name>
     <message>
         <source>Write a path, such as /app/shop.</source>
@@ -444,6 +492,7 @@
     </message>
     <message>
         <source>Updated</source>
+        <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Mise à jour</translation>
     </message>
 </context>
@@ -479,6 +528,10 @@
     <message>
         <source>New &amp;Token for This Application…</source>
         <translation>Nouveau &amp;jeton pour cette application…</translation>
+    </message>
+    <message>
+        <source>Delete Schema…</source>
+        <translation>Supprimer le schéma…</translation>
     </message>
 </context>
 <context>
@@ -516,190 +569,6 @@
     <message>
         <source>Dismiss</source>
         <translation>Masquer</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkChange</name>
-    <message>
-        <source>This connection is read-only.</source>
-        <translation>Cette connexion est en lecture seule.</translation>
-    </message>
-    <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Votre jeton n’a pas le droit de la modifier.</translation>
-    </message>
-    <message>
-        <source>Its earlier content is no longer known.</source>
-        <translation>Son contenu antérieur n’est plus connu.</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it.</source>
-        <translation>Quelqu’un vient de la modifier.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkDialog</name>
-    <message>
-        <source>Reading the resources. Nothing has been changed yet.</source>
-        <translation>Lecture des ressources. Rien n’a encore été modifié.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) will be changed on %1.</source>
-        <extracomment>%1: address of a node.</extracomment>
-        <translation>
-            <numerusform>%Ln ressource sera modifiée sur %1.</numerusform>
-            <numerusform>%Ln ressources seront modifiées sur %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Envoi…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed. The others are in the list.</source>
-        <translation>
-            <numerusform>%Ln ressource modifiée. Les autres sont dans la liste.</numerusform>
-            <numerusform>%Ln ressources modifiées. Les autres sont dans la liste.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln cannot be changed: the list says why.</source>
-        <translation>
-            <numerusform>%Ln ne peut pas être modifiée : la liste indique pourquoi.</numerusform>
-            <numerusform>%Ln ne peuvent pas être modifiées : la liste indique pourquoi.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Review Again</source>
-        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
-        <translation>&amp;Vérifier de nouveau</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>&amp;Envoyer</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
-        <translation>&amp;Arrêter</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Fermer</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Annuler</translation>
-    </message>
-    <message>
-        <source>Review the Changes</source>
-        <translation>Vérifier les modifications</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Titles of two columns: path of a resource, and whether it was changed, or why not.</extracomment>
-        <translation>Ressource</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Résultat</translation>
-    </message>
-    <message>
-        <source>Resources</source>
-        <translation>Ressources</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Progression</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Maintenant</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>Après l’envoi</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkOperations</name>
-    <message>
-        <source>Replace “%1” with “%2”</source>
-        <extracomment>%1 and %2 are texts in resources.</extracomment>
-        <translation>Remplacer « %1 » par « %2 »</translation>
-    </message>
-    <message>
-        <source>It has been deleted.</source>
-        <translation>Elle a été supprimée.</translation>
-    </message>
-    <message>
-        <source>Change the rights of a token on the page Tokens.</source>
-        <translation>Modifiez les droits d’un jeton sur la page « Jetons ».</translation>
-    </message>
-    <message>
-        <source>Only its name or its time contains the text.</source>
-        <translation>Seul son nom ou sa date contient le texte.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Undo %Ln change(s)</source>
-        <translation>
-            <numerusform>Annuler %Ln modification</numerusform>
-            <numerusform>Annuler %Ln modifications</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its earlier content is not known.</source>
-        <translation>Son contenu antérieur n’est pas connu.</translation>
-    </message>
-    <message>
-        <source>Restore it alone: its secret will be new, and is shown only once.</source>
-        <translation>Restaurez-le séparément : son secret sera nouveau et ne s’affichera qu’une fois.</translation>
-    </message>
-    <message>
-        <source>It has been changed since.</source>
-        <translation>Elle a été modifiée depuis.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed</source>
-        <translation>
-            <numerusform>%Ln ressource modifiée</numerusform>
-            <numerusform>%Ln ressources modifiées</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>Annuler…</translation>
-    </message>
-    <message>
-        <source>Its file does not contain the text.</source>
-        <translation>Son fichier ne contient pas le texte.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ChangeDialog</name>
-    <message>
-        <source>Changed Elsewhere</source>
-        <translation>Modifiée ailleurs</translation>
-    </message>
-    <message>
-        <source>What was changed elsewhere in %1</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>Ce qui a été modifié ailleurs dans %1</translation>
-    </message>
-    <message>
-        <source>When you began</source>
-        <extracomment>Title of the version that the user began to edit.</extracomment>
-        <translation>Quand vous avez commencé</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Title of the version that is stored on the server.</extracomment>
-        <translation>Maintenant</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Fermer</translation>
     </message>
 </context>
 <context>
@@ -744,13 +613,94 @@
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>de retour</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, and %Ln more change(s) of hosts</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>
+            <numerusform>%1 et %Ln autre modification d’hôtes</numerusform>
+            <numerusform>%1 et %Ln autres modifications d’hôtes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeSet</name>
+    <message>
+        <source>Order of the members</source>
+        <translation>Ordre des membres</translation>
+    </message>
+    <message>
+        <source>Order in %1</source>
+        <translation>Ordre dans %1</translation>
+    </message>
+    <message>
+        <source>The whole resource</source>
+        <translation>Toute la ressource</translation>
+    </message>
+    <message>
+        <source>%1 (document)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (document)</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Encodage du fichier</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Saut de ligne final</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Sauts de ligne</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Fichier</translation>
+    </message>
+    <message>
+        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <translation>Un fichier et ses valeurs doivent concorder. Choisissez toutes leurs modifications, ou aucune.</translation>
+    </message>
+    <message>
+        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <translation>Avec ce choix, la ligne %L1 du fichier n’est pas valide. Choisissez ensemble les modifications qui l’entourent.</translation>
+    </message>
+    <message>
+        <source>This choice is not valid: %1</source>
+        <translation>Ce choix n’est pas valide&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Line %L1</source>
+        <translation>Ligne %L1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeView</name>
+    <message>
+        <source>secret</source>
+        <extracomment>A note on a change: it has a password or a key.</extracomment>
+        <translation>secret</translation>
+    </message>
+    <message>
+        <source>for some hosts</source>
+        <extracomment>A note on a change: it only applies to certain hosts.</extracomment>
+        <translation>pour certains hôtes</translation>
+    </message>
+    <message>
+        <source>List of changes</source>
+        <translation>Liste des modifications</translation>
+    </message>
+    <message>
+        <source>Choose &amp;All Changes</source>
+        <translation>Choisir &amp;toutes les modifications</translation>
+    </message>
+    <message>
+        <source>Choose &amp;No Change</source>
+        <translation>Ne choisir &amp;aucune modification</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangesPage</name>
-    <message>
-        <source>The history could not be read</source>
-        <translation>L’historique n’a pas pu être lu</translation>
-    </message>
     <message>
         <source>Then</source>
         <translation>Avant</translation>
@@ -758,23 +708,6 @@
     <message>
         <source>Now</source>
         <translation>Maintenant</translation>
-    </message>
-    <message>
-        <source>The current version could not be read</source>
-        <translation>La version actuelle n’a pas pu être lue</translation>
-    </message>
-    <message>
-        <source>%1 was restored</source>
-        <translation>%1 a été restauré</translation>
-    </message>
-    <message>
-        <source>%1 was not restored</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 n’a pas été restauré</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it. Try again.</source>
-        <translation>Quelqu’un vient de le modifier. Réessayez.</translation>
     </message>
     <message>
         <source>Changes</source>
@@ -866,14 +799,6 @@
         <translation>&amp;Pause</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file</source>
-        <translation>Écrit les modifications de la liste dans un fichier</translation>
-    </message>
-    <message>
-        <source>Filter by author or path</source>
-        <translation>Filtrer par auteur ou chemin</translation>
-    </message>
-    <message>
         <source>Brings this version back. Shows the difference before anything is sent.</source>
         <translation>Rétablit cette version. Montre la différence avant tout envoi.</translation>
     </message>
@@ -891,8 +816,37 @@
         <translation>E&amp;xporter…</translation>
     </message>
     <message>
-        <source>The earlier version could not be read.</source>
-        <translation>La version antérieure n’a pas pu être lue.</translation>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>La différence est inconnue&#xa0;: l’historique ne contient pas la version précédente.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>La différence est inconnue. %1</translation>
+    </message>
+    <message>
+        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <translation>Certaines modifications sélectionnées ne sont pas annulées, car des modifications ultérieures de la même ressource ne sont pas sélectionnées.</translation>
+    </message>
+    <message>
+        <source>Writes the listed changes to a file, also the older ones</source>
+        <translation>Écrit les modifications de la liste dans un fichier, y compris les plus anciennes</translation>
+    </message>
+    <message>
+        <source>Filter by path, author or reason</source>
+        <translation>Filtrer par chemin, auteur ou motif</translation>
+    </message>
+    <message>
+        <source>&amp;Load All</source>
+        <extracomment>Button: reads the whole history.</extracomment>
+        <translation>Tout char&amp;ger</translation>
+    </message>
+    <message>
+        <source>Show h&amp;osts</source>
+        <translation>Afficher les hô&amp;tes</translation>
+    </message>
+    <message>
+        <source>Each instance changes its host when it gets a new configuration</source>
+        <translation>Chaque instance modifie son hôte quand elle reçoit une nouvelle configuration</translation>
     </message>
 </context>
 <context>
@@ -1076,7 +1030,6 @@
     </message>
     <message>
         <source>Copy to %1…</source>
-        <extracomment>Button: copies the selected resources to a cluster. %1: its name.</extracomment>
         <translation>Copier vers %1…</translation>
     </message>
     <message>
@@ -1090,6 +1043,49 @@
     <message>
         <source>&amp;Close</source>
         <translation>&amp;Fermer</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>Le fichier est incomplet&#xa0;: son membre «&#xa0;gaps&#xa0;» indique ce qui manque.</translation>
+    </message>
+    <message>
+        <source>A comparison needs a token that may read everything.</source>
+        <translation>Une comparaison nécessite un jeton qui permet de tout lire.</translation>
+    </message>
+    <message>
+        <source>%1 could not be read. %2</source>
+        <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
+        <translation>Impossible de lire %1. %2</translation>
+    </message>
+    <message>
+        <source>Restore in %1 the State of %2</source>
+        <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
+        <translation>Restaurer dans %1 l’état du %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) restored in %1</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%Ln ressource restaurée dans %1</numerusform>
+            <numerusform>%Ln ressources restaurées dans %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) copied to %1</source>
+        <translation>
+            <numerusform>%Ln ressource copiée vers %1</numerusform>
+            <numerusform>%Ln ressources copiées vers %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. The button “Undo” is in the main window.</source>
+        <extracomment>%1: what was done.</extracomment>
+        <translation>%1. Le bouton « Annuler » se trouve dans la fenêtre principale.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
+        <translation>&amp;Restaurer…</translation>
     </message>
 </context>
 <context>
@@ -1106,10 +1102,6 @@
     <message>
         <source>All files (*)</source>
         <translation>Tous les fichiers (*)</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>Comparer</translation>
     </message>
     <message>
         <source>Compare %1 With</source>
@@ -1140,6 +1132,30 @@
         <source>%1 could not be read</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>Impossible de lire %1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ConfigEditor</name>
+    <message>
+        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <translation>Le fichier enregistré ne concorde pas avec ces valeurs, que reçoivent les programmes. Pour les modifier, choisissez d’abord un format ci-dessous. Cela remplace le fichier.</translation>
+    </message>
+    <message>
+        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <translation>La configuration ne peut pas être affichée. Corrigez d’abord l’onglet «&#xa0;Document&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <extracomment>Of a configuration, such as YAML.</extracomment>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>With “JSON”, only the values are stored. All other formats store the text as a file, with its comments.</source>
+        <translation>Avec «&#xa0;JSON&#xa0;», seules les valeurs sont enregistrées. Tous les autres formats enregistrent le texte comme fichier, avec ses commentaires.</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Configuration</translation>
     </message>
 </context>
 <context>
@@ -1213,6 +1229,18 @@
         <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
         <translation>Ses données sont peut-être périmées, et vos modifications n’atteindront les autres nœuds que plus tard.</translation>
     </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more.</source>
+        <translation>La grappe n’accepte plus votre jeton.</translation>
+    </message>
+    <message>
+        <source>Sign in to see its data.</source>
+        <translation>Ouvrez une session pour voir ses données.</translation>
+    </message>
+    <message>
+        <source>The node accepts only HTTPS.</source>
+        <translation>Le nœud n’accepte que HTTPS.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1255,15 +1283,6 @@
     <message>
         <source>A&amp;ddresses of nodes</source>
         <translation>A&amp;dresses de nœuds</translation>
-    </message>
-    <message>
-        <source>One is enough: the console learns of the others from it. With several, between commas, it also starts while one of them is down.</source>
-        <translation>Une seule suffit&#xa0;: ce nœud fait connaître les autres à la console. Avec plusieurs, séparées par des virgules, elle démarre aussi quand l’un d’eux est en panne.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <extracomment>Button: discards the changes that were made in the dialog.</extracomment>
-        <translation>Annuler</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -1309,25 +1328,25 @@
         <source>Read-on&amp;ly: the console changes nothing in this cluster</source>
         <translation>&amp;Lecture seule : la console ne modifie rien dans cette grappe</translation>
     </message>
+    <message>
+        <source>Also deletes the saved token of the connection.</source>
+        <translation>Supprime aussi le jeton enregistré de la connexion.</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>O&amp;uvrir une session…</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Fermer la sess&amp;ion</translation>
+    </message>
+    <message>
+        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
+        <translation>Une seule suffit&#xa0;: la console enregistre les adresses des autres membres et les utilise tant que celui-ci est en panne.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
-    <message>
-        <source>Token</source>
-        <translation>Jeton</translation>
-    </message>
-    <message>
-        <source>This cluster needs a token. Its administrator can create one for you.</source>
-        <translation>Cette grappe exige un jeton. Son administrateur peut en créer un pour vous.</translation>
-    </message>
-    <message>
-        <source>The cluster does not accept this token any more. Enter another one.</source>
-        <translation>La grappe n’accepte plus ce jeton. Saisissez-en un autre.</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Se connecter</translation>
-    </message>
     <message>
         <source>Unknown Certificate</source>
         <translation>Certificat inconnu</translation>
@@ -1365,44 +1384,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Entry of the command palette: searches the contents of all resources for the text that was typed.</extracomment>
         <translation>Rechercher « %1 » dans les contenus</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::CopyJob</name>
     <message>
-        <source>The new name is the old one.</source>
-        <translation>Le nouveau nom est identique à l’ancien.</translation>
+        <source>Unsent changes will be lost if the console ends</source>
+        <translation>Les modifications non envoyées seront perdues si la console s’arrête</translation>
     </message>
     <message>
-        <source>A name is 1 to 128 letters, digits, dots, dashes or underscores of ASCII.</source>
-        <translation>Un nom se compose de 1 à 128 lettres, chiffres, points, tirets ou tirets bas ASCII.</translation>
+        <source>Unsent changes from an earlier start are back</source>
+        <translation>Des modifications non envoyées d’un lancement précédent ont été récupérées</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
-        <translation>Ce web-hook a un secret, que les nœuds ne montrent pas&#xa0;: créez le nouveau avec son secret.</translation>
+        <source>Show</source>
+        <extracomment>Button: opens the first resource that has unsent changes.</extracomment>
+        <translation>Afficher</translation>
     </message>
-    <message>
-        <source>The node&apos;s answer is not a resource.</source>
-        <translation>La réponse du nœud n’est pas une ressource.</translation>
-    </message>
-    <message>
-        <source>%1 exists already.</source>
-        <translation>%1 existe déjà.</translation>
-    </message>
-    <message>
-        <source>It is not known whether %1 was created.</source>
-        <translation>On ne sait pas si %1 a été créé.</translation>
-    </message>
-    <message>
-        <source>%1 was changed elsewhere meanwhile, so it was not deleted.</source>
-        <translation>%1 a été modifié ailleurs entre-temps et n’a donc pas été supprimé.</translation>
-    </message>
-    <message>
-        <source>%1 could not be deleted.</source>
-        <translation>%1 n’a pas pu être supprimé.</translation>
-    </message>
-    <message>
-        <source>%1 was created: both exist now.</source>
-        <translation>%1 a été créé&#xa0;: les deux existent maintenant.</translation>
+    <message numerus="yes">
+        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <extracomment>The total number of resources is not known.</extracomment>
+        <translation>
+            <numerusform>Lecture du contenu de la grappe&#xa0;: %Ln ressource jusqu’ici…</numerusform>
+            <numerusform>Lecture du contenu de la grappe&#xa0;: %Ln ressources jusqu’ici…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1430,127 +1431,39 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: creates the resource on the node.</extracomment>
         <translation>C&amp;réer</translation>
     </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Abandonner votre saisie&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Keep &amp;Editing</source>
+        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
+        <translation>&amp;Continuer l’édition</translation>
+    </message>
+    <message>
+        <source>&amp;Discard Changes</source>
+        <extracomment>Button: discards the unsaved changes.</extracomment>
+        <translation>&amp;Abandonner les modifications</translation>
+    </message>
 </context>
 <context>
-    <name>nesoi::DeleteDialog</name>
+    <name>nesoi::CredentialStore</name>
     <message>
-        <source>Delete the application %1?</source>
-        <translation>Supprimer l’application %1&#xa0;?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n application(s)?</source>
-        <translation>
-            <numerusform>Supprimer %n application&#xa0;?</numerusform>
-            <numerusform>Supprimer %n applications&#xa0;?</numerusform>
-        </translation>
+        <source>No keyring is available, so the token was saved as plain text in %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>Aucun trousseau n’est disponible, le jeton a donc été enregistré en clair dans %1.</translation>
     </message>
     <message>
-        <source>Delete the host %1 of %2?</source>
-        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
-        <translation>Supprimer l’hôte %1 de %2&#xa0;?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n host(s)?</source>
-        <translation>
-            <numerusform>Supprimer %n hôte&#xa0;?</numerusform>
-            <numerusform>Supprimer %n hôtes&#xa0;?</numerusform>
-        </translation>
+        <source>The token was not saved: no keyring is available, and %1 can’t be written.</source>
+        <translation>Le jeton n’a pas été enregistré&#xa0;: aucun trousseau n’est disponible et il est impossible d’écrire dans %1.</translation>
     </message>
     <message>
-        <source>Remove the web-hook %1?</source>
-        <translation>Retirer le web-hook %1&#xa0;?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n web-hook(s)?</source>
-        <translation>
-            <numerusform>Retirer %n web-hook&#xa0;?</numerusform>
-            <numerusform>Retirer %n web-hooks&#xa0;?</numerusform>
-        </translation>
+        <source>The token could not be deleted from %1. Delete it there.</source>
+        <translation>Le jeton n’a pas pu être supprimé de %1. Supprimez-le dans ce fichier.</translation>
     </message>
     <message>
-        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
-        <translation>Les clients ne le trouveront plus. S’il fonctionne encore, il pourra s’inscrire de nouveau.</translation>
-    </message>
-    <message>
-        <source>Its receiver will no longer be notified.</source>
-        <translation>Son destinataire ne sera plus averti.</translation>
-    </message>
-    <message>
-        <source>Its configuration is gone for good.</source>
-        <translation>Sa configuration sera perdue définitivement.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Their configurations are gone for good.</source>
-        <translation>
-            <numerusform>Sa configuration sera perdue définitivement.</numerusform>
-            <numerusform>Leurs configurations seront perdues définitivement.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n web-hook(s) stay, and are notified of the deletion.</source>
-        <translation>
-            <numerusform>%n web-hook reste et est averti de la suppression.</numerusform>
-            <numerusform>%n web-hooks restent et sont avertis de la suppression.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Supprimer</translation>
-    </message>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…et %n autre</numerusform>
-            <numerusform>…et %n autres</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What will be deleted</source>
-        <translation>Ce qui sera supprimé</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Annuler</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Supprimer</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %n</source>
-        <translation>
-            <numerusform>&amp;Supprimer %n élément</numerusform>
-            <numerusform>&amp;Supprimer %n éléments</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
-        <translation>Les clients ne trouveront plus ces hôtes. Ceux qui fonctionnent encore pourront s’inscrire de nouveau.</translation>
-    </message>
-    <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
-        <extracomment>%1: name of a service.</extracomment>
-        <translation>Le service %1 n’a pas d’autre hôte et disparaîtra donc aussi.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n service(s) have no other hosts, so they are gone as well.</source>
-        <translation>
-            <numerusform>%n service n’a pas d’autre hôte et disparaîtra donc aussi.</numerusform>
-            <numerusform>%n services n’ont pas d’autre hôte et disparaîtront donc aussi.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete the token %1?</source>
-        <translation>Supprimer le jeton %1 ?</translation>
-    </message>
-    <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
-        <translation>Quiconque l’utilise perd l’accès immédiatement. Un nouveau jeton de ce nom aura un autre secret.</translation>
-    </message>
-    <message>
-        <source>Hosts that come back before they are deleted are kept.</source>
-        <translation>Les hôtes qui reviennent avant leur suppression sont conservés.</translation>
+        <source>The keyring did not delete the token. Delete the entry “%1” there.</source>
+        <translation>Le trousseau n’a pas supprimé le jeton. Supprimez-y l’entrée «&#xa0;%1&#xa0;».</translation>
     </message>
 </context>
 <context>
@@ -1623,6 +1536,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The receiver&apos;s answer</source>
         <translation>Réponse du destinataire</translation>
     </message>
+    <message>
+        <source>The node&apos;s answer is no list of deliveries.</source>
+        <translation>La réponse du nœud n’est pas une liste de livraisons.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s answer is no delivery.</source>
+        <translation>La réponse du nœud n’est pas une livraison.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nodes keep only the last %Ln attempt(s).</source>
+        <translation>
+            <numerusform>Les nœuds ne gardent que %Ln tentative, la dernière.</numerusform>
+            <numerusform>Les nœuds ne gardent que les %Ln dernières tentatives.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -1659,11 +1587,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a web-hook was notified: &quot;change&quot; or &quot;test&quot;.</extracomment>
         <translation>Cause</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <extracomment>Title of a column: the node that sent a notification.</extracomment>
-        <translation>Nœud</translation>
     </message>
     <message>
         <source>received</source>
@@ -1704,6 +1627,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 s</source>
         <extracomment>A number of seconds.</extracomment>
         <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>The receiver responded with status %1.</source>
+        <extracomment>%1: an HTTP status, such as 503.</extracomment>
+        <translation>Le destinataire a répondu avec le statut %1.</translation>
+    </message>
+    <message>
+        <source>The receiver did not respond within %1.</source>
+        <extracomment>%1: a duration, such as &quot;10.0 s&quot;.</extracomment>
+        <translation>Le destinataire n’a pas répondu dans un délai de %1.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Dialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
     </message>
 </context>
 <context>
@@ -1769,6 +1709,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>The selected change in a text: &quot;Change 2 of 5&quot;.</extracomment>
         <translation>Modification %1 sur %2</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Afficher les secrets</translation>
+    </message>
+    <message>
+        <source>All lines</source>
+        <extracomment>Shows the unchanged lines of a text, too.</extracomment>
+        <translation>Toutes les lignes</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>%Ln ligne inchangée</numerusform>
+            <numerusform>%Ln lignes inchangées</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other members of the document</source>
+        <translation>Autres membres du document</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -1781,6 +1741,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Text</source>
         <extracomment>Tab: shows the JSON text of a resource. The other tab shows it as a form.</extracomment>
         <translation>Texte</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <extracomment>Tab: shows the configuration file of an application.</extracomment>
+        <translation>Configuration</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <extracomment>Tab: shows all of an application as JSON.</extracomment>
+        <translation>Document</translation>
     </message>
 </context>
 <context>
@@ -1815,6 +1785,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::EditSession</name>
+    <message>
+        <source>%1 was not saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 n’a pas été enregistré</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <extracomment>Button: shows the resource that could not be saved.</extracomment>
+        <translation>Afficher</translation>
+    </message>
+    <message>
+        <source>What was changed elsewhere in %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Ce qui a été modifié ailleurs dans %1</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Fermer</translation>
+    </message>
+    <message>
+        <source>When you began</source>
+        <extracomment>Title of the version that the user began to edit.</extracomment>
+        <translation>Quand vous avez commencé</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Title of the version that is stored on the server.</extracomment>
+        <translation>Maintenant</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditedDelegate</name>
     <message>
         <source>%1 •</source>
@@ -1825,6 +1827,86 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1, edited</source>
         <extracomment>Read out by screen readers for a resource with unsaved changes. %1: its name.</extracomment>
         <translation>%1, modifié</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::EditorHints</name>
+    <message>
+        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <translation>Votre texte est conservé. L’enregistrement affichera les deux, à fusionner.</translation>
+    </message>
+    <message>
+        <source>It was changed elsewhere while you edited it</source>
+        <translation>Modifiée ailleurs pendant que vous l’éditiez</translation>
+    </message>
+    <message>
+        <source>Changed by %1.</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>Modifiée par %1.</translation>
+    </message>
+    <message>
+        <source>Show what changed</source>
+        <extracomment>Button: shows the difference between two texts.</extracomment>
+        <translation>Afficher les modifications</translation>
+    </message>
+    <message>
+        <source>Merge…</source>
+        <extracomment>Button: merges two texts.</extracomment>
+        <translation>Fusionner…</translation>
+    </message>
+    <message>
+        <source>Take theirs</source>
+        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
+        <translation>Prendre l’autre</translation>
+    </message>
+    <message>
+        <source>This application has no schema yet</source>
+        <translation>Cette application n’a pas encore de schéma</translation>
+    </message>
+    <message>
+        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <translation>Voici une proposition tirée de sa configuration actuelle. Une fois que vous l’aurez enregistrée, les nœuds refuseront les configurations non conformes.</translation>
+    </message>
+    <message>
+        <source>It was deleted elsewhere</source>
+        <translation>Supprimée ailleurs</translation>
+    </message>
+    <message>
+        <source>What you see here is all that is left of it.</source>
+        <translation>Ce que vous voyez ici est tout ce qu’il en reste.</translation>
+    </message>
+    <message>
+        <source>Create again…</source>
+        <translation>Créer de nouveau…</translation>
+    </message>
+    <message>
+        <source>You can read it, but not change it</source>
+        <translation>Vous pouvez le lire, mais pas le modifier</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To change that, open File → Connections.</source>
+        <translation>Cette connexion est en lecture seule. Pour changer cela, ouvrez Fichier → Connexions.</translation>
+    </message>
+    <message>
+        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
+        <translation>Votre jeton « %1 » n’a pas le droit d’écrire %2. Demandez-le à un administrateur.</translation>
+    </message>
+    <message>
+        <source>It could not be read</source>
+        <translation>La lecture a échoué</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was saved</source>
+        <translation>On ne sait pas si l’enregistrement a eu lieu</translation>
+    </message>
+    <message>
+        <source>It was not saved</source>
+        <translation>L’enregistrement n’a pas eu lieu</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Réessayer</translation>
     </message>
 </context>
 <context>
@@ -1839,6 +1921,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ExportJob</name>
+    <message>
+        <source>The connection has changed.</source>
+        <translation>La connexion a changé.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::FileExchange</name>
     <message>
         <source>Export</source>
@@ -1846,9 +1935,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>JSON (*.json)</source>
-        <extracomment>Kind of file.
-----------
-Kinds of files.</extracomment>
+        <extracomment>Kind of file.</extracomment>
         <translation>JSON (*.json)</translation>
     </message>
     <message>
@@ -1857,6 +1944,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>All files (*)</source>
+        <extracomment>Kinds of files.</extracomment>
         <translation>Tous les fichiers (*)</translation>
     </message>
     <message>
@@ -1902,6 +1990,24 @@ Kinds of files.</extracomment>
         <source>Import %1</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>Importer %1</translation>
+    </message>
+    <message>
+        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
+        <translation>Il manque dans %1 ce qui a été supprimé entre-temps ou ce que votre jeton ne permet pas de lire&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>Lecture de %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) imported from %1</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>
+            <numerusform>%Ln ressource importée depuis %1</numerusform>
+            <numerusform>%Ln ressources importées depuis %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1969,6 +2075,27 @@ Kinds of files.</extracomment>
         <source>%1 of %2</source>
         <extracomment>Which match of a search is selected: &quot;3 of 12&quot;.</extracomment>
         <translation>%1 sur %2</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Remplacer par</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <extracomment>Button: replaces the selected match of a search.</extracomment>
+        <translation>Remplacer</translation>
+    </message>
+    <message>
+        <source>Replace All</source>
+        <translation>Tout remplacer</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replaced</source>
+        <extracomment>How many matches of a search were replaced.</extracomment>
+        <translation>
+            <numerusform>%Ln remplacement</numerusform>
+            <numerusform>%Ln remplacements</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2120,16 +2247,51 @@ Kinds of files.</extracomment>
             <numerusform>%Ln hôtes ont expiré : ils n’ont plus envoyé de battements.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::HookDeliveries</name>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
-        <translation>La réponse du nœud n’est pas une liste de livraisons.</translation>
+        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <comment>a member</comment>
+        <translation>%1 est isolé de la majorité des membres. Ses données sont peut-être périmées.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln membre est isolé de la majorité&#xa0;: %1</numerusform>
+            <numerusform>%Ln membres sont isolés de la majorité&#xa0;: %1</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
-        <translation>La réponse du nœud n’est pas une livraison.</translation>
+        <source>%1 has not finished any backup. See its log.</source>
+        <comment>a member</comment>
+        <translation>%1 n’a terminé aucune sauvegarde. Consultez son journal.</translation>
+    </message>
+    <message>
+        <source>The last backup of %1 is old (%2). See its log.</source>
+        <translation>La dernière sauvegarde de %1 est ancienne (%2). Consultez son journal.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) have no recent backup: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln membre n’a pas de sauvegarde récente&#xa0;: %1</numerusform>
+            <numerusform>%Ln membres n’ont pas de sauvegarde récente&#xa0;: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <extracomment>%1 is a list of software versions</extracomment>
+        <translation>Les membres exécutent des versions différentes&#xa0;: %1. Terminez la mise à niveau.</translation>
+    </message>
+    <message>
+        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <translation>Votre jeton ne permet pas de tout lire, certains problèmes peuvent donc ne pas apparaître ici. Utilisez un autre jeton.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HitModel</name>
+    <message>
+        <source>Names, tokens and the values that come from a file are not replaced here.</source>
+        <translation>Les noms, les jetons et les valeurs issues d’un fichier ne sont pas remplacés ici.</translation>
     </message>
 </context>
 <context>
@@ -2239,6 +2401,10 @@ Kinds of files.</extracomment>
     <message>
         <source>All receivers accept their notifications.</source>
         <translation>Tous les destinataires acceptent leurs notifications.</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Afficher les secrets</translation>
     </message>
 </context>
 <context>
@@ -2418,10 +2584,6 @@ Kinds of files.</extracomment>
         <translation>Hôtes de %1</translation>
     </message>
     <message>
-        <source>Filter by name or endpoint</source>
-        <translation>Filtrer par nom ou point d’accès</translation>
-    </message>
-    <message>
         <source>New Host…</source>
         <translation>Nouvel hôte…</translation>
     </message>
@@ -2445,10 +2607,6 @@ Kinds of files.</extracomment>
         <translation>Le service sera de retour dès qu’un hôte s’y inscrira ou que vous en créerez un.</translation>
     </message>
     <message>
-        <source>Names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>La recherche porte sur les noms et les points d’accès&#xa0;; chaque hôte doit contenir tous les mots.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Lecture des hôtes…</translation>
     </message>
@@ -2459,10 +2617,6 @@ Kinds of files.</extracomment>
     <message>
         <source>Expired hosts</source>
         <translation>Hôtes expirés</translation>
-    </message>
-    <message>
-        <source>Filter by service, name or endpoint</source>
-        <translation>Filtrer par service, nom ou point d’accès</translation>
     </message>
     <message numerus="yes">
         <source>%Ln expired host(s)</source>
@@ -2480,8 +2634,41 @@ Kinds of files.</extracomment>
         <translation>Tous les hôtes envoient leurs battements.</translation>
     </message>
     <message>
-        <source>Services, names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>La recherche porte sur les services, les noms et les points d’accès ; chaque hôte doit contenir tous les mots.</translation>
+        <source>Filter by name, label or endpoint</source>
+        <translation>Filtrer par nom, étiquette ou point d’accès</translation>
+    </message>
+    <message>
+        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>La recherche porte sur les noms, les étiquettes et les points d’accès&#xa0;; chaque hôte doit contenir tous les mots.</translation>
+    </message>
+    <message>
+        <source>Filter by service, name, label or endpoint</source>
+        <translation>Filtrer par service, nom, étiquette ou point d’accès</translation>
+    </message>
+    <message>
+        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>La recherche porte sur les services, les noms, les étiquettes et les points d’accès&#xa0;; chaque hôte doit contenir tous les mots.</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <extracomment>The hosts that use an application.</extracomment>
+        <translation>Instances</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s)</source>
+        <translation>
+            <numerusform>%Ln instance</numerusform>
+            <numerusform>%Ln instances</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No instance is registered</source>
+        <translation>Aucune instance n’est inscrite</translation>
+    </message>
+    <message>
+        <source>A rollout needs instances. Start them with:</source>
+        <extracomment>A command follows.</extracomment>
+        <translation>Un déploiement nécessite des instances. Démarrez-les avec&#xa0;:</translation>
     </message>
 </context>
 <context>
@@ -2541,13 +2728,92 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3 min ago&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
         <translation>Configuration</translation>
     </message>
     <message>
         <source>Service</source>
         <extracomment>Title of a column: the service to which a host belongs.</extracomment>
         <translation>Service</translation>
+    </message>
+    <message>
+        <source>It uses %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>Il utilise %1 dans sa version du %2.</translation>
+    </message>
+    <message>
+        <source>It has refused %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>Il a refusé %1 dans sa version du %2.</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
+        <translation>Étiquettes</translation>
+    </message>
+    <message>
+        <source>current, refused the change</source>
+        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
+        <translation>actuelle, modification refusée</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>refusé</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
+        <translation>actuelle</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
+        <translation>ancienne</translation>
+    </message>
+    <message>
+        <source>trying</source>
+        <translation>à l’essai</translation>
+    </message>
+    <message>
+        <source>Its --verify command has not accepted the change.</source>
+        <translation>Sa commande --verify n’a pas accepté la modification.</translation>
+    </message>
+    <message>
+        <source>Its --verify command refuses the change with exit code %1.</source>
+        <translation>Sa commande --verify refuse la modification avec le code de sortie %1.</translation>
+    </message>
+    <message>
+        <source>Its program cannot be started with the change.</source>
+        <translation>Son programme ne peut pas démarrer avec la modification.</translation>
+    </message>
+    <message>
+        <source>Its program has ended with exit code %1 since the change.</source>
+        <translation>Son programme s’est terminé avec le code de sortie %1 depuis la modification.</translation>
+    </message>
+    <message>
+        <source>Its check fails since the change.</source>
+        <extracomment>The health check of an instance.</extracomment>
+        <translation>Son contrôle de santé échoue depuis la modification.</translation>
+    </message>
+    <message>
+        <source>It cannot write the new file.</source>
+        <translation>Il ne peut pas écrire le nouveau fichier.</translation>
+    </message>
+    <message>
+        <source>It has expired since the change.</source>
+        <translation>Il a expiré depuis la modification.</translation>
+    </message>
+    <message>
+        <source>It has restarted again and again since the change.</source>
+        <translation>Il a redémarré en boucle depuis la modification.</translation>
+    </message>
+    <message>
+        <source>It has ended, and has not registered again in time.</source>
+        <translation>Il s’est arrêté et ne s’est pas réinscrit à temps.</translation>
+    </message>
+    <message>
+        <source>It has not become healthy with the change in time.</source>
+        <translation>Il n’a pas été en bonne santé à temps avec la modification.</translation>
     </message>
 </context>
 <context>
@@ -2582,129 +2848,23 @@ Kinds of files.</extracomment>
     </message>
 </context>
 <context>
-    <name>nesoi::ImportDialog</name>
+    <name>nesoi::ImportPlan</name>
     <message>
-        <source>Nothing has been changed yet. Create: %1, replace: %2, unchanged: %3, refused: %4.</source>
-        <extracomment>What an import would do. %1 to %4 are numbers of resources.</extracomment>
-        <translation>Rien n’a encore été modifié. À créer&#xa0;: %1, à remplacer&#xa0;: %2, inchangées&#xa0;: %3, refusées&#xa0;: %4.</translation>
+        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Omis, car ce ne sont ni des applications, ni des schémas, ni des hôtes, ni des web-hooks&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Written: %1, failed: %2, not tried: %3.</source>
-        <extracomment>What an import has done. %1 to %3 are numbers of resources.</extracomment>
-        <translation>Écrites&#xa0;: %1, en échec&#xa0;: %2, non tentées&#xa0;: %3.</translation>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>Le fichier est incomplet&#xa0;: son membre «&#xa0;gaps&#xa0;» indique ce qui manque.</translation>
     </message>
-    <message>
-        <source>Try the &amp;Rest Again</source>
-        <extracomment>Button: sends the resources that were not written yet.</extracomment>
-        <translation>&amp;Réessayer le reste</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops writing. Resources that were not written yet are not changed.</extracomment>
-        <translation>&amp;Arrêter</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Fermer</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Annuler</translation>
-    </message>
-    <message>
-        <source>What happens to each resource</source>
-        <translation>Ce qu’il advient de chaque ressource</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Progression</translation>
-    </message>
-    <message>
-        <source>Comparing with what is there…</source>
-        <translation>Comparaison avec l’existant…</translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Envoi…</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>&amp;Envoyer</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Maintenant</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>Après l’envoi</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportJob</name>
-    <message>
-        <source>This is the path of no application, host or web-hook.</source>
-        <translation>Ce chemin n’est celui d’aucune application, d’aucun hôte ni d’aucun web-hook.</translation>
-    </message>
-    <message>
-        <source>It was cancelled; it may have been written or not.</source>
-        <translation>Opération annulée&#xa0;; l’écriture a pu avoir lieu ou non.</translation>
-    </message>
-    <message>
-        <source>It has been deleted since the dry run.</source>
-        <translation>Supprimée depuis l’essai à blanc.</translation>
-    </message>
-    <message>
-        <source>It has been changed since the dry run.</source>
-        <translation>Modifiée par quelqu’un depuis l’essai à blanc.</translation>
-    </message>
-    <message>
-        <source>Nodes do not show the secret of this web-hook. Write it in the file instead of “true”, or create the web-hook yourself.</source>
-        <translation>Les nœuds ne montrent pas le secret de ce web-hook. Écrivez-le dans le fichier à la place de « true », ou créez vous-même le web-hook.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportModel</name>
-    <message>
-        <source>Create</source>
-        <extracomment>What an import does to a resource: creates it.</extracomment>
-        <translation>Créer</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <extracomment>What an import does to a resource: replaces its content.</extracomment>
-        <translation>Remplacer</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <extracomment>What an import does to a resource: nothing, because it already has this content.</extracomment>
-        <translation>Inchangée</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <extracomment>What an import does to a resource: nothing, because nodes would not accept it.</extracomment>
-        <translation>Refusée</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <extracomment>Result of importing a resource: it was written.</extracomment>
-        <translation>Terminé</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of an application, a host or a web-hook.</extracomment>
-        <translation>Ressource</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <extracomment>Title of a column: what an import does to a resource.</extracomment>
-        <translation>Action</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <extracomment>Title of a column: the result of importing a resource, or the reason why it failed.</extracomment>
-        <translation>Résultat</translation>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>
+            <numerusform>%1 et %Ln autre</numerusform>
+            <numerusform>%1 et %Ln autres</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2810,6 +2970,22 @@ Kinds of files.</extracomment>
         <extracomment>The position of the text cursor.</extracomment>
         <translation>Ligne %1, colonne %2</translation>
     </message>
+    <message>
+        <source>Rep&amp;lace…</source>
+        <translation>Remp&amp;lacer…</translation>
+    </message>
+    <message>
+        <source>&amp;Wrap Lines</source>
+        <translation>Re&amp;tour à la ligne</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln more error(s))</source>
+        <extracomment>%1: the description of one error.</extracomment>
+        <translation>
+            <numerusform>%1 (%Ln autre erreur)</numerusform>
+            <numerusform>%1 (%Ln autres erreurs)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -2821,17 +2997,6 @@ Kinds of files.</extracomment>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Suivre le système</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::LoadingNotice</name>
-    <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
-        <extracomment>The total number of resources is not known.</extracomment>
-        <translation>
-            <numerusform>Lecture du contenu de la grappe&#xa0;: %Ln ressource jusqu’ici…</numerusform>
-            <numerusform>Lecture du contenu de la grappe&#xa0;: %Ln ressources jusqu’ici…</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -2859,6 +3024,36 @@ Kinds of files.</extracomment>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>Connexion à %1…</translation>
     </message>
+    <message>
+        <source>About Nesoi</source>
+        <translation>À propos de Nesoi</translation>
+    </message>
+    <message>
+        <source>Version %1, with Qt %2</source>
+        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
+        <translation>Version %1, avec Qt %2</translation>
+    </message>
+    <message>
+        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
+        <translation>Affiche et modifie ce que contient une grappe Nesoi&#xa0;: les applications et leur configuration, les services et leurs hôtes, les web-hooks. Nesoi signifie «&#xa0;îles&#xa0;» en grec.</translation>
+    </message>
+    <message>
+        <source>Free software under the Apache License 2.0.</source>
+        <translation>Logiciel libre sous licence Apache 2.0.</translation>
+    </message>
+    <message>
+        <source>&amp;Sign In…</source>
+        <translation>Ouvrir une &amp;session…</translation>
+    </message>
+    <message>
+        <source>&amp;Use HTTPS</source>
+        <translation>&amp;Utiliser HTTPS</translation>
+    </message>
+    <message>
+        <source>%1 needs a token</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>%1 nécessite un jeton</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MapLegend</name>
@@ -2876,17 +3071,6 @@ Kinds of files.</extracomment>
         <source>8, alarm</source>
         <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
         <translation>8, alarme</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MatchDelegate</name>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <extracomment>Number of lines in which a text was found.</extracomment>
-        <translation>
-            <numerusform>%Ln ligne</numerusform>
-            <numerusform>%Ln lignes</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -3251,6 +3435,11 @@ Kinds of files.</extracomment>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 a été modifié ailleurs</translation>
     </message>
+    <message>
+        <source>The file of %1 was changed elsewhere</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Le fichier de %1 a été modifié ailleurs</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -3274,10 +3463,6 @@ Kinds of files.</extracomment>
     <message>
         <source>&amp;Previous Conflict</source>
         <translation>Conflit &amp;précédent</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Enregistrer</translation>
     </message>
     <message>
         <source>&amp;Cancel</source>
@@ -3331,6 +3516,11 @@ Kinds of files.</extracomment>
         <source>Conflict %1 of %2</source>
         <extracomment>The selected conflict: &quot;Conflict 2 of 5&quot;.</extracomment>
         <translation>Conflit %1 sur %2</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <extracomment>Button: ends the merging. The user then reviews the result.</extracomment>
+        <translation>C&amp;ontinuer</translation>
     </message>
 </context>
 <context>
@@ -3450,6 +3640,10 @@ Kinds of files.</extracomment>
             <numerusform>Dernier état connu, vieux de %n jours. Reconnexion…</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Ouvrir une session…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>
@@ -3564,13 +3758,486 @@ Kinds of files.</extracomment>
         <extracomment>State of the web-hooks.</extracomment>
         <translation>aucun en échec</translation>
     </message>
+    <message>
+        <source>no right</source>
+        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
+        <translation>non autorisé</translation>
+    </message>
+    <message>
+        <source>only a part</source>
+        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
+        <translation>en partie seulement</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanDialog</name>
+    <message>
+        <source>Undo…</source>
+        <translation>Annuler…</translation>
+    </message>
+    <message>
+        <source>Redo…</source>
+        <translation>Rétablir…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Redo %Ln change(s)</source>
+        <translation>
+            <numerusform>Rétablir %Ln modification</numerusform>
+            <numerusform>Rétablir %Ln modifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) redone</source>
+        <translation>
+            <numerusform>%Ln modification rétablie</numerusform>
+            <numerusform>%Ln modifications rétablies</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) came back and were kept</source>
+        <translation>
+            <numerusform>%Ln hôte est revenu et a été conservé</numerusform>
+            <numerusform>%Ln hôtes sont revenus et ont été conservés</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed</source>
+        <translation>
+            <numerusform>%Ln ressource modifiée</numerusform>
+            <numerusform>%Ln ressources modifiées</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln other(s) could not be changed.</source>
+        <translation>
+            <numerusform>%Ln autre n’a pas pu être modifiée.</numerusform>
+            <numerusform>%Ln autres n’ont pas pu être modifiées.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Ressources</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
+        <translation>Maintenant</translation>
+    </message>
+    <message>
+        <source>After sending</source>
+        <translation>Après l’envoi</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motif</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Motif, pour l’historique (facultatif)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progression</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Lecture des ressources…</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>Envoi…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed. The others are in the list.</source>
+        <translation>
+            <numerusform>%Ln ressource modifiée. Les autres sont dans la liste.</numerusform>
+            <numerusform>%Ln ressources modifiées. Les autres sont dans la liste.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This has not worked.</source>
+        <translation>L’opération a échoué.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) will be changed on %1.</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%Ln ressource sera modifiée sur %1.</numerusform>
+            <numerusform>%Ln ressources seront modifiées sur %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cannot be changed: the list says why.</source>
+        <translation>
+            <numerusform>%Ln ne peut pas être modifiée : la liste indique pourquoi.</numerusform>
+            <numerusform>%Ln ne peuvent pas être modifiées : la liste indique pourquoi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln need(s) no change.</source>
+        <translation>
+            <numerusform>%Ln ne nécessite aucune modification.</numerusform>
+            <numerusform>%Ln ne nécessitent aucune modification.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %Ln resource(s), changes are left out. Secrets and “for” are sent only if you choose them.</source>
+        <translation>
+            <numerusform>Dans %Ln ressource, des modifications sont omises. Les secrets et «&#xa0;for&#xa0;» ne sont envoyés que si vous les choisissez.</numerusform>
+            <numerusform>Dans %Ln ressources, des modifications sont omises. Les secrets et «&#xa0;for&#xa0;» ne sont envoyés que si vous les choisissez.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Send</source>
+        <extracomment>Button: sends the displayed changes to the node.</extracomment>
+        <translation>&amp;Envoyer</translation>
+    </message>
+    <message>
+        <source>&amp;Review Again</source>
+        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
+        <translation>&amp;Vérifier de nouveau</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Fermer</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
+        <translation>Arrê&amp;ter</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanEffects</name>
+    <message numerus="yes">
+        <source>…and %Ln more</source>
+        <extracomment>Ends a list that does not show all entries.</extracomment>
+        <translation>
+            <numerusform>…et %Ln autre</numerusform>
+            <numerusform>…et %Ln autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <translation>Votre jeton ne permet pas de lire tous les hôtes, les instances concernées sont donc inconnues.</translation>
+    </message>
+    <message>
+        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
+        <translation>La lecture des hôtes est en cours, les instances concernées ne sont donc pas encore connues.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) affected: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln instance active concernée&#xa0;: %1</numerusform>
+            <numerusform>%Ln instances actives concernées&#xa0;: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) use an application that will no longer exist: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln instance active utilise une application qui n’existera plus&#xa0;: %1</numerusform>
+            <numerusform>%Ln instances actives utilisent une application qui n’existera plus&#xa0;: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No registered instance is affected.</source>
+        <translation>Aucune instance enregistrée n’est concernée.</translation>
+    </message>
+    <message>
+        <source>everything</source>
+        <extracomment>In parentheses after the name of a patch: it replaces the whole configuration.</extracomment>
+        <translation>tout</translation>
+    </message>
+    <message>
+        <source>Patches for %1: %2</source>
+        <extracomment>%1: names of hosts. %2: names of patches in the member “for”, each with the keys that it sets.</extracomment>
+        <translation>Patchs pour %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>“for” has no effect, because it is not an object.</source>
+        <translation>«&#xa0;for&#xa0;» est sans effet, car ce n’est pas un objet.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” replaces the whole configuration. Only an object can change single keys of an object.</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Le patch «&#xa0;%1&#xa0;» remplace toute la configuration. Seul un objet peut modifier individuellement les clés d’un objet.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” adds a key “config”. Write its keys without “config” around them.</source>
+        <extracomment>Do not translate “config”.</extracomment>
+        <translation>Le patch «&#xa0;%1&#xa0;» ajoute une clé «&#xa0;config&#xa0;». Écrivez ses clés sans les entourer de «&#xa0;config&#xa0;».</translation>
+    </message>
+    <message>
+        <source>No running instance has the name or the label “%1”.</source>
+        <translation>Aucune instance active n’a le nom ou l’étiquette «&#xa0;%1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <translation>Le secret actuel du web-hook sera perdu. L’annulation ne peut pas le rétablir.</translation>
+    </message>
+    <message>
+        <source>“nesoi run” writes this host, so its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>«&#xa0;nesoi run&#xa0;» écrit cet hôte, son prochain battement annulera donc la modification.</translation>
+    </message>
+    <message>
+        <source>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>Si «&#xa0;nesoi run&#xa0;» ou un autre programme écrit cet hôte, son prochain battement annulera la modification.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanModel</name>
+    <message>
+        <source>left out</source>
+        <extracomment>What a plan does to a resource: nothing, because the user has not chosen it.</extracomment>
+        <translation>omise</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes</source>
+        <extracomment>How many of the changes of a resource the user has chosen.</extracomment>
+        <translation>%L1 sur %L2 modifications</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>supprimer</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>créer</translation>
+    </message>
+    <message>
+        <source>change</source>
+        <translation>modification</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRun</name>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>Cette connexion est en lecture seule.</translation>
+    </message>
+    <message>
+        <source>Your token has no right to change it.</source>
+        <translation>Votre jeton n’a pas le droit de la modifier.</translation>
+    </message>
+    <message>
+        <source>Another user has just changed it.</source>
+        <translation>Quelqu’un vient de la modifier.</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was changed: review it again.</source>
+        <translation>On ne sait pas si elle a été modifiée&#xa0;: vérifiez-la de nouveau.</translation>
+    </message>
+    <message>
+        <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
+        <translation>Le web-hook perd son secret, car les nœuds ne l’affichent jamais. Saisissez-le de nouveau ensuite.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is no longer known.</source>
+        <translation>Son contenu antérieur n’est plus connu.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Planners</name>
+    <message>
+        <source>The token gets a new secret, which is shown only once.</source>
+        <translation>Le jeton reçoit un nouveau secret, qui n’est affiché qu’une fois.</translation>
+    </message>
+    <message>
+        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <translation>Si le web-hook avait un secret, il revient sans celui-ci. Saisissez-le de nouveau ensuite.</translation>
+    </message>
+    <message>
+        <source>It has been changed since.</source>
+        <translation>Elle a été modifiée depuis.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is not known.</source>
+        <translation>Son contenu antérieur n’est pas connu.</translation>
+    </message>
+    <message>
+        <source>Delete the application %1?</source>
+        <translation>Supprimer l’application %1&#xa0;?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln application(s)?</source>
+        <translation>
+            <numerusform>Supprimer %Ln application&#xa0;?</numerusform>
+            <numerusform>Supprimer %Ln applications&#xa0;?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the host %1 of %2?</source>
+        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
+        <translation>Supprimer l’hôte %1 de %2&#xa0;?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln host(s)?</source>
+        <translation>
+            <numerusform>Supprimer %Ln hôte&#xa0;?</numerusform>
+            <numerusform>Supprimer %Ln hôtes&#xa0;?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the token %1?</source>
+        <translation>Supprimer le jeton %1 ?</translation>
+    </message>
+    <message>
+        <source>Delete the schema of %1?</source>
+        <translation>Supprimer le schéma de %1&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Remove the web-hook %1?</source>
+        <translation>Retirer le web-hook %1&#xa0;?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %Ln web-hook(s)?</source>
+        <translation>
+            <numerusform>Supprimer %Ln web-hook&#xa0;?</numerusform>
+            <numerusform>Supprimer %Ln web-hooks&#xa0;?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>Le service %1 n’a pas d’autre hôte et disparaîtra donc aussi.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <translation>
+            <numerusform>%Ln service n’a pas d’autres hôtes et disparaît donc aussi.</numerusform>
+            <numerusform>%Ln services n’ont pas d’autres hôtes et disparaissent donc aussi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hosts that come back before they are deleted are kept.</source>
+        <translation>Les hôtes qui reviennent avant leur suppression sont conservés.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
+        <translation>Les clients ne le trouveront plus. S’il fonctionne encore, il pourra s’inscrire de nouveau.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
+        <translation>Les clients ne trouveront plus ces hôtes. Ceux qui fonctionnent encore pourront s’inscrire de nouveau.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln web-hook(s) stay, and are notified of the deletion.</source>
+        <translation>
+            <numerusform>%Ln web-hook reste et est averti de la suppression.</numerusform>
+            <numerusform>%Ln web-hooks restent et sont avertis de la suppression.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <translation>Quiconque l’utilise perd l’accès immédiatement. Un nouveau jeton de ce nom aura un autre secret.</translation>
+    </message>
+    <message>
+        <source>Its receiver will no longer be notified.</source>
+        <translation>Son destinataire ne sera plus averti.</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>Elle a été supprimée.</translation>
+    </message>
+    <message>
+        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <translation>Ce web-hook a un secret, que les nœuds ne montrent pas&#xa0;: créez le nouveau avec son secret.</translation>
+    </message>
+    <message>
+        <source>It was changed after it was copied, so both exist now.</source>
+        <translation>Elle a été modifiée après sa copie, les deux existent donc maintenant.</translation>
+    </message>
+    <message>
+        <source>%1 exists already.</source>
+        <translation>%1 existe déjà.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Undo %Ln change(s)</source>
+        <translation>
+            <numerusform>Annuler %Ln modification</numerusform>
+            <numerusform>Annuler %Ln modifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) undone</source>
+        <translation>
+            <numerusform>%Ln modification annulée</numerusform>
+            <numerusform>%Ln modifications annulées</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Restaurer %1</translation>
+    </message>
+    <message>
+        <source>%1 was restored</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 a été restauré</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Enregistrer %1</translation>
+    </message>
+    <message>
+        <source>%1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 a été enregistré</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Supprimer</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <extracomment>%1: name of a resource.</extracomment>
+        <translation>%1 a été supprimé</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) deleted</source>
+        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
+        <translation>
+            <numerusform>%Ln élément supprimé</numerusform>
+            <numerusform>%Ln éléments supprimés</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It has come back, and is kept.</source>
+        <translation>Il est de retour et est conservé.</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>Renommer %1 en %2</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <extracomment>Button: changes the name of the resource.</extracomment>
+        <translation>&amp;Renommer</translation>
+    </message>
+    <message>
+        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <translation>Les web-hooks, les règles des jetons et l’historique restent liés à l’ancien nom.</translation>
+    </message>
+    <message>
+        <source>%1 is now called %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>%1 s’appelle maintenant %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
-    <message>
-        <source>Rename</source>
-        <translation>Renommer</translation>
-    </message>
     <message>
         <source>Rename %1</source>
         <extracomment>%1: name of an application, a host or a web-hook.</extracomment>
@@ -3581,21 +4248,16 @@ Kinds of files.</extracomment>
         <translation>&amp;Nouveau nom</translation>
     </message>
     <message>
-        <source>It is registered under its new name, and removed under the old one.</source>
-        <translation>Il est inscrit sous son nouveau nom, et retiré sous l’ancien.</translation>
+        <source>&amp;Review…</source>
+        <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
+        <translation>&amp;Vérifier…</translation>
     </message>
+</context>
+<context>
+    <name>nesoi::RequestQueue</name>
     <message>
-        <source>It is created under the new name and deleted under the old one. The old name no longer exists then; web-hooks stay with it.</source>
-        <translation>La ressource est créée sous le nouveau nom et supprimée sous l’ancien. Qui demande l’ancien nom ne la trouve plus&#xa0;; les web-hooks restent attachés à l’ancien nom.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Annuler</translation>
-    </message>
-    <message>
-        <source>&amp;Rename</source>
-        <extracomment>Button: changes the name of the resource.</extracomment>
-        <translation>&amp;Renommer</translation>
+        <source>The response of the node is incomplete.</source>
+        <translation>La réponse du nœud est incomplète.</translation>
     </message>
 </context>
 <context>
@@ -3682,64 +4344,6 @@ Kinds of files.</extracomment>
     <message>
         <source>JSON of %1</source>
         <translation>JSON de %1</translation>
-    </message>
-    <message>
-        <source>%1 was not saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 n’a pas été enregistré</translation>
-    </message>
-    <message>
-        <source>Show it</source>
-        <extracomment>Button: shows the resource that could not be saved.</extracomment>
-        <translation>Afficher</translation>
-    </message>
-    <message>
-        <source>%1 was saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 a été enregistré</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>Modifiée ailleurs pendant que vous l’éditiez</translation>
-    </message>
-    <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
-        <translation>Votre texte est conservé. L’enregistrement affichera les deux, à fusionner.</translation>
-    </message>
-    <message>
-        <source>Show what changed</source>
-        <extracomment>Button: shows the difference between two texts.</extracomment>
-        <translation>Afficher les modifications</translation>
-    </message>
-    <message>
-        <source>Merge…</source>
-        <extracomment>Button: merges two texts.</extracomment>
-        <translation>Fusionner…</translation>
-    </message>
-    <message>
-        <source>Take theirs</source>
-        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
-        <translation>Prendre l’autre</translation>
-    </message>
-    <message>
-        <source>It was deleted elsewhere</source>
-        <translation>Supprimée ailleurs</translation>
-    </message>
-    <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>Ce que vous voyez ici est tout ce qu’il en reste.</translation>
-    </message>
-    <message>
-        <source>Create again…</source>
-        <translation>Créer de nouveau…</translation>
-    </message>
-    <message>
-        <source>It is not known whether it was saved</source>
-        <translation>On ne sait pas si l’enregistrement a eu lieu</translation>
-    </message>
-    <message>
-        <source>It was not saved</source>
-        <translation>L’enregistrement n’a pas eu lieu</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -3833,22 +4437,14 @@ Kinds of files.</extracomment>
         <translation>Plus</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>Vous pouvez le lire, mais pas le modifier</translation>
-    </message>
-    <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
-        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Votre jeton « %1 » n’a pas le droit d’écrire %2. Demandez-le à un administrateur.</translation>
-    </message>
-    <message>
         <source>&amp;History</source>
         <extracomment>Shows all versions of a resource.</extracomment>
         <translation>&amp;Historique</translation>
     </message>
     <message>
-        <source>This connection is read-only. To change that, open File → Connections.</source>
-        <translation>Cette connexion est en lecture seule. Pour changer cela, ouvrez Fichier → Connexions.</translation>
+        <source>Schema</source>
+        <extracomment>Tab: the JSON Schema of an application.</extracomment>
+        <translation>Schéma</translation>
     </message>
 </context>
 <context>
@@ -3895,6 +4491,14 @@ Kinds of files.</extracomment>
         <source>This connection is read-only</source>
         <translation>Cette connexion est en lecture seule</translation>
     </message>
+    <message>
+        <source>No access</source>
+        <translation>Accès refusé</translation>
+    </message>
+    <message>
+        <source>None that you may read</source>
+        <translation>Rien que vous puissiez lire</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceOperations</name>
@@ -3932,64 +4536,6 @@ Kinds of files.</extracomment>
         <translation>%1 a été créé</translation>
     </message>
     <message>
-        <source>%1 is now called %2</source>
-        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
-        <translation>%1 s’appelle maintenant %2</translation>
-    </message>
-    <message>
-        <source>%1 was created, but %2 is there as well</source>
-        <extracomment>%1: the new name of a resource, %2: the old one.</extracomment>
-        <translation>%1 a été créé, mais %2 existe encore</translation>
-    </message>
-    <message>
-        <source>%1 was not renamed</source>
-        <translation>%1 n’a pas été renommé</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere just now. Look at it again.</source>
-        <translation>La ressource vient d’être modifiée ailleurs. Regardez-la de nouveau.</translation>
-    </message>
-    <message>
-        <source>Deleting…</source>
-        <extracomment>Shown while resources are being deleted.</extracomment>
-        <translation>Suppression…</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>Progress</comment>
-        <extracomment>Progress: how many of how many resources.</extracomment>
-        <translation>%1 sur %2</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <extracomment>Button: stops deleting. Resources that were not deleted yet are kept.</extracomment>
-        <translation>Arrêter</translation>
-    </message>
-    <message>
-        <source>%1 was deleted</source>
-        <extracomment>%1: name of a resource.</extracomment>
-        <translation>%1 a été supprimé</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) deleted</source>
-        <translation>
-            <numerusform>%Ln élément supprimé</numerusform>
-            <numerusform>%Ln éléments supprimés</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln could not be deleted</source>
-        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
-        <translation>
-            <numerusform>%Ln élément n’a pas pu être supprimé</numerusform>
-            <numerusform>%Ln éléments n’ont pas pu être supprimés</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Réessayer</translation>
-    </message>
-    <message>
         <source>New Service</source>
         <translation>Nouveau service</translation>
     </message>
@@ -4006,52 +4552,320 @@ Kinds of files.</extracomment>
         <source>New Token</source>
         <translation>Nouveau jeton</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln host(s) came back and were kept</source>
-        <translation>
-            <numerusform>%Ln hôte est revenu et a été conservé</numerusform>
-            <numerusform>%Ln hôtes sont revenus et ont été conservés</numerusform>
-        </translation>
+</context>
+<context>
+    <name>nesoi::RightsNotice</name>
+    <message>
+        <source>Your token may read only some applications.</source>
+        <translation>Votre jeton ne permet de lire que certaines applications.</translation>
+    </message>
+    <message>
+        <source>Your token may not read applications.</source>
+        <translation>Votre jeton ne permet pas de lire les applications.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some services.</source>
+        <translation>Votre jeton ne permet de lire que certains services.</translation>
+    </message>
+    <message>
+        <source>Your token may not read services.</source>
+        <translation>Votre jeton ne permet pas de lire les services.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some web-hooks.</source>
+        <translation>Votre jeton ne permet de lire que certains web-hooks.</translation>
+    </message>
+    <message>
+        <source>Your token may not read web-hooks.</source>
+        <translation>Votre jeton ne permet pas de lire les web-hooks.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some resources.</source>
+        <translation>Votre jeton ne permet de lire que certaines ressources.</translation>
+    </message>
+    <message>
+        <source>Your token may not read any resource.</source>
+        <translation>Votre jeton ne permet de lire aucune ressource.</translation>
+    </message>
+    <message>
+        <source>Your token may read only a part of %1.</source>
+        <extracomment>%1 is a path such as /srv/shop.</extracomment>
+        <translation>Votre jeton ne permet de lire qu’une partie de %1.</translation>
+    </message>
+    <message>
+        <source>Your token may not read %1.</source>
+        <translation>Votre jeton ne permet pas de lire %1.</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Ouvrir une session…</translation>
+    </message>
+    <message>
+        <source>Use Another Token…</source>
+        <translation>Utiliser un autre jeton…</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::ReviewDialog</name>
+    <name>nesoi::RolloutPlans</name>
     <message>
-        <source>Create %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Créer %1 sur %2</translation>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>indifférente</translation>
     </message>
     <message>
-        <source>Replace %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Remplacer %1 sur %2</translation>
+        <source>Steps</source>
+        <translation>Étapes</translation>
     </message>
     <message>
-        <source>Delete %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Supprimer %1 sur %2</translation>
+        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <translation>Combien d’instances ont la modification après chaque étape&#xa0;: nombres ou pourcentages croissants.</translation>
     </message>
     <message>
-        <source>Review the Change</source>
-        <translation>Vérifier la modification</translation>
+        <source>First label</source>
+        <translation>Première étiquette</translation>
     </message>
     <message>
-        <source>&amp;Send</source>
-        <extracomment>A button: sends the displayed change to the node.</extracomment>
-        <translation>&amp;Envoyer</translation>
+        <source>The instances with this label get the change first.</source>
+        <translation>Les instances portant cette étiquette reçoivent la modification en premier.</translation>
     </message>
     <message>
-        <source>&amp;Back to Editing</source>
-        <translation>&amp;Revenir à l’édition</translation>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Observation en secondes</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Durée pendant laquelle les instances d’une étape doivent rester en bonne santé.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Délai en secondes</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Temps dont dispose une instance pour être en bonne santé avec la modification.</translation>
+    </message>
+    <message>
+        <source>Roll out the change of %1</source>
+        <translation>Déployer la modification de %1</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Lancer le déploiement</translation>
+    </message>
+    <message>
+        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
+        <translation>Quelques instances reçoivent d’abord la modification. Si l’une d’elles échoue, la grappe retire la modification.</translation>
+    </message>
+    <message>
+        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <translation>Un déploiement transporte un fichier, la configuration sera donc enregistrée comme fichier JSON.</translation>
+    </message>
+    <message>
+        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
+        <translation>L’application a été modifiée ailleurs. Fusionnez d’abord cette modification dans l’éditeur.</translation>
+    </message>
+    <message>
+        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <extracomment>%1: names of members of a JSON document.</extracomment>
+        <translation>Un déploiement ne transporte que la configuration. Annulez vos modifications de %1 ou enregistrez sans déploiement.</translation>
+    </message>
+    <message>
+        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <translation>Aucune instance active ne pourrait essayer la modification. Démarrez-en une ou enregistrez sans déploiement.</translation>
+    </message>
+    <message>
+        <source>Promote the rollout of %1</source>
+        <translation>Promouvoir le déploiement de %1</translation>
+    </message>
+    <message>
+        <source>Promote</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Promouvoir</translation>
+    </message>
+    <message>
+        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <translation>Toutes les instances reçoivent la modification en même temps. Elle n’est plus retirée si l’une d’elles échoue.</translation>
+    </message>
+    <message>
+        <source>Abort the rollout of %1</source>
+        <translation>Interrompre le déploiement de %1</translation>
+    </message>
+    <message>
+        <source>Abort Rollout</source>
+        <translation>Interrompre le déploiement</translation>
+    </message>
+    <message>
+        <source>Only instances that try the change go back. The application stays as it is.</source>
+        <translation>Seules les instances qui essaient la modification reviennent en arrière. L’application reste telle quelle.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutView</name>
+    <message>
+        <source>Skipped because not alive: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Ignorés car non vivants&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because nesoi is too old: %1</source>
+        <translation>Ignorés car nesoi est trop ancien&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because it does not reload: %1</source>
+        <translation>Ignorés car ils ne rechargent pas&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>Ignorés&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 has failed. %2</source>
+        <extracomment>%1: name of a host; %2: a sentence about it, such as &quot;Its check fails since the change.&quot;</extracomment>
+        <translation>%1 a échoué. %2</translation>
+    </message>
+    <message>
+        <source>The rollout has not changed the application.</source>
+        <translation>Le déploiement n’a pas modifié l’application.</translation>
+    </message>
+    <message>
+        <source>Rollout in step %1 of %2</source>
+        <translation>Déploiement à l’étape %1 sur %2</translation>
+    </message>
+    <message>
+        <source>In this step: %1. Bake time: %2.</source>
+        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Dans cette étape&#xa0;: %1. Durée d’observation&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>Being promoted</source>
+        <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
+        <translation>Promotion en cours</translation>
+    </message>
+    <message>
+        <source>Promoted</source>
+        <extracomment>State of a rollout: its change was stored for all instances.</extracomment>
+        <translation>Promu</translation>
+    </message>
+    <message>
+        <source>The change was stored.</source>
+        <translation>La modification a été enregistrée.</translation>
+    </message>
+    <message>
+        <source>Taken back in step %1 of %2</source>
+        <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
+        <translation>Retiré à l’étape %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Aborted in step %1 of %2</source>
+        <translation>Interrompu à l’étape %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Superseded in step %1 of %2</source>
+        <translation>Remplacé à l’étape %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Another change of the application has ended the rollout.</source>
+        <translation>Une autre modification de l’application a mis fin au déploiement.</translation>
+    </message>
+    <message>
+        <source>Reading the rollout…</source>
+        <translation>Lecture du déploiement…</translation>
+    </message>
+    <message>
+        <source>This node is too old for rollouts and schemas</source>
+        <translation>Ce nœud est trop ancien pour les déploiements et les schémas</translation>
+    </message>
+    <message>
+        <source>Upgrade all members to use them.</source>
+        <translation>Mettez à niveau tous les membres pour les utiliser.</translation>
+    </message>
+    <message>
+        <source>The rollout cannot be read</source>
+        <translation>Impossible de lire le déploiement</translation>
+    </message>
+    <message>
+        <source>Your token may not read it.</source>
+        <translation>Votre jeton ne permet pas de le lire.</translation>
+    </message>
+    <message>
+        <source>No rollout yet</source>
+        <translation>Pas encore de déploiement</translation>
+    </message>
+    <message>
+        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
+        <translation>Pour essayer d’abord une modification sur quelques instances, modifiez la configuration et choisissez «&#xa0;Déployer…&#xa0;» au lieu d’«&#xa0;Enregistrer…&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Started by %1, %2.</source>
+        <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Lancé par %1, %2.</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>Motif&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Rollout</source>
+        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
+        <translation>Déploiement</translation>
+    </message>
+    <message>
+        <source>Roll Out…</source>
+        <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
+        <translation>Déployer…</translation>
+    </message>
+    <message>
+        <source>Gives your edits to a few instances first, if no other rollout is running</source>
+        <translation>Applique d’abord vos modifications à quelques instances, si aucun autre déploiement n’est en cours</translation>
+    </message>
+    <message>
+        <source>Promote…</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Promouvoir…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>Interrompre…</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Annuler…</translation>
+    </message>
+    <message>
+        <source>Edit This Change</source>
+        <translation>Éditer cette modification</translation>
+    </message>
+    <message>
+        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <translation>Certaines instances essaient une autre configuration. Enregistrer une modification met fin au déploiement.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Afficher</translation>
     </message>
     <message>
         <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
         <translation>Maintenant</translation>
     </message>
     <message>
-        <source>After sending</source>
-        <translation>Après l’envoi</translation>
+        <source>Before</source>
+        <translation>Avant</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>Avec le déploiement</translation>
+    </message>
+    <message>
+        <source>Save or discard your edits first.</source>
+        <translation>Enregistrez ou abandonnez d’abord vos modifications.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutWatch</name>
+    <message>
+        <source>It needs a newer console.</source>
+        <translation>Il nécessite une console plus récente.</translation>
     </message>
 </context>
 <context>
@@ -4065,23 +4879,9 @@ Kinds of files.</extracomment>
         <source>&amp;Search</source>
         <translation>&amp;Rechercher</translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Replace in %Ln resource(s)…</source>
-        <translation>
-            <numerusform>Rem&amp;placer dans %Ln ressource…</numerusform>
-            <numerusform>Rem&amp;placer dans %Ln ressources…</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Replace…</source>
         <translation>Rem&amp;placer…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Found in %Ln resource(s).</source>
-        <translation>
-            <numerusform>Trouvé dans %Ln ressource.</numerusform>
-            <numerusform>Trouvé dans %Ln ressources.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Searching after %1…</source>
@@ -4168,6 +4968,79 @@ Kinds of files.</extracomment>
         <source>Searc&amp;h in Contents…</source>
         <extracomment>Opens the page that searches the contents of all resources.</extracomment>
         <translation>Rechercher dans &amp;les contenus…</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>Elle a été supprimée.</translation>
+    </message>
+    <message>
+        <source>It has been changed since the search. Search again.</source>
+        <translation>Elle a été modifiée depuis la recherche. Relancez la recherche.</translation>
+    </message>
+    <message>
+        <source>Replace “%1” with “%2”</source>
+        <extracomment>%1 and %2 are texts in resources.</extracomment>
+        <translation>Remplacer « %1 » par « %2 »</translation>
+    </message>
+    <message>
+        <source>The search is not complete. Other resources may contain the text, too.</source>
+        <translation>La recherche est incomplète. D’autres ressources peuvent aussi contenir le texte.</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replace %Ln hit(s)…</source>
+        <translation>
+            <numerusform>Rem&amp;placer %Ln occurrence…</numerusform>
+            <numerusform>Rem&amp;placer %Ln occurrences…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2.</source>
+        <extracomment>%1: such as &quot;3 hits&quot;. %2: such as &quot;2 resources&quot;.</extracomment>
+        <translation>%1 dans %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hit(s)</source>
+        <translation>
+            <numerusform>%Ln occurrence</numerusform>
+            <numerusform>%Ln occurrences</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s)</source>
+        <translation>
+            <numerusform>%Ln ressource</numerusform>
+            <numerusform>%Ln ressources</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The search was stopped</source>
+        <translation>La recherche a été arrêtée</translation>
+    </message>
+    <message>
+        <source>Nothing that you may read contains “%1”</source>
+        <translation>Rien de ce que vous pouvez lire ne contient «&#xa0;%1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Schemas and the secrets of web-hooks and tokens are not searched.</source>
+        <translation>La recherche ne porte ni sur les schémas ni sur les secrets des web-hooks et des jetons.</translation>
+    </message>
+    <message>
+        <source>&amp;Whole word</source>
+        <translation>&amp;Mot entier</translation>
+    </message>
+    <message>
+        <source>&amp;All</source>
+        <extracomment>Box above the hits of a search: all of them are to be replaced.</extracomment>
+        <translation>T&amp;outes</translation>
+    </message>
+    <message>
+        <source>Search &amp;More</source>
+        <extracomment>Button: continues a search.</extracomment>
+        <translation>Continu&amp;er la recherche</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Afficher les secrets</translation>
     </message>
 </context>
 <context>
@@ -4451,6 +5324,33 @@ Kinds of files.</extracomment>
         <extracomment>Tool tip: %1 is a page&apos;s name, %2 a shortcut.</extracomment>
         <translation>%1 (%2)</translation>
     </message>
+    <message>
+        <source>Token: %1</source>
+        <extracomment>%1 is the name of the token that the console uses.</extracomment>
+        <translation>Jeton&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Open cluster</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>Grappe ouverte</translation>
+    </message>
+    <message>
+        <source>Token not checked</source>
+        <translation>Jeton non vérifié</translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation>Aucune session</translation>
+    </message>
+    <message>
+        <source>Anonymous</source>
+        <extracomment>The console uses no token.</extracomment>
+        <translation>Anonyme</translation>
+    </message>
+    <message>
+        <source>Everybody who reaches a node may read and change everything.</source>
+        <translation>Quiconque peut joindre un nœud peut tout lire et tout modifier.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SidebarButton</name>
@@ -4463,6 +5363,59 @@ Kinds of files.</extracomment>
         <source>%1, %2</source>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SignInDialog</name>
+    <message>
+        <source>&amp;Remember the token on this computer</source>
+        <translation>&amp;Mémoriser le jeton sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>Sign In to %1</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>Ouvrir une session sur %1</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more. Enter another one.</source>
+        <translation>La grappe n’accepte plus votre jeton. Saisissez-en un autre.</translation>
+    </message>
+    <message>
+        <source>Enter a token. The cluster’s administrator can create one for you.</source>
+        <translation>Saisissez un jeton. L’administrateur de la grappe peut vous en créer un.</translation>
+    </message>
+    <message>
+        <source>On a node, this command prints the administrator’s token:
+nesoid --cluster-key-file FILE --admin-token</source>
+        <extracomment>The command stays as it is.</extracomment>
+        <translation>Sur un nœud, cette commande affiche le jeton de l’administrateur&#xa0;:
+nesoid --cluster-key-file FILE --admin-token</translation>
+    </message>
+    <message>
+        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>Il est alors enregistré dans votre trousseau ou, à défaut, en clair dans %1.</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Jeton</translation>
+    </message>
+    <message>
+        <source>A token has no spaces or special characters. Copy only the token itself.</source>
+        <translation>Un jeton ne contient ni espaces ni caractères spéciaux. Ne copiez que le jeton lui-même.</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <extracomment>Button, while the console tries a token.</extracomment>
+        <translation>Vérification…</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept this token. It may be mistyped, expired, or meant for another cluster.</source>
+        <translation>La grappe n’accepte pas ce jeton. Il est peut-être mal saisi, expiré ou destiné à une autre grappe.</translation>
+    </message>
+    <message>
+        <source>Sign In</source>
+        <translation>Ouvrir une session</translation>
     </message>
 </context>
 <context>
@@ -4675,10 +5628,6 @@ Kinds of files.</extracomment>
         <translation>Pour l’&amp;application</translation>
     </message>
     <message>
-        <source>The token may then read the configuration of this application, and nothing else. Leave this empty to choose other rules.</source>
-        <translation>Le jeton permet alors de lire la configuration de cette application, et rien d’autre. Laissez ce champ vide pour choisir d’autres règles.</translation>
-    </message>
-    <message>
         <source>No token selected</source>
         <translation>Aucun jeton sélectionné</translation>
     </message>
@@ -4694,6 +5643,26 @@ Kinds of files.</extracomment>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Personne ne peut utiliser ce jeton. Supprimez-le, ou enregistrez une modification pour obtenir un nouveau secret.</translation>
+    </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>La console ne connaît aucune application de ce nom. Vérifiez l’orthographe.</translation>
+    </message>
+    <message>
+        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <translation>Le jeton permettra de lire cette application avec son historique, son schéma, son déploiement et ses web-hooks, sans rien modifier. Laissez ce champ vide pour choisir d’autres règles.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>Accès refusé</translation>
+    </message>
+    <message>
+        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <translation>Votre jeton ne permet pas de lire les jetons. Celui d’un administrateur le permet.</translation>
+    </message>
+    <message>
+        <source>Reading tokens…</source>
+        <translation>Lecture des jetons…</translation>
     </message>
 </context>
 <context>
@@ -4734,11 +5703,70 @@ Kinds of files.</extracomment>
         <source>Changes</source>
         <translation>Modifications</translation>
     </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation>Impossible de lire l’historique. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading the history: %Ln change(s) so far…</source>
+        <translation>
+            <numerusform>Lecture de l’historique&#xa0;: %Ln modification jusqu’ici…</numerusform>
+            <numerusform>Lecture de l’historique&#xa0;: %Ln modifications jusqu’ici…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only the newest %Ln change(s) have been read.</source>
+        <translation>
+            <numerusform>Seule %Ln modification, la plus récente, a été lue.</numerusform>
+            <numerusform>Seules les %Ln modifications les plus récentes ont été lues.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln change(s).</source>
+        <extracomment>%1: the number of changes that the filter leaves.</extracomment>
+        <translation>
+            <numerusform>%1 sur %Ln modification.</numerusform>
+            <numerusform>%1 sur %Ln modifications.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The history has no changes here.</source>
+        <translation>L’historique ne contient aucune modification ici.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s).</source>
+        <translation>
+            <numerusform>%Ln modification.</numerusform>
+            <numerusform>%Ln modifications.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) of hosts are left out.</source>
+        <translation>
+            <numerusform>%Ln modification d’hôtes est omise.</numerusform>
+            <numerusform>%Ln modifications d’hôtes sont omises.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %Ln gap(s): some versions are not kept.</source>
+        <translation>
+            <numerusform>L’historique a %Ln lacune&#xa0;: certaines versions ne sont pas conservées.</numerusform>
+            <numerusform>L’historique a %Ln lacunes&#xa0;: certaines versions ne sont pas conservées.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) do not respond, and may have more.</source>
+        <translation>
+            <numerusform>%Ln membre ne répond pas et peut avoir d’autres modifications.</numerusform>
+            <numerusform>%Ln membres ne répondent pas et peuvent avoir d’autres modifications.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::VersionModel</name>
     <message>
         <source>%1, but overwritten</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. Another user changed it at the same time and won.</extracomment>
         <translation>%1, mais écrasé</translation>
     </message>
     <message>
@@ -4761,6 +5789,16 @@ Kinds of files.</extracomment>
     <message>
         <source>Size</source>
         <translation>Taille</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <extracomment>Title of a column: why a change was made.</extracomment>
+        <translation>Motif</translation>
+    </message>
+    <message>
+        <source>%1, after a gap</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
+        <translation>%1, après une lacune</translation>
     </message>
 </context>
 <context>
@@ -4886,6 +5924,18 @@ Kinds of files.</extracomment>
     <message>
         <source>Cl&amp;ose Window</source>
         <translation>Fermer la fenêt&amp;re</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Fermer la sess&amp;ion</translation>
+    </message>
+    <message>
+        <source>Use Another &amp;Token…</source>
+        <translation>Utiliser un autre &amp;jeton…</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>O&amp;uvrir une session…</translation>
     </message>
 </context>
 </TS>

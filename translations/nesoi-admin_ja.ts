@@ -101,9 +101,87 @@
         <translation>ルールには、/app/shop のようなアプリケーションやサービスのパス、/srv のようなコレクション全体、または /app/shop* のような先頭部分が必要です。</translation>
     </message>
     <message>
-        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
-        <extracomment>Do not translate the words in quotes.</extracomment>
-        <translation>このアプリケーションにはファイルがあり、「config」はその値と一致する必要があります。ファイルはコマンド「nesoi edit」で変更してください。</translation>
+        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <extracomment>Do not translate the word in quotes.</extracomment>
+        <translation>設定はメンバー「config」に書きますが、ここにはありません。</translation>
+    </message>
+    <message>
+        <source>Add the member “%1”.</source>
+        <translation>メンバー「%1」を追加してください。</translation>
+    </message>
+    <message>
+        <source>This must be the name of the resource. To change it, use More → Rename.</source>
+        <translation>ここはリソースの名前でなければなりません。変更するには「その他」→「名前を変更」を使ってください。</translation>
+    </message>
+    <message>
+        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>エンドポイントは {&quot;http&quot;: &quot;http://10.0.0.7/&quot;} のような名前と文字列の組です。</translation>
+    </message>
+    <message>
+        <source>Only true or false belongs here.</source>
+        <translation>ここには true か false が必要です。</translation>
+    </message>
+    <message>
+        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>ここには &quot;2027-01-31 12:00:00&quot; のような UTC の日時が必要です。</translation>
+    </message>
+    <message>
+        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <extracomment>Do not translate &quot;config&quot;.</extracomment>
+        <translation>「config」の値はアプリケーションのファイルと同じでなければなりません。「設定」タブでファイルを編集してください。</translation>
+    </message>
+    <message>
+        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <extracomment>Do not translate &quot;for&quot;.</extracomment>
+        <translation>「for」のパッチは JSON でのみ使えます。パッチを削除するか、JSON 形式を選んでください。</translation>
+    </message>
+    <message>
+        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
+        <translation>ファイルの文字コード Latin-1 にない文字が含まれています。その文字を削除するか、「ドキュメント」タブで「encoding」を utf-8 にしてください。</translation>
+    </message>
+    <message>
+        <source>%1 To keep the text as it is, choose the format “%2”.</source>
+        <extracomment>%1: a sentence that says what is wrong. %2: such as &quot;YAML&quot;.</extracomment>
+        <translation>%1テキストをそのまま保つには、形式「%2」を選んでください。</translation>
+    </message>
+    <message>
+        <source>This is %1, not JSON.</source>
+        <translation>これは JSON ではなく %1 です。</translation>
+    </message>
+    <message>
+        <source>JSON has no comments.</source>
+        <translation>JSON にはコメントを書けません。</translation>
+    </message>
+    <message>
+        <source>Not valid as %1: %2.</source>
+        <extracomment>%1: such as &quot;YAML&quot;. %2: the cause, in English.</extracomment>
+        <translation>%1 として無効です: %2。</translation>
+    </message>
+    <message>
+        <source>Schema, with the patch “%1” in “for”: %2.</source>
+        <extracomment>%1: name of a patch. %2: in English, such as &quot;pool.max must be at most 100&quot;. Do not translate &quot;for&quot;.</extracomment>
+        <translation>スキーマ (「for」のパッチ「%1」の適用時): %2。</translation>
+    </message>
+    <message>
+        <source>Schema: %1. In this format, all values are strings.</source>
+        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
+        <translation>スキーマ: %1。この形式では、値はすべて文字列です。</translation>
+    </message>
+    <message>
+        <source>Schema: %1.</source>
+        <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
+        <translation>スキーマ: %1。</translation>
+    </message>
+    <message>
+        <source>JSON file</source>
+        <extracomment>A format. It keeps comments and white space, unlike the format &quot;JSON&quot;.</extracomment>
+        <translation>JSON ファイル</translation>
+    </message>
+    <message>
+        <source>Plain text</source>
+        <extracomment>A format: any text.</extracomment>
+        <translation>プレーンテキスト</translation>
     </message>
 </context>
 <context>
@@ -274,36 +352,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AboutDialog</name>
-    <message>
-        <source>About Nesoi</source>
-        <translation>Nesoi について</translation>
-    </message>
-    <message>
-        <source>Nesoi Console</source>
-        <extracomment>Name of the program. Do not translate &quot;Nesoi&quot;.</extracomment>
-        <translation>Nesoi コンソール</translation>
-    </message>
-    <message>
-        <source>Version %1, with Qt %2</source>
-        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
-        <translation>バージョン %1、Qt %2</translation>
-    </message>
-    <message>
-        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
-        <translation>Nesoi クラスターの内容 (アプリケーションとその設定、サービスとそのホスト、Web フック) を表示し、編集します。Nesoi はギリシャ語で「島々」という意味です。</translation>
-    </message>
-    <message>
-        <source>Free software under the Apache License 2.0.</source>
-        <translation>Apache License 2.0 の自由ソフトウェアです。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <extracomment>Button: closes a window that only shows information.</extracomment>
-        <translation>閉じる</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::AccessCheck</name>
     <message>
         <source>Write a path, such as /app/shop.</source>
@@ -438,6 +486,7 @@
     </message>
     <message>
         <source>Updated</source>
+        <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>更新</translation>
     </message>
 </context>
@@ -472,6 +521,10 @@
     <message>
         <source>New &amp;Token for This Application…</source>
         <translation>このアプリケーションの新しいトークン(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Delete Schema…</source>
+        <translation>スキーマを削除…</translation>
     </message>
 </context>
 <context>
@@ -509,185 +562,6 @@
     <message>
         <source>Dismiss</source>
         <translation>閉じる</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkChange</name>
-    <message>
-        <source>This connection is read-only.</source>
-        <translation>この接続は読み取り専用です。</translation>
-    </message>
-    <message>
-        <source>Your token has no right to change it.</source>
-        <translation>トークンに変更する権限がありません。</translation>
-    </message>
-    <message>
-        <source>Its earlier content is no longer known.</source>
-        <translation>以前の内容はもうわかりません。</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it.</source>
-        <translation>たった今ほかの人が変更しました。</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkDialog</name>
-    <message>
-        <source>Reading the resources. Nothing has been changed yet.</source>
-        <translation>リソースを読み込み中です。まだ何も変更されていません。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) will be changed on %1.</source>
-        <extracomment>%1: address of a node.</extracomment>
-        <translation>
-            <numerusform>%1 で %Ln 件のリソースを変更します。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>送信中…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed. The others are in the list.</source>
-        <translation>
-            <numerusform>%Ln 件のリソースを変更しました。残りはリストにあります。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln cannot be changed: the list says why.</source>
-        <translation>
-            <numerusform>%Ln 件は変更できません: 理由はリストにあります。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Review Again</source>
-        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
-        <translation>再確認(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>送信(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
-        <translation>中止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>閉じる(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>Review the Changes</source>
-        <translation>変更の確認</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Titles of two columns: path of a resource, and whether it was changed, or why not.</extracomment>
-        <translation>リソース</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>結果</translation>
-    </message>
-    <message>
-        <source>Resources</source>
-        <translation>リソース</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>進行状況</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>現在</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>送信後</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkOperations</name>
-    <message>
-        <source>Replace “%1” with “%2”</source>
-        <extracomment>%1 and %2 are texts in resources.</extracomment>
-        <translation>「%1」を「%2」に置き換え</translation>
-    </message>
-    <message>
-        <source>It has been deleted.</source>
-        <translation>削除されました。</translation>
-    </message>
-    <message>
-        <source>Change the rights of a token on the page Tokens.</source>
-        <translation>トークンの権限は「トークン」ページで変更してください。</translation>
-    </message>
-    <message>
-        <source>Only its name or its time contains the text.</source>
-        <translation>この文字列は名前か日時にしかありません。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Undo %Ln change(s)</source>
-        <translation>
-            <numerusform>%Ln 件の変更を元に戻す</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its earlier content is not known.</source>
-        <translation>以前の内容がわかりません。</translation>
-    </message>
-    <message>
-        <source>Restore it alone: its secret will be new, and is shown only once.</source>
-        <translation>これだけを復元してください: シークレットは新しくなり、一度しか表示されません。</translation>
-    </message>
-    <message>
-        <source>It has been changed since.</source>
-        <translation>その後に変更されました。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed</source>
-        <translation>
-            <numerusform>%Ln 件のリソースを変更しました</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>元に戻す…</translation>
-    </message>
-    <message>
-        <source>Its file does not contain the text.</source>
-        <translation>この文字列はファイルに含まれていません。</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ChangeDialog</name>
-    <message>
-        <source>Changed Elsewhere</source>
-        <translation>ほかでの変更</translation>
-    </message>
-    <message>
-        <source>What was changed elsewhere in %1</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>別の場所で %1 に加えられた変更</translation>
-    </message>
-    <message>
-        <source>When you began</source>
-        <extracomment>Title of the version that the user began to edit.</extracomment>
-        <translation>編集開始時</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Title of the version that is stored on the server.</extracomment>
-        <translation>現在</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>閉じる(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -732,13 +606,93 @@
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>復帰</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, and %Ln more change(s) of hosts</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>
+            <numerusform>%1、ほかホストの変更 %Ln 件</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeSet</name>
+    <message>
+        <source>Order of the members</source>
+        <translation>メンバーの順序</translation>
+    </message>
+    <message>
+        <source>Order in %1</source>
+        <translation>%1 内の順序</translation>
+    </message>
+    <message>
+        <source>The whole resource</source>
+        <translation>リソース全体</translation>
+    </message>
+    <message>
+        <source>%1 (document)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (ドキュメント)</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>ファイルの文字コード</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>末尾の改行</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>改行コード</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>ファイル</translation>
+    </message>
+    <message>
+        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <translation>ファイルとその値は一致している必要があります。それらの変更をすべて選ぶか、すべて外してください。</translation>
+    </message>
+    <message>
+        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <translation>この選択では、ファイルの %L1 行目が無効になります。前後の変更をまとめて選んでください。</translation>
+    </message>
+    <message>
+        <source>This choice is not valid: %1</source>
+        <translation>この選択は無効です: %1</translation>
+    </message>
+    <message>
+        <source>Line %L1</source>
+        <translation>%L1 行目</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeView</name>
+    <message>
+        <source>secret</source>
+        <extracomment>A note on a change: it has a password or a key.</extracomment>
+        <translation>シークレット</translation>
+    </message>
+    <message>
+        <source>for some hosts</source>
+        <extracomment>A note on a change: it only applies to certain hosts.</extracomment>
+        <translation>一部のホスト向け</translation>
+    </message>
+    <message>
+        <source>List of changes</source>
+        <translation>変更の一覧</translation>
+    </message>
+    <message>
+        <source>Choose &amp;All Changes</source>
+        <translation>すべての変更を選択(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Choose &amp;No Change</source>
+        <translation>すべての選択を解除(&amp;N)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangesPage</name>
-    <message>
-        <source>The history could not be read</source>
-        <translation>履歴を読み取れませんでした</translation>
-    </message>
     <message>
         <source>Then</source>
         <translation>当時</translation>
@@ -746,23 +700,6 @@
     <message>
         <source>Now</source>
         <translation>現在</translation>
-    </message>
-    <message>
-        <source>The current version could not be read</source>
-        <translation>現在のバージョンを読み取れませんでした</translation>
-    </message>
-    <message>
-        <source>%1 was restored</source>
-        <translation>%1 を復元しました</translation>
-    </message>
-    <message>
-        <source>%1 was not restored</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 は復元されませんでした</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it. Try again.</source>
-        <translation>たった今ほかの人が変更しました。もう一度お試しください。</translation>
     </message>
     <message>
         <source>Changes</source>
@@ -853,14 +790,6 @@
         <translation>一時停止(&amp;P)</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file</source>
-        <translation>リストの変更をファイルに書き込みます</translation>
-    </message>
-    <message>
-        <source>Filter by author or path</source>
-        <translation>変更者またはパスで絞り込み</translation>
-    </message>
-    <message>
         <source>Brings this version back. Shows the difference before anything is sent.</source>
         <translation>このバージョンに戻します。送信前に差分を表示します。</translation>
     </message>
@@ -878,8 +807,37 @@
         <translation>エクスポート(&amp;X)…</translation>
     </message>
     <message>
-        <source>The earlier version could not be read.</source>
-        <translation>以前のバージョンを読み込めませんでした。</translation>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>差分は不明です: 履歴に前のバージョンがありません。</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>差分は不明です。%1</translation>
+    </message>
+    <message>
+        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <translation>同じリソースのより新しい変更が選択されていないため、選択した変更の一部は元に戻されません。</translation>
+    </message>
+    <message>
+        <source>Writes the listed changes to a file, also the older ones</source>
+        <translation>一覧の変更を、古いものも含めてファイルに書き出します</translation>
+    </message>
+    <message>
+        <source>Filter by path, author or reason</source>
+        <translation>パス、変更者、理由で絞り込み</translation>
+    </message>
+    <message>
+        <source>&amp;Load All</source>
+        <extracomment>Button: reads the whole history.</extracomment>
+        <translation>すべて読み込む(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Show h&amp;osts</source>
+        <translation>ホストを表示(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Each instance changes its host when it gets a new configuration</source>
+        <translation>各インスタンスは、新しい設定を受け取ると自身のホストを変更します</translation>
     </message>
 </context>
 <context>
@@ -1062,7 +1020,6 @@
     </message>
     <message>
         <source>Copy to %1…</source>
-        <extracomment>Button: copies the selected resources to a cluster. %1: its name.</extracomment>
         <translation>%1 にコピー…</translation>
     </message>
     <message>
@@ -1076,6 +1033,47 @@
     <message>
         <source>&amp;Close</source>
         <translation>閉じる(&amp;C)</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>ファイルは不完全です: 欠けているものはメンバー「gaps」に記載されています。</translation>
+    </message>
+    <message>
+        <source>A comparison needs a token that may read everything.</source>
+        <translation>比較には、すべてを読み取れるトークンが必要です。</translation>
+    </message>
+    <message>
+        <source>%1 could not be read. %2</source>
+        <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
+        <translation>%1 を読み込めませんでした。%2</translation>
+    </message>
+    <message>
+        <source>Restore in %1 the State of %2</source>
+        <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
+        <translation>%1 を %2 の状態に復元</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) restored in %1</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%1 でリソース %Ln 件を復元しました</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) copied to %1</source>
+        <translation>
+            <numerusform>リソース %Ln 件を %1 にコピーしました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. The button “Undo” is in the main window.</source>
+        <extracomment>%1: what was done.</extracomment>
+        <translation>%1。「元に戻す」ボタンはメインウィンドウにあります。</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
+        <translation>復元(&amp;R)…</translation>
     </message>
 </context>
 <context>
@@ -1092,10 +1090,6 @@
     <message>
         <source>All files (*)</source>
         <translation>すべてのファイル (*)</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>比較</translation>
     </message>
     <message>
         <source>Compare %1 With</source>
@@ -1126,6 +1120,30 @@
         <source>%1 could not be read</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>%1 を読み込めませんでした</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ConfigEditor</name>
+    <message>
+        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <translation>保存されているファイルは、プログラムが受け取るこれらの値と一致しません。値を変更するには、まず下で形式を選んでください。ファイルは置き換えられます。</translation>
+    </message>
+    <message>
+        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <translation>設定を表示できません。先に「ドキュメント」タブを修正してください。</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <extracomment>Of a configuration, such as YAML.</extracomment>
+        <translation>形式</translation>
+    </message>
+    <message>
+        <source>With “JSON”, only the values are stored. All other formats store the text as a file, with its comments.</source>
+        <translation>「JSON」では値だけが保存されます。ほかの形式では、テキストがコメントごとファイルとして保存されます。</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>設定</translation>
     </message>
 </context>
 <context>
@@ -1199,6 +1217,18 @@
         <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
         <translation>データが古い可能性があります。変更が他のノードに届くのは後になります。</translation>
     </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more.</source>
+        <translation>お使いのトークンはクラスターで使えなくなりました。</translation>
+    </message>
+    <message>
+        <source>Sign in to see its data.</source>
+        <translation>データを見るにはサインインしてください。</translation>
+    </message>
+    <message>
+        <source>The node accepts only HTTPS.</source>
+        <translation>このノードは HTTPS のみ受け付けます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1241,15 +1271,6 @@
     <message>
         <source>A&amp;ddresses of nodes</source>
         <translation>ノードのアドレス(&amp;D)</translation>
-    </message>
-    <message>
-        <source>One is enough: the console learns of the others from it. With several, between commas, it also starts while one of them is down.</source>
-        <translation>1 つで十分です: コンソールはそこからほかのノードを知ります。コンマで区切って複数書いておくと、どれかが停止していても始められます。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <extracomment>Button: discards the changes that were made in the dialog.</extracomment>
-        <translation>キャンセル</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -1295,25 +1316,25 @@
         <source>Read-on&amp;ly: the console changes nothing in this cluster</source>
         <translation>読み取り専用: コンソールはこのクラスターを変更しません(&amp;E)</translation>
     </message>
+    <message>
+        <source>Also deletes the saved token of the connection.</source>
+        <translation>この接続の保存済みトークンも削除します。</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>サインイン(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>サインアウト(&amp;G)</translation>
+    </message>
+    <message>
+        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
+        <translation>1 つで十分です: コンソールはほかのメンバーのアドレスを保存し、このノードの停止中はそれらを使います。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
-    <message>
-        <source>Token</source>
-        <translation>トークン</translation>
-    </message>
-    <message>
-        <source>This cluster needs a token. Its administrator can create one for you.</source>
-        <translation>このクラスターにはトークンが必要です。管理者が作成できます。</translation>
-    </message>
-    <message>
-        <source>The cluster does not accept this token any more. Enter another one.</source>
-        <translation>クラスターはこのトークンを受け付けなくなりました。別のトークンを入力してください。</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>接続</translation>
-    </message>
     <message>
         <source>Unknown Certificate</source>
         <translation>不明な証明書</translation>
@@ -1351,44 +1372,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Entry of the command palette: searches the contents of all resources for the text that was typed.</extracomment>
         <translation>内容から「%1」を検索</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::CopyJob</name>
     <message>
-        <source>The new name is the old one.</source>
-        <translation>新しい名前が元の名前と同じです。</translation>
+        <source>Unsent changes will be lost if the console ends</source>
+        <translation>コンソールが終了すると、未送信の変更は失われます</translation>
     </message>
     <message>
-        <source>A name is 1 to 128 letters, digits, dots, dashes or underscores of ASCII.</source>
-        <translation>名前は ASCII の英字、数字、ドット、ハイフン、アンダースコアで 1 から 128 文字までです。</translation>
+        <source>Unsent changes from an earlier start are back</source>
+        <translation>以前の起動時の未送信の変更を復元しました</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
-        <translation>この Web フックにはシークレットがありますが、ノードはそれを表示しません: 新しい Web フックはシークレットを付けて作成してください。</translation>
+        <source>Show</source>
+        <extracomment>Button: opens the first resource that has unsent changes.</extracomment>
+        <translation>表示</translation>
     </message>
-    <message>
-        <source>The node&apos;s answer is not a resource.</source>
-        <translation>ノードの応答はリソースではありません。</translation>
-    </message>
-    <message>
-        <source>%1 exists already.</source>
-        <translation>%1 はすでに存在します。</translation>
-    </message>
-    <message>
-        <source>It is not known whether %1 was created.</source>
-        <translation>%1 が作成されたかどうかは不明です。</translation>
-    </message>
-    <message>
-        <source>%1 was changed elsewhere meanwhile, so it was not deleted.</source>
-        <translation>%1 はその間に別の場所で変更されたため、削除しませんでした。</translation>
-    </message>
-    <message>
-        <source>%1 could not be deleted.</source>
-        <translation>%1 を削除できませんでした。</translation>
-    </message>
-    <message>
-        <source>%1 was created: both exist now.</source>
-        <translation>%1 を作成しました: 現在は両方が存在します。</translation>
+    <message numerus="yes">
+        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <extracomment>The total number of resources is not known.</extracomment>
+        <translation>
+            <numerusform>クラスターの内容を読み込み中: これまでにリソース %Ln 件…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1416,119 +1418,39 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: creates the resource on the node.</extracomment>
         <translation>作成(&amp;R)</translation>
     </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>入力した内容を破棄しますか?</translation>
+    </message>
+    <message>
+        <source>Keep &amp;Editing</source>
+        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
+        <translation>編集を続ける(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Discard Changes</source>
+        <extracomment>Button: discards the unsaved changes.</extracomment>
+        <translation>変更を破棄(&amp;D)</translation>
+    </message>
 </context>
 <context>
-    <name>nesoi::DeleteDialog</name>
+    <name>nesoi::CredentialStore</name>
     <message>
-        <source>Delete the application %1?</source>
-        <translation>アプリケーション %1 を削除しますか?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n application(s)?</source>
-        <translation>
-            <numerusform>%n 件のアプリケーションを削除しますか?</numerusform>
-        </translation>
+        <source>No keyring is available, so the token was saved as plain text in %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>キーリングを利用できないため、トークンを平文で %1 に保存しました。</translation>
     </message>
     <message>
-        <source>Delete the host %1 of %2?</source>
-        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
-        <translation>%2 のホスト %1 を削除しますか?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n host(s)?</source>
-        <translation>
-            <numerusform>%n 件のホストを削除しますか?</numerusform>
-        </translation>
+        <source>The token was not saved: no keyring is available, and %1 can’t be written.</source>
+        <translation>トークンは保存されませんでした: キーリングを利用できず、%1 にも書き込めません。</translation>
     </message>
     <message>
-        <source>Remove the web-hook %1?</source>
-        <translation>Web フック %1 を削除しますか?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n web-hook(s)?</source>
-        <translation>
-            <numerusform>%n 件の Web フックを削除しますか?</numerusform>
-        </translation>
+        <source>The token could not be deleted from %1. Delete it there.</source>
+        <translation>%1 からトークンを削除できませんでした。ファイルから直接削除してください。</translation>
     </message>
     <message>
-        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
-        <translation>クライアントから見つからなくなります。まだ稼働していれば、再び登録されることがあります。</translation>
-    </message>
-    <message>
-        <source>Its receiver will no longer be notified.</source>
-        <translation>受信側には今後何も通知されません。</translation>
-    </message>
-    <message>
-        <source>Its configuration is gone for good.</source>
-        <translation>設定は完全に失われます。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Their configurations are gone for good.</source>
-        <translation>
-            <numerusform>これらの設定は完全に失われます。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n web-hook(s) stay, and are notified of the deletion.</source>
-        <translation>
-            <numerusform>%n 件の Web フックは残り、削除の通知を受けます。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>削除</translation>
-    </message>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…ほか %n 件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What will be deleted</source>
-        <translation>削除されるもの</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>削除(&amp;D)</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %n</source>
-        <translation>
-            <numerusform>%n 件を削除(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
-        <translation>クライアントから見つからなくなります。まだ稼働しているものは、再び登録されることがあります。</translation>
-    </message>
-    <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
-        <extracomment>%1: name of a service.</extracomment>
-        <translation>サービス %1 にはほかのホストがないため、サービスもなくなります。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n service(s) have no other hosts, so they are gone as well.</source>
-        <translation>
-            <numerusform>%n 件のサービスにはほかのホストがないため、サービスもなくなります。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete the token %1?</source>
-        <translation>トークン %1 を削除しますか?</translation>
-    </message>
-    <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
-        <translation>使用者はすぐにアクセスできなくなります。同じ名前の新しいトークンは別のシークレットになります。</translation>
-    </message>
-    <message>
-        <source>Hosts that come back before they are deleted are kept.</source>
-        <translation>削除される前に復帰したホストは残ります。</translation>
+        <source>The keyring did not delete the token. Delete the entry “%1” there.</source>
+        <translation>キーリングからトークンが削除されませんでした。キーリングで項目「%1」を削除してください。</translation>
     </message>
 </context>
 <context>
@@ -1601,6 +1523,20 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The receiver&apos;s answer</source>
         <translation>受信側の応答</translation>
     </message>
+    <message>
+        <source>The node&apos;s answer is no list of deliveries.</source>
+        <translation>ノードの応答は配信の一覧ではありません。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s answer is no delivery.</source>
+        <translation>ノードの応答は配信ではありません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nodes keep only the last %Ln attempt(s).</source>
+        <translation>
+            <numerusform>ノードは直近 %Ln 回の試行だけを保持します。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -1637,11 +1573,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a web-hook was notified: &quot;change&quot; or &quot;test&quot;.</extracomment>
         <translation>理由</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <extracomment>Title of a column: the node that sent a notification.</extracomment>
-        <translation>ノード</translation>
     </message>
     <message>
         <source>received</source>
@@ -1682,6 +1613,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 s</source>
         <extracomment>A number of seconds.</extracomment>
         <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>The receiver responded with status %1.</source>
+        <extracomment>%1: an HTTP status, such as 503.</extracomment>
+        <translation>受信側はステータス %1 で応答しました。</translation>
+    </message>
+    <message>
+        <source>The receiver did not respond within %1.</source>
+        <extracomment>%1: a duration, such as &quot;10.0 s&quot;.</extracomment>
+        <translation>受信側は %1以内に応答しませんでした。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Dialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
     </message>
 </context>
 <context>
@@ -1745,6 +1693,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>The selected change in a text: &quot;Change 2 of 5&quot;.</extracomment>
         <translation>変更 %1 / %2</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>シークレットを表示</translation>
+    </message>
+    <message>
+        <source>All lines</source>
+        <extracomment>Shows the unchanged lines of a text, too.</extracomment>
+        <translation>すべての行</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>変更のない %Ln 行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other members of the document</source>
+        <translation>ドキュメントのほかのメンバー</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -1757,6 +1724,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Text</source>
         <extracomment>Tab: shows the JSON text of a resource. The other tab shows it as a form.</extracomment>
         <translation>テキスト</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <extracomment>Tab: shows the configuration file of an application.</extracomment>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <extracomment>Tab: shows all of an application as JSON.</extracomment>
+        <translation>ドキュメント</translation>
     </message>
 </context>
 <context>
@@ -1791,6 +1768,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::EditSession</name>
+    <message>
+        <source>%1 was not saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 は保存されませんでした</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <extracomment>Button: shows the resource that could not be saved.</extracomment>
+        <translation>表示</translation>
+    </message>
+    <message>
+        <source>What was changed elsewhere in %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>別の場所で %1 に加えられた変更</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>閉じる(&amp;C)</translation>
+    </message>
+    <message>
+        <source>When you began</source>
+        <extracomment>Title of the version that the user began to edit.</extracomment>
+        <translation>編集開始時</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Title of the version that is stored on the server.</extracomment>
+        <translation>現在</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditedDelegate</name>
     <message>
         <source>%1 •</source>
@@ -1801,6 +1810,86 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1, edited</source>
         <extracomment>Read out by screen readers for a resource with unsaved changes. %1: its name.</extracomment>
         <translation>%1、編集済み</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::EditorHints</name>
+    <message>
+        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <translation>入力したテキストは保持されています。保存すると両方が表示され、マージできます。</translation>
+    </message>
+    <message>
+        <source>It was changed elsewhere while you edited it</source>
+        <translation>編集中にほかで変更されました</translation>
+    </message>
+    <message>
+        <source>Changed by %1.</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>変更者: %1。</translation>
+    </message>
+    <message>
+        <source>Show what changed</source>
+        <extracomment>Button: shows the difference between two texts.</extracomment>
+        <translation>変更を表示</translation>
+    </message>
+    <message>
+        <source>Merge…</source>
+        <extracomment>Button: merges two texts.</extracomment>
+        <translation>マージ…</translation>
+    </message>
+    <message>
+        <source>Take theirs</source>
+        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
+        <translation>相手の変更を採用</translation>
+    </message>
+    <message>
+        <source>This application has no schema yet</source>
+        <translation>このアプリケーションにはまだスキーマがありません</translation>
+    </message>
+    <message>
+        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <translation>これは現在の設定から作成した案です。保存すると、ノードはこれに違反する設定を拒否します。</translation>
+    </message>
+    <message>
+        <source>It was deleted elsewhere</source>
+        <translation>ほかで削除されました</translation>
+    </message>
+    <message>
+        <source>What you see here is all that is left of it.</source>
+        <translation>残っているのは、ここに表示されている内容だけです。</translation>
+    </message>
+    <message>
+        <source>Create again…</source>
+        <translation>再作成…</translation>
+    </message>
+    <message>
+        <source>You can read it, but not change it</source>
+        <translation>読み取れますが、変更はできません</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To change that, open File → Connections.</source>
+        <translation>この接続は読み取り専用です。変更するには、ファイル → 接続 を開いてください。</translation>
+    </message>
+    <message>
+        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
+        <translation>トークン「%1」には %2 を書き込む権限がありません。管理者に依頼してください。</translation>
+    </message>
+    <message>
+        <source>It could not be read</source>
+        <translation>読み込めませんでした</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was saved</source>
+        <translation>保存されたかどうかは不明です</translation>
+    </message>
+    <message>
+        <source>It was not saved</source>
+        <translation>保存されませんでした</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>再試行</translation>
     </message>
 </context>
 <context>
@@ -1815,6 +1904,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ExportJob</name>
+    <message>
+        <source>The connection has changed.</source>
+        <translation>接続が変わりました。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::FileExchange</name>
     <message>
         <source>Export</source>
@@ -1822,9 +1918,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>JSON (*.json)</source>
-        <extracomment>Kind of file.
-----------
-Kinds of files.</extracomment>
+        <extracomment>Kind of file.</extracomment>
         <translation>JSON (*.json)</translation>
     </message>
     <message>
@@ -1833,6 +1927,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>All files (*)</source>
+        <extracomment>Kinds of files.</extracomment>
         <translation>すべてのファイル (*)</translation>
     </message>
     <message>
@@ -1877,6 +1972,23 @@ Kinds of files.</extracomment>
         <source>Import %1</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>%1 のインポート</translation>
+    </message>
+    <message>
+        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
+        <translation>%1 には、途中で削除されたものや、お使いのトークンで読み取れないものは含まれていません: %2</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>%1 を読み込み中…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) imported from %1</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>
+            <numerusform>%1 からリソース %Ln 件をインポートしました</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1944,6 +2056,26 @@ Kinds of files.</extracomment>
         <source>%1 of %2</source>
         <extracomment>Which match of a search is selected: &quot;3 of 12&quot;.</extracomment>
         <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>置き換え後の文字列</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <extracomment>Button: replaces the selected match of a search.</extracomment>
+        <translation>置き換え</translation>
+    </message>
+    <message>
+        <source>Replace All</source>
+        <translation>すべて置き換え</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replaced</source>
+        <extracomment>How many matches of a search were replaced.</extracomment>
+        <translation>
+            <numerusform>%Ln 件を置き換えました</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2087,16 +2219,49 @@ Kinds of files.</extracomment>
             <numerusform>%Ln のホストが期限切れです: ハートビートが途絶えました。</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::HookDeliveries</name>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
-        <translation>ノードの応答は配信の一覧ではありません。</translation>
+        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <comment>a member</comment>
+        <translation>%1 はメンバーの過半数から切り離されています。データが古い可能性があります。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln のメンバーが過半数から切り離されています: %1</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
-        <translation>ノードの応答は配信ではありません。</translation>
+        <source>%1 has not finished any backup. See its log.</source>
+        <comment>a member</comment>
+        <translation>%1 はバックアップを一度も完了していません。ログを確認してください。</translation>
+    </message>
+    <message>
+        <source>The last backup of %1 is old (%2). See its log.</source>
+        <translation>%1 の最後のバックアップが古くなっています (%2)。ログを確認してください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) have no recent backup: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln のメンバーに最近のバックアップがありません: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <extracomment>%1 is a list of software versions</extracomment>
+        <translation>メンバーのバージョンがそろっていません: %1。アップグレードを完了してください。</translation>
+    </message>
+    <message>
+        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <translation>お使いのトークンでは読み取れないものがあるため、表示されない問題があるかもしれません。別のトークンを使ってください。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HitModel</name>
+    <message>
+        <source>Names, tokens and the values that come from a file are not replaced here.</source>
+        <translation>名前、トークン、ファイル由来の値は、ここでは置き換えられません。</translation>
     </message>
 </context>
 <context>
@@ -2205,6 +2370,10 @@ Kinds of files.</extracomment>
     <message>
         <source>All receivers accept their notifications.</source>
         <translation>すべての受信側が通知を受け取っています。</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>シークレットを表示</translation>
     </message>
 </context>
 <context>
@@ -2383,10 +2552,6 @@ Kinds of files.</extracomment>
         <translation>%1 のホスト</translation>
     </message>
     <message>
-        <source>Filter by name or endpoint</source>
-        <translation>名前またはエンドポイントで絞り込み</translation>
-    </message>
-    <message>
         <source>New Host…</source>
         <translation>新しいホスト…</translation>
     </message>
@@ -2409,10 +2574,6 @@ Kinds of files.</extracomment>
         <translation>ホストが自分で登録するか、ホストを作成すると、サービスは復帰します。</translation>
     </message>
     <message>
-        <source>Names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>名前とエンドポイントを検索します。すべての語を含むホストが見つかります。</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>ホストを読み込み中…</translation>
     </message>
@@ -2423,10 +2584,6 @@ Kinds of files.</extracomment>
     <message>
         <source>Expired hosts</source>
         <translation>期限切れのホスト</translation>
-    </message>
-    <message>
-        <source>Filter by service, name or endpoint</source>
-        <translation>サービス、名前、エンドポイントで絞り込み</translation>
     </message>
     <message numerus="yes">
         <source>%Ln expired host(s)</source>
@@ -2443,8 +2600,40 @@ Kinds of files.</extracomment>
         <translation>ハートビートが途絶えたホストはありません。</translation>
     </message>
     <message>
-        <source>Services, names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>サービス、名前、エンドポイントを検索します。すべての語を含むホストが見つかります。</translation>
+        <source>Filter by name, label or endpoint</source>
+        <translation>名前、ラベル、エンドポイントで絞り込み</translation>
+    </message>
+    <message>
+        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>名前、ラベル、エンドポイントを検索します。すべての語を含むホストが見つかります。</translation>
+    </message>
+    <message>
+        <source>Filter by service, name, label or endpoint</source>
+        <translation>サービス、名前、ラベル、エンドポイントで絞り込み</translation>
+    </message>
+    <message>
+        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>サービス、名前、ラベル、エンドポイントを検索します。すべての語を含むホストが見つかります。</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <extracomment>The hosts that use an application.</extracomment>
+        <translation>インスタンス</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s)</source>
+        <translation>
+            <numerusform>インスタンス %Ln 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No instance is registered</source>
+        <translation>登録されているインスタンスはありません</translation>
+    </message>
+    <message>
+        <source>A rollout needs instances. Start them with:</source>
+        <extracomment>A command follows.</extracomment>
+        <translation>ロールアウトにはインスタンスが必要です。次のコマンドで起動してください:</translation>
     </message>
 </context>
 <context>
@@ -2504,13 +2693,92 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3 min ago&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
         <translation>設定</translation>
     </message>
     <message>
         <source>Service</source>
         <extracomment>Title of a column: the service to which a host belongs.</extracomment>
         <translation>サービス</translation>
+    </message>
+    <message>
+        <source>It uses %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>%1 の %2 のバージョンを使用しています。</translation>
+    </message>
+    <message>
+        <source>It has refused %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>%1 の %2 のバージョンを拒否しました。</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
+        <translation>ラベル</translation>
+    </message>
+    <message>
+        <source>current, refused the change</source>
+        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
+        <translation>最新、変更を拒否</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>拒否</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
+        <translation>旧版</translation>
+    </message>
+    <message>
+        <source>trying</source>
+        <translation>試用中</translation>
+    </message>
+    <message>
+        <source>Its --verify command has not accepted the change.</source>
+        <translation>--verify コマンドが変更を受け入れませんでした。</translation>
+    </message>
+    <message>
+        <source>Its --verify command refuses the change with exit code %1.</source>
+        <translation>--verify コマンドが終了コード %1 で変更を拒否しています。</translation>
+    </message>
+    <message>
+        <source>Its program cannot be started with the change.</source>
+        <translation>この変更ではプログラムを起動できません。</translation>
+    </message>
+    <message>
+        <source>Its program has ended with exit code %1 since the change.</source>
+        <translation>変更後、プログラムが終了コード %1 で終了しました。</translation>
+    </message>
+    <message>
+        <source>Its check fails since the change.</source>
+        <extracomment>The health check of an instance.</extracomment>
+        <translation>変更後、ヘルスチェックが失敗しています。</translation>
+    </message>
+    <message>
+        <source>It cannot write the new file.</source>
+        <translation>新しいファイルを書き込めません。</translation>
+    </message>
+    <message>
+        <source>It has expired since the change.</source>
+        <translation>変更後、期限切れになりました。</translation>
+    </message>
+    <message>
+        <source>It has restarted again and again since the change.</source>
+        <translation>変更後、再起動を繰り返しています。</translation>
+    </message>
+    <message>
+        <source>It has ended, and has not registered again in time.</source>
+        <translation>終了した後、時間内に再登録されませんでした。</translation>
+    </message>
+    <message>
+        <source>It has not become healthy with the change in time.</source>
+        <translation>変更後、時間内に正常になりませんでした。</translation>
     </message>
 </context>
 <context>
@@ -2545,129 +2813,22 @@ Kinds of files.</extracomment>
     </message>
 </context>
 <context>
-    <name>nesoi::ImportDialog</name>
+    <name>nesoi::ImportPlan</name>
     <message>
-        <source>Nothing has been changed yet. Create: %1, replace: %2, unchanged: %3, refused: %4.</source>
-        <extracomment>What an import would do. %1 to %4 are numbers of resources.</extracomment>
-        <translation>まだ何も変更されていません。作成: %1、置き換え: %2、変更なし: %3、拒否: %4。</translation>
+        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>アプリケーション、スキーマ、ホスト、Web フックのいずれでもないため除外しました: %1</translation>
     </message>
     <message>
-        <source>Written: %1, failed: %2, not tried: %3.</source>
-        <extracomment>What an import has done. %1 to %3 are numbers of resources.</extracomment>
-        <translation>書き込み済み: %1、失敗: %2、未実行: %3。</translation>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>ファイルは不完全です: 欠けているものはメンバー「gaps」に記載されています。</translation>
     </message>
-    <message>
-        <source>Try the &amp;Rest Again</source>
-        <extracomment>Button: sends the resources that were not written yet.</extracomment>
-        <translation>残りを再試行(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops writing. Resources that were not written yet are not changed.</extracomment>
-        <translation>中止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>閉じる(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>What happens to each resource</source>
-        <translation>各リソースに対する操作</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>進行状況</translation>
-    </message>
-    <message>
-        <source>Comparing with what is there…</source>
-        <translation>現在の内容と比較中…</translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>送信中…</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>送信(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>現在</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>送信後</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportJob</name>
-    <message>
-        <source>This is the path of no application, host or web-hook.</source>
-        <translation>アプリケーション、ホスト、Web フックのいずれのパスでもありません。</translation>
-    </message>
-    <message>
-        <source>It was cancelled; it may have been written or not.</source>
-        <translation>キャンセルされました。書き込まれたかどうかは不明です。</translation>
-    </message>
-    <message>
-        <source>It has been deleted since the dry run.</source>
-        <translation>ドライランの後に削除されました。</translation>
-    </message>
-    <message>
-        <source>It has been changed since the dry run.</source>
-        <translation>ドライランの後にほかの人が変更しました。</translation>
-    </message>
-    <message>
-        <source>Nodes do not show the secret of this web-hook. Write it in the file instead of “true”, or create the web-hook yourself.</source>
-        <translation>ノードはこの Web フックのシークレットを表示しません。ファイルの「true」の代わりに書くか、Web フックを自分で作成してください。</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportModel</name>
-    <message>
-        <source>Create</source>
-        <extracomment>What an import does to a resource: creates it.</extracomment>
-        <translation>作成</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <extracomment>What an import does to a resource: replaces its content.</extracomment>
-        <translation>置き換え</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <extracomment>What an import does to a resource: nothing, because it already has this content.</extracomment>
-        <translation>変更なし</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <extracomment>What an import does to a resource: nothing, because nodes would not accept it.</extracomment>
-        <translation>拒否</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <extracomment>Result of importing a resource: it was written.</extracomment>
-        <translation>完了</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of an application, a host or a web-hook.</extracomment>
-        <translation>リソース</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <extracomment>Title of a column: what an import does to a resource.</extracomment>
-        <translation>操作</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <extracomment>Title of a column: the result of importing a resource, or the reason why it failed.</extracomment>
-        <translation>結果</translation>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>
+            <numerusform>%1 ほか %Ln 件</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2773,6 +2934,21 @@ Kinds of files.</extracomment>
         <extracomment>The position of the text cursor.</extracomment>
         <translation>%1 行 %2 列</translation>
     </message>
+    <message>
+        <source>Rep&amp;lace…</source>
+        <translation>置き換え(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>&amp;Wrap Lines</source>
+        <translation>行を折り返す(&amp;W)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln more error(s))</source>
+        <extracomment>%1: the description of one error.</extracomment>
+        <translation>
+            <numerusform>%1 (ほかにエラー %Ln 件)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -2784,16 +2960,6 @@ Kinds of files.</extracomment>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>システムに従う(&amp;F)</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::LoadingNotice</name>
-    <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
-        <extracomment>The total number of resources is not known.</extracomment>
-        <translation>
-            <numerusform>クラスターの内容を読み込み中: これまでにリソース %Ln 件…</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -2821,6 +2987,36 @@ Kinds of files.</extracomment>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 に接続中…</translation>
     </message>
+    <message>
+        <source>About Nesoi</source>
+        <translation>Nesoi について</translation>
+    </message>
+    <message>
+        <source>Version %1, with Qt %2</source>
+        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
+        <translation>バージョン %1、Qt %2</translation>
+    </message>
+    <message>
+        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
+        <translation>Nesoi クラスターの内容 (アプリケーションとその設定、サービスとそのホスト、Web フック) を表示し、編集します。Nesoi はギリシャ語で「島々」という意味です。</translation>
+    </message>
+    <message>
+        <source>Free software under the Apache License 2.0.</source>
+        <translation>Apache License 2.0 の自由ソフトウェアです。</translation>
+    </message>
+    <message>
+        <source>&amp;Sign In…</source>
+        <translation>サインイン(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Use HTTPS</source>
+        <translation>HTTPS を使用(&amp;U)</translation>
+    </message>
+    <message>
+        <source>%1 needs a token</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>%1 にはトークンが必要です</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MapLegend</name>
@@ -2838,16 +3034,6 @@ Kinds of files.</extracomment>
         <source>8, alarm</source>
         <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
         <translation>8、警報</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MatchDelegate</name>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <extracomment>Number of lines in which a text was found.</extracomment>
-        <translation>
-            <numerusform>%Ln 行</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -3203,6 +3389,11 @@ Kinds of files.</extracomment>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 はほかで変更されました</translation>
     </message>
+    <message>
+        <source>The file of %1 was changed elsewhere</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>%1 のファイルがほかで変更されました</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -3226,10 +3417,6 @@ Kinds of files.</extracomment>
     <message>
         <source>&amp;Previous Conflict</source>
         <translation>前の競合(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>保存(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Cancel</source>
@@ -3281,6 +3468,11 @@ Kinds of files.</extracomment>
         <source>Conflict %1 of %2</source>
         <extracomment>The selected conflict: &quot;Conflict 2 of 5&quot;.</extracomment>
         <translation>競合 %1 / %2</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <extracomment>Button: ends the merging. The user then reviews the result.</extracomment>
+        <translation>続行(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -3395,6 +3587,10 @@ Kinds of files.</extracomment>
             <numerusform>最後にわかった状態 (%n 日前)。再接続中…</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>サインイン…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>
@@ -3505,13 +3701,465 @@ Kinds of files.</extracomment>
         <extracomment>State of the web-hooks.</extracomment>
         <translation>失敗なし</translation>
     </message>
+    <message>
+        <source>no right</source>
+        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
+        <translation>権限なし</translation>
+    </message>
+    <message>
+        <source>only a part</source>
+        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
+        <translation>一部のみ</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanDialog</name>
+    <message>
+        <source>Undo…</source>
+        <translation>元に戻す…</translation>
+    </message>
+    <message>
+        <source>Redo…</source>
+        <translation>やり直す…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Redo %Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln 件の変更をやり直す</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) redone</source>
+        <translation>
+            <numerusform>%Ln 件の変更をやり直しました</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) came back and were kept</source>
+        <translation>
+            <numerusform>復帰したホスト %Ln 件は残しました</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed</source>
+        <translation>
+            <numerusform>%Ln 件のリソースを変更しました</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln other(s) could not be changed.</source>
+        <translation>
+            <numerusform>ほかの %Ln 件は変更できませんでした。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>リソース</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
+        <translation>現在</translation>
+    </message>
+    <message>
+        <source>After sending</source>
+        <translation>送信後</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>履歴に残す理由 (任意)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>進行状況</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>リソースを読み込み中…</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>送信中…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed. The others are in the list.</source>
+        <translation>
+            <numerusform>%Ln 件のリソースを変更しました。残りはリストにあります。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This has not worked.</source>
+        <translation>処理に失敗しました。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) will be changed on %1.</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%1 で %Ln 件のリソースを変更します。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cannot be changed: the list says why.</source>
+        <translation>
+            <numerusform>%Ln 件は変更できません: 理由はリストにあります。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln need(s) no change.</source>
+        <translation>
+            <numerusform>%Ln 件は変更不要です。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %Ln resource(s), changes are left out. Secrets and “for” are sent only if you choose them.</source>
+        <translation>
+            <numerusform>%Ln 件で一部の変更が除外されています。シークレットと「for」は、選択した場合にのみ送信されます。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Send</source>
+        <extracomment>Button: sends the displayed changes to the node.</extracomment>
+        <translation>送信(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Review Again</source>
+        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
+        <translation>再確認(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>閉じる(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
+        <translation>中止(&amp;T)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanEffects</name>
+    <message numerus="yes">
+        <source>…and %Ln more</source>
+        <extracomment>Ends a list that does not show all entries.</extracomment>
+        <translation>
+            <numerusform>…ほか %Ln 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <translation>お使いのトークンでは読み取れないホストがあるため、影響を受けるインスタンスは不明です。</translation>
+    </message>
+    <message>
+        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
+        <translation>ホストを読み込み中のため、影響を受けるインスタンスはまだ不明です。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) affected: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>実行中のインスタンス %Ln 件に影響します: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) use an application that will no longer exist: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>実行中のインスタンス %Ln 件が、なくなるアプリケーションを使用しています: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No registered instance is affected.</source>
+        <translation>登録済みのインスタンスへの影響はありません。</translation>
+    </message>
+    <message>
+        <source>everything</source>
+        <extracomment>In parentheses after the name of a patch: it replaces the whole configuration.</extracomment>
+        <translation>全体</translation>
+    </message>
+    <message>
+        <source>Patches for %1: %2</source>
+        <extracomment>%1: names of hosts. %2: names of patches in the member “for”, each with the keys that it sets.</extracomment>
+        <translation>%1 向けのパッチ: %2</translation>
+    </message>
+    <message>
+        <source>“for” has no effect, because it is not an object.</source>
+        <translation>「for」はオブジェクトではないため、効果がありません。</translation>
+    </message>
+    <message>
+        <source>The patch “%1” replaces the whole configuration. Only an object can change single keys of an object.</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>パッチ「%1」は設定全体を置き換えます。オブジェクトのキーを個別に変更できるのはオブジェクトだけです。</translation>
+    </message>
+    <message>
+        <source>The patch “%1” adds a key “config”. Write its keys without “config” around them.</source>
+        <extracomment>Do not translate “config”.</extracomment>
+        <translation>パッチ「%1」はキー「config」を追加します。キーは「config」で囲まずに書いてください。</translation>
+    </message>
+    <message>
+        <source>No running instance has the name or the label “%1”.</source>
+        <translation>名前またはラベルが「%1」の実行中のインスタンスはありません。</translation>
+    </message>
+    <message>
+        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <translation>Web フックの現在のシークレットは失われます。元に戻しても復元できません。</translation>
+    </message>
+    <message>
+        <source>“nesoi run” writes this host, so its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>このホストは「nesoi run」が書き込むため、次のハートビートで変更は元に戻ります。</translation>
+    </message>
+    <message>
+        <source>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>「nesoi run」などのプログラムがこのホストを書き込んでいる場合、次のハートビートで変更は元に戻ります。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanModel</name>
+    <message>
+        <source>left out</source>
+        <extracomment>What a plan does to a resource: nothing, because the user has not chosen it.</extracomment>
+        <translation>除外</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes</source>
+        <extracomment>How many of the changes of a resource the user has chosen.</extracomment>
+        <translation>変更 %L2 件中 %L1 件</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>削除</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>作成</translation>
+    </message>
+    <message>
+        <source>change</source>
+        <translation>変更</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRun</name>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>この接続は読み取り専用です。</translation>
+    </message>
+    <message>
+        <source>Your token has no right to change it.</source>
+        <translation>トークンに変更する権限がありません。</translation>
+    </message>
+    <message>
+        <source>Another user has just changed it.</source>
+        <translation>たった今ほかの人が変更しました。</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was changed: review it again.</source>
+        <translation>変更されたかどうか不明です: 再確認してください。</translation>
+    </message>
+    <message>
+        <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
+        <translation>ノードはシークレットを開示しないため、Web フックのシークレットは失われます。後で入力し直してください。</translation>
+    </message>
+    <message>
+        <source>Its earlier content is no longer known.</source>
+        <translation>以前の内容はもうわかりません。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Planners</name>
+    <message>
+        <source>The token gets a new secret, which is shown only once.</source>
+        <translation>トークンには新しいシークレットが発行され、一度だけ表示されます。</translation>
+    </message>
+    <message>
+        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <translation>Web フックにシークレットがあった場合、シークレットなしで復元されます。後で入力し直してください。</translation>
+    </message>
+    <message>
+        <source>It has been changed since.</source>
+        <translation>その後に変更されました。</translation>
+    </message>
+    <message>
+        <source>Its earlier content is not known.</source>
+        <translation>以前の内容がわかりません。</translation>
+    </message>
+    <message>
+        <source>Delete the application %1?</source>
+        <translation>アプリケーション %1 を削除しますか?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln application(s)?</source>
+        <translation>
+            <numerusform>アプリケーション %Ln 件を削除しますか?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the host %1 of %2?</source>
+        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
+        <translation>%2 のホスト %1 を削除しますか?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln host(s)?</source>
+        <translation>
+            <numerusform>ホスト %Ln 件を削除しますか?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the token %1?</source>
+        <translation>トークン %1 を削除しますか?</translation>
+    </message>
+    <message>
+        <source>Delete the schema of %1?</source>
+        <translation>%1 のスキーマを削除しますか?</translation>
+    </message>
+    <message>
+        <source>Remove the web-hook %1?</source>
+        <translation>Web フック %1 を削除しますか?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %Ln web-hook(s)?</source>
+        <translation>
+            <numerusform>Web フック %Ln 件を削除しますか?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>サービス %1 にはほかのホストがないため、サービスもなくなります。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <translation>
+            <numerusform>サービス %Ln 件にはほかのホストがないため、一緒になくなります。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hosts that come back before they are deleted are kept.</source>
+        <translation>削除される前に復帰したホストは残ります。</translation>
+    </message>
+    <message>
+        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
+        <translation>クライアントから見つからなくなります。まだ稼働していれば、再び登録されることがあります。</translation>
+    </message>
+    <message>
+        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
+        <translation>クライアントから見つからなくなります。まだ稼働しているものは、再び登録されることがあります。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln web-hook(s) stay, and are notified of the deletion.</source>
+        <translation>
+            <numerusform>Web フック %Ln 件は残り、削除が通知されます。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <translation>使用者はすぐにアクセスできなくなります。同じ名前の新しいトークンは別のシークレットになります。</translation>
+    </message>
+    <message>
+        <source>Its receiver will no longer be notified.</source>
+        <translation>受信側には今後何も通知されません。</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>削除されました。</translation>
+    </message>
+    <message>
+        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <translation>この Web フックにはシークレットがありますが、ノードはそれを表示しません: 新しい Web フックはシークレットを付けて作成してください。</translation>
+    </message>
+    <message>
+        <source>It was changed after it was copied, so both exist now.</source>
+        <translation>コピーの後に変更されたため、現在は両方が存在します。</translation>
+    </message>
+    <message>
+        <source>%1 exists already.</source>
+        <translation>%1 はすでに存在します。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Undo %Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln 件の変更を元に戻す</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) undone</source>
+        <translation>
+            <numerusform>%Ln 件の変更を元に戻しました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 の復元</translation>
+    </message>
+    <message>
+        <source>%1 was restored</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 を復元しました</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 の保存</translation>
+    </message>
+    <message>
+        <source>%1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 を保存しました</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>削除(&amp;D)</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <extracomment>%1: name of a resource.</extracomment>
+        <translation>%1 を削除しました</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) deleted</source>
+        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
+        <translation>
+            <numerusform>%Ln 件を削除しました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It has come back, and is kept.</source>
+        <translation>復帰したため、削除しません。</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>%1 の名前を %2 に変更</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <extracomment>Button: changes the name of the resource.</extracomment>
+        <translation>名前を変更(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <translation>Web フック、トークンのルール、履歴は古い名前のまま残ります。</translation>
+    </message>
+    <message>
+        <source>%1 is now called %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>%1 の名前を %2 に変更しました</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
-    <message>
-        <source>Rename</source>
-        <translation>名前の変更</translation>
-    </message>
     <message>
         <source>Rename %1</source>
         <extracomment>%1: name of an application, a host or a web-hook.</extracomment>
@@ -3522,21 +4170,16 @@ Kinds of files.</extracomment>
         <translation>新しい名前(&amp;N)</translation>
     </message>
     <message>
-        <source>It is registered under its new name, and removed under the old one.</source>
-        <translation>新しい名前で登録され、古い名前のものは削除されます。</translation>
+        <source>&amp;Review…</source>
+        <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
+        <translation>確認(&amp;R)…</translation>
     </message>
+</context>
+<context>
+    <name>nesoi::RequestQueue</name>
     <message>
-        <source>It is created under the new name and deleted under the old one. The old name no longer exists then; web-hooks stay with it.</source>
-        <translation>新しい名前で作成され、古い名前のものは削除されます。古い名前では見つからなくなり、Web フックは古い名前のまま残ります。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>&amp;Rename</source>
-        <extracomment>Button: changes the name of the resource.</extracomment>
-        <translation>名前を変更(&amp;R)</translation>
+        <source>The response of the node is incomplete.</source>
+        <translation>ノードの応答が不完全です。</translation>
     </message>
 </context>
 <context>
@@ -3623,64 +4266,6 @@ Kinds of files.</extracomment>
     <message>
         <source>JSON of %1</source>
         <translation>%1 の JSON</translation>
-    </message>
-    <message>
-        <source>%1 was not saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 は保存されませんでした</translation>
-    </message>
-    <message>
-        <source>Show it</source>
-        <extracomment>Button: shows the resource that could not be saved.</extracomment>
-        <translation>表示</translation>
-    </message>
-    <message>
-        <source>%1 was saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 を保存しました</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>編集中にほかで変更されました</translation>
-    </message>
-    <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
-        <translation>入力したテキストは保持されています。保存すると両方が表示され、マージできます。</translation>
-    </message>
-    <message>
-        <source>Show what changed</source>
-        <extracomment>Button: shows the difference between two texts.</extracomment>
-        <translation>変更を表示</translation>
-    </message>
-    <message>
-        <source>Merge…</source>
-        <extracomment>Button: merges two texts.</extracomment>
-        <translation>マージ…</translation>
-    </message>
-    <message>
-        <source>Take theirs</source>
-        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
-        <translation>相手の変更を採用</translation>
-    </message>
-    <message>
-        <source>It was deleted elsewhere</source>
-        <translation>ほかで削除されました</translation>
-    </message>
-    <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>残っているのは、ここに表示されている内容だけです。</translation>
-    </message>
-    <message>
-        <source>Create again…</source>
-        <translation>再作成…</translation>
-    </message>
-    <message>
-        <source>It is not known whether it was saved</source>
-        <translation>保存されたかどうかは不明です</translation>
-    </message>
-    <message>
-        <source>It was not saved</source>
-        <translation>保存されませんでした</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -3774,22 +4359,14 @@ Kinds of files.</extracomment>
         <translation>その他</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>読み取れますが、変更はできません</translation>
-    </message>
-    <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
-        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>トークン「%1」には %2 を書き込む権限がありません。管理者に依頼してください。</translation>
-    </message>
-    <message>
         <source>&amp;History</source>
         <extracomment>Shows all versions of a resource.</extracomment>
         <translation>履歴(&amp;H)</translation>
     </message>
     <message>
-        <source>This connection is read-only. To change that, open File → Connections.</source>
-        <translation>この接続は読み取り専用です。変更するには、ファイル → 接続 を開いてください。</translation>
+        <source>Schema</source>
+        <extracomment>Tab: the JSON Schema of an application.</extracomment>
+        <translation>スキーマ</translation>
     </message>
 </context>
 <context>
@@ -3836,6 +4413,14 @@ Kinds of files.</extracomment>
         <source>This connection is read-only</source>
         <translation>この接続は読み取り専用です</translation>
     </message>
+    <message>
+        <source>No access</source>
+        <translation>アクセス権なし</translation>
+    </message>
+    <message>
+        <source>None that you may read</source>
+        <translation>読み取れるものはありません</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceOperations</name>
@@ -3873,62 +4458,6 @@ Kinds of files.</extracomment>
         <translation>%1 を作成しました</translation>
     </message>
     <message>
-        <source>%1 is now called %2</source>
-        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
-        <translation>%1 の名前を %2 に変更しました</translation>
-    </message>
-    <message>
-        <source>%1 was created, but %2 is there as well</source>
-        <extracomment>%1: the new name of a resource, %2: the old one.</extracomment>
-        <translation>%1 を作成しましたが、%2 も残っています</translation>
-    </message>
-    <message>
-        <source>%1 was not renamed</source>
-        <translation>%1 の名前は変更されませんでした</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere just now. Look at it again.</source>
-        <translation>たった今ほかで変更されました。もう一度確認してください。</translation>
-    </message>
-    <message>
-        <source>Deleting…</source>
-        <extracomment>Shown while resources are being deleted.</extracomment>
-        <translation>削除中…</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>Progress</comment>
-        <extracomment>Progress: how many of how many resources.</extracomment>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <extracomment>Button: stops deleting. Resources that were not deleted yet are kept.</extracomment>
-        <translation>中止</translation>
-    </message>
-    <message>
-        <source>%1 was deleted</source>
-        <extracomment>%1: name of a resource.</extracomment>
-        <translation>%1 を削除しました</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) deleted</source>
-        <translation>
-            <numerusform>%Ln 件を削除しました</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln could not be deleted</source>
-        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
-        <translation>
-            <numerusform>%Ln 件を削除できませんでした</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>再試行</translation>
-    </message>
-    <message>
         <source>New Service</source>
         <translation>新しいサービス</translation>
     </message>
@@ -3945,51 +4474,320 @@ Kinds of files.</extracomment>
         <source>New Token</source>
         <translation>新しいトークン</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln host(s) came back and were kept</source>
-        <translation>
-            <numerusform>復帰したホスト %Ln 件は残しました</numerusform>
-        </translation>
+</context>
+<context>
+    <name>nesoi::RightsNotice</name>
+    <message>
+        <source>Your token may read only some applications.</source>
+        <translation>お使いのトークンでは一部のアプリケーションしか読み取れません。</translation>
+    </message>
+    <message>
+        <source>Your token may not read applications.</source>
+        <translation>お使いのトークンではアプリケーションを読み取れません。</translation>
+    </message>
+    <message>
+        <source>Your token may read only some services.</source>
+        <translation>お使いのトークンでは一部のサービスしか読み取れません。</translation>
+    </message>
+    <message>
+        <source>Your token may not read services.</source>
+        <translation>お使いのトークンではサービスを読み取れません。</translation>
+    </message>
+    <message>
+        <source>Your token may read only some web-hooks.</source>
+        <translation>お使いのトークンでは一部の Web フックしか読み取れません。</translation>
+    </message>
+    <message>
+        <source>Your token may not read web-hooks.</source>
+        <translation>お使いのトークンでは Web フックを読み取れません。</translation>
+    </message>
+    <message>
+        <source>Your token may read only some resources.</source>
+        <translation>お使いのトークンでは一部のリソースしか読み取れません。</translation>
+    </message>
+    <message>
+        <source>Your token may not read any resource.</source>
+        <translation>お使いのトークンではどのリソースも読み取れません。</translation>
+    </message>
+    <message>
+        <source>Your token may read only a part of %1.</source>
+        <extracomment>%1 is a path such as /srv/shop.</extracomment>
+        <translation>お使いのトークンでは %1 の一部しか読み取れません。</translation>
+    </message>
+    <message>
+        <source>Your token may not read %1.</source>
+        <translation>お使いのトークンでは %1 を読み取れません。</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>サインイン…</translation>
+    </message>
+    <message>
+        <source>Use Another Token…</source>
+        <translation>別のトークンを使用…</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::ReviewDialog</name>
+    <name>nesoi::RolloutPlans</name>
     <message>
-        <source>Create %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>%1 を %2 に作成</translation>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>指定なし</translation>
     </message>
     <message>
-        <source>Replace %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>%1 を %2 で置き換え</translation>
+        <source>Steps</source>
+        <translation>ステップ</translation>
     </message>
     <message>
-        <source>Delete %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>%1 を %2 から削除</translation>
+        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <translation>各ステップの後に変更が適用されているインスタンスの数です: 個数または割合を昇順で指定します。</translation>
     </message>
     <message>
-        <source>Review the Change</source>
-        <translation>変更の確認</translation>
+        <source>First label</source>
+        <translation>最初のラベル</translation>
     </message>
     <message>
-        <source>&amp;Send</source>
-        <extracomment>A button: sends the displayed change to the node.</extracomment>
-        <translation>送信(&amp;S)</translation>
+        <source>The instances with this label get the change first.</source>
+        <translation>このラベルのインスタンスに最初に変更が適用されます。</translation>
     </message>
     <message>
-        <source>&amp;Back to Editing</source>
-        <translation>編集に戻る(&amp;B)</translation>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>観察時間 (秒)</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>各ステップのインスタンスが正常であり続ける必要のある時間です。</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>タイムアウト (秒)</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>変更後、インスタンスが正常になるまで待つ時間です。</translation>
+    </message>
+    <message>
+        <source>Roll out the change of %1</source>
+        <translation>%1 の変更のロールアウト</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>ロールアウトを開始</translation>
+    </message>
+    <message>
+        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
+        <translation>まず少数のインスタンスに変更を適用します。1 つでも失敗すると、クラスターが変更をロールバックします。</translation>
+    </message>
+    <message>
+        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <translation>ロールアウトはファイルを配布するため、設定は JSON ファイルとして保存されます。</translation>
+    </message>
+    <message>
+        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
+        <translation>アプリケーションがほかで変更されました。先にエディターでその変更をマージしてください。</translation>
+    </message>
+    <message>
+        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <extracomment>%1: names of members of a JSON document.</extracomment>
+        <translation>ロールアウトが配布するのは設定だけです。%1 の変更を元に戻すか、ロールアウトせずに保存してください。</translation>
+    </message>
+    <message>
+        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <translation>変更を試せる実行中のインスタンスがありません。インスタンスを起動するか、ロールアウトせずに保存してください。</translation>
+    </message>
+    <message>
+        <source>Promote the rollout of %1</source>
+        <translation>%1 のロールアウトの昇格</translation>
+    </message>
+    <message>
+        <source>Promote</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>昇格</translation>
+    </message>
+    <message>
+        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <translation>すべてのインスタンスに一斉に変更を適用します。失敗するインスタンスがあっても、ロールバックされなくなります。</translation>
+    </message>
+    <message>
+        <source>Abort the rollout of %1</source>
+        <translation>%1 のロールアウトの中止</translation>
+    </message>
+    <message>
+        <source>Abort Rollout</source>
+        <translation>ロールアウトを中止</translation>
+    </message>
+    <message>
+        <source>Only instances that try the change go back. The application stays as it is.</source>
+        <translation>変更を試用中のインスタンスだけが元に戻ります。アプリケーションは変わりません。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutView</name>
+    <message>
+        <source>Skipped because not alive: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>稼働していないためスキップ: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because nesoi is too old: %1</source>
+        <translation>nesoi が古すぎるためスキップ: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because it does not reload: %1</source>
+        <translation>再読み込みしないためスキップ: %1</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>スキップ: %1</translation>
+    </message>
+    <message>
+        <source>%1 has failed. %2</source>
+        <extracomment>%1: name of a host; %2: a sentence about it, such as &quot;Its check fails since the change.&quot;</extracomment>
+        <translation>%1 が失敗しました。%2</translation>
+    </message>
+    <message>
+        <source>The rollout has not changed the application.</source>
+        <translation>ロールアウトはアプリケーションを変更していません。</translation>
+    </message>
+    <message>
+        <source>Rollout in step %1 of %2</source>
+        <translation>ロールアウト中: ステップ %1 / %2</translation>
+    </message>
+    <message>
+        <source>In this step: %1. Bake time: %2.</source>
+        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>このステップの対象: %1。観察時間: %2。</translation>
+    </message>
+    <message>
+        <source>Being promoted</source>
+        <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
+        <translation>昇格中</translation>
+    </message>
+    <message>
+        <source>Promoted</source>
+        <extracomment>State of a rollout: its change was stored for all instances.</extracomment>
+        <translation>昇格済み</translation>
+    </message>
+    <message>
+        <source>The change was stored.</source>
+        <translation>変更を保存しました。</translation>
+    </message>
+    <message>
+        <source>Taken back in step %1 of %2</source>
+        <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
+        <translation>ステップ %1 / %2 でロールバック</translation>
+    </message>
+    <message>
+        <source>Aborted in step %1 of %2</source>
+        <translation>ステップ %1 / %2 で中止</translation>
+    </message>
+    <message>
+        <source>Superseded in step %1 of %2</source>
+        <translation>ステップ %1 / %2 で別の変更により終了</translation>
+    </message>
+    <message>
+        <source>Another change of the application has ended the rollout.</source>
+        <translation>アプリケーションへの別の変更により、ロールアウトは終了しました。</translation>
+    </message>
+    <message>
+        <source>Reading the rollout…</source>
+        <translation>ロールアウトを読み込み中…</translation>
+    </message>
+    <message>
+        <source>This node is too old for rollouts and schemas</source>
+        <translation>このノードは古いため、ロールアウトとスキーマに対応していません</translation>
+    </message>
+    <message>
+        <source>Upgrade all members to use them.</source>
+        <translation>使用するには、すべてのメンバーをアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>The rollout cannot be read</source>
+        <translation>ロールアウトを読み込めません</translation>
+    </message>
+    <message>
+        <source>Your token may not read it.</source>
+        <translation>お使いのトークンでは読み取れません。</translation>
+    </message>
+    <message>
+        <source>No rollout yet</source>
+        <translation>ロールアウトはまだありません</translation>
+    </message>
+    <message>
+        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
+        <translation>まず少数のインスタンスで変更を試すには、設定を編集し、「保存…」の代わりに「ロールアウト…」を選んでください。</translation>
+    </message>
+    <message>
+        <source>Started by %1, %2.</source>
+        <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>%1 が %2 に開始しました。</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>理由: %1</translation>
+    </message>
+    <message>
+        <source>Rollout</source>
+        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
+        <translation>ロールアウト</translation>
+    </message>
+    <message>
+        <source>Roll Out…</source>
+        <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
+        <translation>ロールアウト…</translation>
+    </message>
+    <message>
+        <source>Gives your edits to a few instances first, if no other rollout is running</source>
+        <translation>ほかのロールアウトが実行中でなければ、編集内容をまず少数のインスタンスに適用します</translation>
+    </message>
+    <message>
+        <source>Promote…</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>昇格…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>中止…</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>元に戻す…</translation>
+    </message>
+    <message>
+        <source>Edit This Change</source>
+        <translation>この変更を編集</translation>
+    </message>
+    <message>
+        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <translation>一部のインスタンスが別の設定を試用中です。変更を保存すると、ロールアウトは終了します。</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>表示</translation>
     </message>
     <message>
         <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
         <translation>現在</translation>
     </message>
     <message>
-        <source>After sending</source>
-        <translation>送信後</translation>
+        <source>Before</source>
+        <translation>変更前</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>ロールアウト後</translation>
+    </message>
+    <message>
+        <source>Save or discard your edits first.</source>
+        <translation>先に編集内容を保存するか破棄してください。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutWatch</name>
+    <message>
+        <source>It needs a newer console.</source>
+        <translation>より新しいコンソールが必要です。</translation>
     </message>
 </context>
 <context>
@@ -4003,21 +4801,9 @@ Kinds of files.</extracomment>
         <source>&amp;Search</source>
         <translation>検索(&amp;S)</translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Replace in %Ln resource(s)…</source>
-        <translation>
-            <numerusform>%Ln 件のリソースで置き換え(&amp;R)…</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Replace…</source>
         <translation>置き換え(&amp;R)…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Found in %Ln resource(s).</source>
-        <translation>
-            <numerusform>%Ln 件のリソースで見つかりました。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Searching after %1…</source>
@@ -4104,6 +4890,76 @@ Kinds of files.</extracomment>
         <source>Searc&amp;h in Contents…</source>
         <extracomment>Opens the page that searches the contents of all resources.</extracomment>
         <translation>内容を検索(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>削除されました。</translation>
+    </message>
+    <message>
+        <source>It has been changed since the search. Search again.</source>
+        <translation>検索の後に変更されています。もう一度検索してください。</translation>
+    </message>
+    <message>
+        <source>Replace “%1” with “%2”</source>
+        <extracomment>%1 and %2 are texts in resources.</extracomment>
+        <translation>「%1」を「%2」に置き換え</translation>
+    </message>
+    <message>
+        <source>The search is not complete. Other resources may contain the text, too.</source>
+        <translation>検索は完了していません。ほかのリソースにもこの文字列が含まれている可能性があります。</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replace %Ln hit(s)…</source>
+        <translation>
+            <numerusform>%Ln 箇所を置き換え(&amp;R)…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2.</source>
+        <extracomment>%1: such as &quot;3 hits&quot;. %2: such as &quot;2 resources&quot;.</extracomment>
+        <translation>%2で %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hit(s)</source>
+        <translation>
+            <numerusform>%Ln 箇所が一致</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s)</source>
+        <translation>
+            <numerusform>リソース %Ln 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The search was stopped</source>
+        <translation>検索を中止しました</translation>
+    </message>
+    <message>
+        <source>Nothing that you may read contains “%1”</source>
+        <translation>読み取れる範囲に「%1」を含むものはありません</translation>
+    </message>
+    <message>
+        <source>Schemas and the secrets of web-hooks and tokens are not searched.</source>
+        <translation>スキーマと、Web フックやトークンのシークレットは検索されません。</translation>
+    </message>
+    <message>
+        <source>&amp;Whole word</source>
+        <translation>単語単位(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;All</source>
+        <extracomment>Box above the hits of a search: all of them are to be replaced.</extracomment>
+        <translation>すべて(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Search &amp;More</source>
+        <extracomment>Button: continues a search.</extracomment>
+        <translation>さらに検索(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>シークレットを表示</translation>
     </message>
 </context>
 <context>
@@ -4380,6 +5236,33 @@ Kinds of files.</extracomment>
         <extracomment>Tool tip: %1 is a page&apos;s name, %2 a shortcut.</extracomment>
         <translation>%1 (%2)</translation>
     </message>
+    <message>
+        <source>Token: %1</source>
+        <extracomment>%1 is the name of the token that the console uses.</extracomment>
+        <translation>トークン: %1</translation>
+    </message>
+    <message>
+        <source>Open cluster</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>認証なしのクラスター</translation>
+    </message>
+    <message>
+        <source>Token not checked</source>
+        <translation>トークン未確認</translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation>未サインイン</translation>
+    </message>
+    <message>
+        <source>Anonymous</source>
+        <extracomment>The console uses no token.</extracomment>
+        <translation>匿名</translation>
+    </message>
+    <message>
+        <source>Everybody who reaches a node may read and change everything.</source>
+        <translation>ノードに接続できる人は誰でも、すべてを読み取り、変更できます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SidebarButton</name>
@@ -4392,6 +5275,59 @@ Kinds of files.</extracomment>
         <source>%1, %2</source>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1、%2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SignInDialog</name>
+    <message>
+        <source>&amp;Remember the token on this computer</source>
+        <translation>このコンピューターにトークンを保存(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Sign In to %1</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>%1 にサインイン</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more. Enter another one.</source>
+        <translation>お使いのトークンはクラスターで使えなくなりました。別のトークンを入力してください。</translation>
+    </message>
+    <message>
+        <source>Enter a token. The cluster’s administrator can create one for you.</source>
+        <translation>トークンを入力してください。トークンはクラスターの管理者が作成できます。</translation>
+    </message>
+    <message>
+        <source>On a node, this command prints the administrator’s token:
+nesoid --cluster-key-file FILE --admin-token</source>
+        <extracomment>The command stays as it is.</extracomment>
+        <translation>ノードで次のコマンドを実行すると、管理者のトークンが表示されます:
+nesoid --cluster-key-file FILE --admin-token</translation>
+    </message>
+    <message>
+        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>保存先はキーリングです。キーリングがない場合は、平文で %1 に保存されます。</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>トークン</translation>
+    </message>
+    <message>
+        <source>A token has no spaces or special characters. Copy only the token itself.</source>
+        <translation>トークンに空白や特殊文字は含まれません。トークンだけをコピーしてください。</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <extracomment>Button, while the console tries a token.</extracomment>
+        <translation>確認中…</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept this token. It may be mistyped, expired, or meant for another cluster.</source>
+        <translation>クラスターはこのトークンを受け付けません。入力ミス、期限切れ、または別のクラスター用の可能性があります。</translation>
+    </message>
+    <message>
+        <source>Sign In</source>
+        <translation>サインイン</translation>
     </message>
 </context>
 <context>
@@ -4603,10 +5539,6 @@ Kinds of files.</extracomment>
         <translation>対象のアプリケーション(&amp;A)</translation>
     </message>
     <message>
-        <source>The token may then read the configuration of this application, and nothing else. Leave this empty to choose other rules.</source>
-        <translation>このトークンで読み取れるのは、このアプリケーションの設定だけになります。ほかのルールを選ぶには、空のままにしてください。</translation>
-    </message>
-    <message>
         <source>No token selected</source>
         <translation>トークンが選択されていません</translation>
     </message>
@@ -4622,6 +5554,26 @@ Kinds of files.</extracomment>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>このトークンは使用できません。削除するか、変更を保存して新しいシークレットを取得してください。</translation>
+    </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>この名前のアプリケーションは見つかりません。つづりを確認してください。</translation>
+    </message>
+    <message>
+        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <translation>トークンは、このアプリケーションとその履歴、スキーマ、ロールアウト、Web フックを読み取れますが、変更はできません。ほかのルールを選ぶには空欄にしてください。</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>アクセス権なし</translation>
+    </message>
+    <message>
+        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <translation>お使いのトークンではトークンを読み取れません。管理者のトークンなら読み取れます。</translation>
+    </message>
+    <message>
+        <source>Reading tokens…</source>
+        <translation>トークンを読み込み中…</translation>
     </message>
 </context>
 <context>
@@ -4660,11 +5612,63 @@ Kinds of files.</extracomment>
         <source>Changes</source>
         <translation>変更</translation>
     </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation>履歴を読み込めませんでした。%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading the history: %Ln change(s) so far…</source>
+        <translation>
+            <numerusform>履歴を読み込み中: 現時点で変更 %Ln 件…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only the newest %Ln change(s) have been read.</source>
+        <translation>
+            <numerusform>最新の変更 %Ln 件だけを読み込みました。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln change(s).</source>
+        <extracomment>%1: the number of changes that the filter leaves.</extracomment>
+        <translation>
+            <numerusform>変更 %Ln 件中 %1 件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The history has no changes here.</source>
+        <translation>ここには変更の履歴がありません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s).</source>
+        <translation>
+            <numerusform>変更 %Ln 件。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) of hosts are left out.</source>
+        <translation>
+            <numerusform>ホストの変更 %Ln 件は除外されています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %Ln gap(s): some versions are not kept.</source>
+        <translation>
+            <numerusform>履歴に %Ln 箇所の欠落があります: 一部のバージョンは保持されていません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) do not respond, and may have more.</source>
+        <translation>
+            <numerusform>%Ln のメンバーが応答しません。そこにほかの変更がある可能性があります。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::VersionModel</name>
     <message>
         <source>%1, but overwritten</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. Another user changed it at the same time and won.</extracomment>
         <translation>%1 (上書き済み)</translation>
     </message>
     <message>
@@ -4687,6 +5691,16 @@ Kinds of files.</extracomment>
     <message>
         <source>Size</source>
         <translation>サイズ</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <extracomment>Title of a column: why a change was made.</extracomment>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>%1, after a gap</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
+        <translation>%1 (欠落の後)</translation>
     </message>
 </context>
 <context>
@@ -4812,6 +5826,18 @@ Kinds of files.</extracomment>
     <message>
         <source>Cl&amp;ose Window</source>
         <translation>ウィンドウを閉じる(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>サインアウト(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Use Another &amp;Token…</source>
+        <translation>別のトークンを使用(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>サインイン(&amp;I)…</translation>
     </message>
 </context>
 </TS>

@@ -101,9 +101,87 @@
         <translation>En regel behöver sökvägen till en applikation eller en tjänst, som /app/shop, en hel samling, som /srv, eller en början, som /app/shop*.</translation>
     </message>
     <message>
-        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
-        <extracomment>Do not translate the words in quotes.</extracomment>
-        <translation>Den här applikationen har en fil, och ”config” måste innehålla filens värden. Ändra filen med kommandot ”nesoi edit”.</translation>
+        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <extracomment>Do not translate the word in quotes.</extracomment>
+        <translation>Konfigurationen ska stå i fältet ”config”, som saknas här.</translation>
+    </message>
+    <message>
+        <source>Add the member “%1”.</source>
+        <translation>Lägg till fältet ”%1”.</translation>
+    </message>
+    <message>
+        <source>This must be the name of the resource. To change it, use More → Rename.</source>
+        <translation>Här måste resursens namn stå. Använd Mer → Byt namn för att ändra det.</translation>
+    </message>
+    <message>
+        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Slutpunkter är namn med texter, till exempel {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+    </message>
+    <message>
+        <source>Only true or false belongs here.</source>
+        <translation>Här kan bara true eller false stå.</translation>
+    </message>
+    <message>
+        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>Här ska en tid i UTC stå, till exempel &quot;2027-01-31 12:00:00&quot;.</translation>
+    </message>
+    <message>
+        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <extracomment>Do not translate &quot;config&quot;.</extracomment>
+        <translation>”config” måste ha samma värden som applikationens fil. Redigera filen på fliken ”Konfiguration”.</translation>
+    </message>
+    <message>
+        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <extracomment>Do not translate &quot;for&quot;.</extracomment>
+        <translation>Patcharna i ”for” fungerar bara med JSON. Ta bort dem eller välj det formatet.</translation>
+    </message>
+    <message>
+        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
+        <translation>Filen har ett tecken som saknas i dess teckenkodning, Latin-1. Ta bort det eller sätt ”encoding” till utf-8 på fliken ”Dokument”.</translation>
+    </message>
+    <message>
+        <source>%1 To keep the text as it is, choose the format “%2”.</source>
+        <extracomment>%1: a sentence that says what is wrong. %2: such as &quot;YAML&quot;.</extracomment>
+        <translation>%1 Välj formatet ”%2” för att behålla texten som den är.</translation>
+    </message>
+    <message>
+        <source>This is %1, not JSON.</source>
+        <translation>Det här är %1, inte JSON.</translation>
+    </message>
+    <message>
+        <source>JSON has no comments.</source>
+        <translation>JSON tillåter inga kommentarer.</translation>
+    </message>
+    <message>
+        <source>Not valid as %1: %2.</source>
+        <extracomment>%1: such as &quot;YAML&quot;. %2: the cause, in English.</extracomment>
+        <translation>Ogiltigt som %1: %2.</translation>
+    </message>
+    <message>
+        <source>Schema, with the patch “%1” in “for”: %2.</source>
+        <extracomment>%1: name of a patch. %2: in English, such as &quot;pool.max must be at most 100&quot;. Do not translate &quot;for&quot;.</extracomment>
+        <translation>Schema, med patchen ”%1” i ”for”: %2.</translation>
+    </message>
+    <message>
+        <source>Schema: %1. In this format, all values are strings.</source>
+        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
+        <translation>Schema: %1. I det här formatet är alla värden strängar.</translation>
+    </message>
+    <message>
+        <source>Schema: %1.</source>
+        <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
+        <translation>Schema: %1.</translation>
+    </message>
+    <message>
+        <source>JSON file</source>
+        <extracomment>A format. It keeps comments and white space, unlike the format &quot;JSON&quot;.</extracomment>
+        <translation>JSON-fil</translation>
+    </message>
+    <message>
+        <source>Plain text</source>
+        <extracomment>A format: any text.</extracomment>
+        <translation>Ren text</translation>
     </message>
 </context>
 <context>
@@ -275,36 +353,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AboutDialog</name>
-    <message>
-        <source>About Nesoi</source>
-        <translation>Om Nesoi</translation>
-    </message>
-    <message>
-        <source>Nesoi Console</source>
-        <extracomment>Name of the program. Do not translate &quot;Nesoi&quot;.</extracomment>
-        <translation>Nesoi-konsolen</translation>
-    </message>
-    <message>
-        <source>Version %1, with Qt %2</source>
-        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
-        <translation>Version %1, med Qt %2</translation>
-    </message>
-    <message>
-        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
-        <translation>Visar och redigerar det som ett Nesoi-kluster innehåller: applikationer och deras konfiguration, tjänster och deras värdar, webbhookar. Nesoi är grekiska för öar.</translation>
-    </message>
-    <message>
-        <source>Free software under the Apache License 2.0.</source>
-        <translation>Fri programvara under Apache-licensen 2.0.</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <extracomment>Button: closes a window that only shows information.</extracomment>
-        <translation>Stäng</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::AccessCheck</name>
     <message>
         <source>Write a path, such as /app/shop.</source>
@@ -444,6 +492,7 @@
     </message>
     <message>
         <source>Updated</source>
+        <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Uppdaterad</translation>
     </message>
 </context>
@@ -479,6 +528,10 @@
     <message>
         <source>New &amp;Token for This Application…</source>
         <translation>Ny t&amp;oken för den här applikationen…</translation>
+    </message>
+    <message>
+        <source>Delete Schema…</source>
+        <translation>Ta bort schema…</translation>
     </message>
 </context>
 <context>
@@ -516,190 +569,6 @@
     <message>
         <source>Dismiss</source>
         <translation>Dölj</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkChange</name>
-    <message>
-        <source>This connection is read-only.</source>
-        <translation>Den här anslutningen är skrivskyddad.</translation>
-    </message>
-    <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Din token saknar rätten att ändra den.</translation>
-    </message>
-    <message>
-        <source>Its earlier content is no longer known.</source>
-        <translation>Dess tidigare innehåll är inte längre känt.</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it.</source>
-        <translation>Någon har just ändrat den.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkDialog</name>
-    <message>
-        <source>Reading the resources. Nothing has been changed yet.</source>
-        <translation>Läser resurserna. Inget har ändrats ännu.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) will be changed on %1.</source>
-        <extracomment>%1: address of a node.</extracomment>
-        <translation>
-            <numerusform>%Ln resurs kommer att ändras på %1.</numerusform>
-            <numerusform>%Ln resurser kommer att ändras på %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Skickar…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed. The others are in the list.</source>
-        <translation>
-            <numerusform>%Ln resurs ändrades. De andra finns i listan.</numerusform>
-            <numerusform>%Ln resurser ändrades. De andra finns i listan.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln cannot be changed: the list says why.</source>
-        <translation>
-            <numerusform>%Ln kan inte ändras: listan säger varför.</numerusform>
-            <numerusform>%Ln kan inte ändras: listan säger varför.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Review Again</source>
-        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
-        <translation>&amp;Granska igen</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>S&amp;kicka</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
-        <translation>S&amp;toppa</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Stäng</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Avbryt</translation>
-    </message>
-    <message>
-        <source>Review the Changes</source>
-        <translation>Granska ändringarna</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Titles of two columns: path of a resource, and whether it was changed, or why not.</extracomment>
-        <translation>Resurs</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Resultat</translation>
-    </message>
-    <message>
-        <source>Resources</source>
-        <translation>Resurser</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Förlopp</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Nu</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>Efter att ha skickats</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkOperations</name>
-    <message>
-        <source>Replace “%1” with “%2”</source>
-        <extracomment>%1 and %2 are texts in resources.</extracomment>
-        <translation>Ersätt ”%1” med ”%2”</translation>
-    </message>
-    <message>
-        <source>It has been deleted.</source>
-        <translation>Den har tagits bort.</translation>
-    </message>
-    <message>
-        <source>Change the rights of a token on the page Tokens.</source>
-        <translation>Ändra en tokens rättigheter på sidan ”Token”.</translation>
-    </message>
-    <message>
-        <source>Only its name or its time contains the text.</source>
-        <translation>Bara dess namn eller tid innehåller texten.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Undo %Ln change(s)</source>
-        <translation>
-            <numerusform>Ångra %Ln ändring</numerusform>
-            <numerusform>Ångra %Ln ändringar</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its earlier content is not known.</source>
-        <translation>Dess tidigare innehåll är okänt.</translation>
-    </message>
-    <message>
-        <source>Restore it alone: its secret will be new, and is shown only once.</source>
-        <translation>Återställ den för sig: dess hemlighet blir ny och visas bara en gång.</translation>
-    </message>
-    <message>
-        <source>It has been changed since.</source>
-        <translation>Den har ändrats sedan dess.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed</source>
-        <translation>
-            <numerusform>%Ln resurs ändrades</numerusform>
-            <numerusform>%Ln resurser ändrades</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>Ångra…</translation>
-    </message>
-    <message>
-        <source>Its file does not contain the text.</source>
-        <translation>Dess fil innehåller inte texten.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ChangeDialog</name>
-    <message>
-        <source>Changed Elsewhere</source>
-        <translation>Ändrad på annat håll</translation>
-    </message>
-    <message>
-        <source>What was changed elsewhere in %1</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>Vad som har ändrats på annat håll i %1</translation>
-    </message>
-    <message>
-        <source>When you began</source>
-        <extracomment>Title of the version that the user began to edit.</extracomment>
-        <translation>När du började</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Title of the version that is stored on the server.</extracomment>
-        <translation>Nu</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Stäng</translation>
     </message>
 </context>
 <context>
@@ -744,13 +613,94 @@
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>kom tillbaka</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, and %Ln more change(s) of hosts</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>
+            <numerusform>%1 och ytterligare %Ln ändring av värdar</numerusform>
+            <numerusform>%1 och ytterligare %Ln ändringar av värdar</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeSet</name>
+    <message>
+        <source>Order of the members</source>
+        <translation>Fältens ordning</translation>
+    </message>
+    <message>
+        <source>Order in %1</source>
+        <translation>Ordning i %1</translation>
+    </message>
+    <message>
+        <source>The whole resource</source>
+        <translation>Hela resursen</translation>
+    </message>
+    <message>
+        <source>%1 (document)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (dokument)</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Filens teckenkodning</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Radbrytning i slutet</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Radbrytningar</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Fil</translation>
+    </message>
+    <message>
+        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <translation>En fil och dess värden måste stämma överens. Välj alla deras ändringar eller ingen.</translation>
+    </message>
+    <message>
+        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <translation>Med det här valet blir rad %L1 i filen ogiltig. Välj ändringarna runt den tillsammans.</translation>
+    </message>
+    <message>
+        <source>This choice is not valid: %1</source>
+        <translation>Det här valet är ogiltigt: %1</translation>
+    </message>
+    <message>
+        <source>Line %L1</source>
+        <translation>Rad %L1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeView</name>
+    <message>
+        <source>secret</source>
+        <extracomment>A note on a change: it has a password or a key.</extracomment>
+        <translation>hemlighet</translation>
+    </message>
+    <message>
+        <source>for some hosts</source>
+        <extracomment>A note on a change: it only applies to certain hosts.</extracomment>
+        <translation>för vissa värdar</translation>
+    </message>
+    <message>
+        <source>List of changes</source>
+        <translation>Lista över ändringar</translation>
+    </message>
+    <message>
+        <source>Choose &amp;All Changes</source>
+        <translation>Välj &amp;alla ändringar</translation>
+    </message>
+    <message>
+        <source>Choose &amp;No Change</source>
+        <translation>Välj &amp;ingen ändring</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangesPage</name>
-    <message>
-        <source>The history could not be read</source>
-        <translation>Det gick inte att läsa historiken</translation>
-    </message>
     <message>
         <source>Then</source>
         <translation>Då</translation>
@@ -758,23 +708,6 @@
     <message>
         <source>Now</source>
         <translation>Nu</translation>
-    </message>
-    <message>
-        <source>The current version could not be read</source>
-        <translation>Det gick inte att läsa den aktuella versionen</translation>
-    </message>
-    <message>
-        <source>%1 was restored</source>
-        <translation>%1 har återställts</translation>
-    </message>
-    <message>
-        <source>%1 was not restored</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 återställdes inte</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it. Try again.</source>
-        <translation>Någon har just ändrat den. Försök igen.</translation>
     </message>
     <message>
         <source>Changes</source>
@@ -866,14 +799,6 @@
         <translation>&amp;Pausa</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file</source>
-        <translation>Skriver ändringarna i listan till en fil</translation>
-    </message>
-    <message>
-        <source>Filter by author or path</source>
-        <translation>Filtrera på användare eller sökväg</translation>
-    </message>
-    <message>
         <source>Brings this version back. Shows the difference before anything is sent.</source>
         <translation>Återställer den här versionen. Visar skillnaden innan något skickas.</translation>
     </message>
@@ -891,8 +816,37 @@
         <translation>E&amp;xportera…</translation>
     </message>
     <message>
-        <source>The earlier version could not be read.</source>
-        <translation>Den tidigare versionen kunde inte läsas.</translation>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>Skillnaden är okänd: den tidigare versionen saknas i historiken.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>Skillnaden är okänd. %1</translation>
+    </message>
+    <message>
+        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <translation>Vissa valda ändringar ångras inte, eftersom senare ändringar av samma resurs inte är valda.</translation>
+    </message>
+    <message>
+        <source>Writes the listed changes to a file, also the older ones</source>
+        <translation>Skriver de listade ändringarna till en fil, även de äldre</translation>
+    </message>
+    <message>
+        <source>Filter by path, author or reason</source>
+        <translation>Filtrera på sökväg, användare eller anledning</translation>
+    </message>
+    <message>
+        <source>&amp;Load All</source>
+        <extracomment>Button: reads the whole history.</extracomment>
+        <translation>&amp;Läs in alla</translation>
+    </message>
+    <message>
+        <source>Show h&amp;osts</source>
+        <translation>Visa vär&amp;dar</translation>
+    </message>
+    <message>
+        <source>Each instance changes its host when it gets a new configuration</source>
+        <translation>Varje instans ändrar sin värd när den får en ny konfiguration</translation>
     </message>
 </context>
 <context>
@@ -1076,7 +1030,6 @@
     </message>
     <message>
         <source>Copy to %1…</source>
-        <extracomment>Button: copies the selected resources to a cluster. %1: its name.</extracomment>
         <translation>Kopiera till %1…</translation>
     </message>
     <message>
@@ -1090,6 +1043,49 @@
     <message>
         <source>&amp;Close</source>
         <translation>&amp;Stäng</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>Filen är ofullständig: fältet ”gaps” listar det som saknas.</translation>
+    </message>
+    <message>
+        <source>A comparison needs a token that may read everything.</source>
+        <translation>En jämförelse kräver en token som får läsa allt.</translation>
+    </message>
+    <message>
+        <source>%1 could not be read. %2</source>
+        <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
+        <translation>%1 kunde inte läsas. %2</translation>
+    </message>
+    <message>
+        <source>Restore in %1 the State of %2</source>
+        <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
+        <translation>Återställ %1 till läget %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) restored in %1</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%Ln resurs återställdes i %1</numerusform>
+            <numerusform>%Ln resurser återställdes i %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) copied to %1</source>
+        <translation>
+            <numerusform>%Ln resurs kopierades till %1</numerusform>
+            <numerusform>%Ln resurser kopierades till %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. The button “Undo” is in the main window.</source>
+        <extracomment>%1: what was done.</extracomment>
+        <translation>%1. Knappen ”Ångra” finns i huvudfönstret.</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
+        <translation>Å&amp;terställ…</translation>
     </message>
 </context>
 <context>
@@ -1106,10 +1102,6 @@
     <message>
         <source>All files (*)</source>
         <translation>Alla filer (*)</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>Jämför</translation>
     </message>
     <message>
         <source>Compare %1 With</source>
@@ -1140,6 +1132,30 @@
         <source>%1 could not be read</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>%1 kunde inte läsas</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ConfigEditor</name>
+    <message>
+        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <translation>Den sparade filen stämmer inte med de här värdena, som programmen får. Välj först ett format nedan för att ändra dem. Då ersätts filen.</translation>
+    </message>
+    <message>
+        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <translation>Konfigurationen kan inte visas. Rätta först texten på fliken ”Dokument”.</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <extracomment>Of a configuration, such as YAML.</extracomment>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>With “JSON”, only the values are stored. All other formats store the text as a file, with its comments.</source>
+        <translation>Med ”JSON” sparas bara värdena. Alla andra format sparar texten som en fil, med kommentarer.</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Konfiguration</translation>
     </message>
 </context>
 <context>
@@ -1213,6 +1229,18 @@
         <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
         <translation>Dess data kan vara inaktuella, och dina ändringar når de andra noderna först senare.</translation>
     </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more.</source>
+        <translation>Klustret godtar inte längre din token.</translation>
+    </message>
+    <message>
+        <source>Sign in to see its data.</source>
+        <translation>Logga in för att se dess data.</translation>
+    </message>
+    <message>
+        <source>The node accepts only HTTPS.</source>
+        <translation>Noden godtar bara HTTPS.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1255,15 +1283,6 @@
     <message>
         <source>A&amp;ddresses of nodes</source>
         <translation>A&amp;dresser till noder</translation>
-    </message>
-    <message>
-        <source>One is enough: the console learns of the others from it. With several, between commas, it also starts while one of them is down.</source>
-        <translation>En räcker: konsolen får veta de andra av den. Med flera, åtskilda med komman, startar den även när en av dem ligger nere.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <extracomment>Button: discards the changes that were made in the dialog.</extracomment>
-        <translation>Avbryt</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -1309,25 +1328,25 @@
         <source>Read-on&amp;ly: the console changes nothing in this cluster</source>
         <translation>Sk&amp;rivskyddad: konsolen ändrar inget i det här klustret</translation>
     </message>
+    <message>
+        <source>Also deletes the saved token of the connection.</source>
+        <translation>Tar även bort anslutningens sparade token.</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>Logga in &amp;på klustret…</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Logga &amp;ut</translation>
+    </message>
+    <message>
+        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
+        <translation>En räcker: konsolen sparar de andra medlemmarnas adresser och använder dem när den här noden är nere.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
-    <message>
-        <source>Token</source>
-        <translation>Token</translation>
-    </message>
-    <message>
-        <source>This cluster needs a token. Its administrator can create one for you.</source>
-        <translation>Klustret kräver en token. Administratören kan skapa en åt dig.</translation>
-    </message>
-    <message>
-        <source>The cluster does not accept this token any more. Enter another one.</source>
-        <translation>Klustret godtar inte längre denna token. Ange en annan.</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Anslut</translation>
-    </message>
     <message>
         <source>Unknown Certificate</source>
         <translation>Okänt certifikat</translation>
@@ -1365,44 +1384,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Entry of the command palette: searches the contents of all resources for the text that was typed.</extracomment>
         <translation>Sök efter ”%1” i innehåll</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::CopyJob</name>
     <message>
-        <source>The new name is the old one.</source>
-        <translation>Det nya namnet är detsamma som det gamla.</translation>
+        <source>Unsent changes will be lost if the console ends</source>
+        <translation>Ändringar som inte har skickats går förlorade om konsolen avslutas</translation>
     </message>
     <message>
-        <source>A name is 1 to 128 letters, digits, dots, dashes or underscores of ASCII.</source>
-        <translation>Ett namn består av 1 till 128 bokstäver, siffror, punkter, bindestreck eller understreck i ASCII.</translation>
+        <source>Unsent changes from an earlier start are back</source>
+        <translation>Oskickade ändringar från en tidigare session har återställts</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
-        <translation>Webbhooken har en hemlighet som noderna inte visar: skapa den nya med dess hemlighet.</translation>
+        <source>Show</source>
+        <extracomment>Button: opens the first resource that has unsent changes.</extracomment>
+        <translation>Visa</translation>
     </message>
-    <message>
-        <source>The node&apos;s answer is not a resource.</source>
-        <translation>Nodens svar är ingen resurs.</translation>
-    </message>
-    <message>
-        <source>%1 exists already.</source>
-        <translation>%1 finns redan.</translation>
-    </message>
-    <message>
-        <source>It is not known whether %1 was created.</source>
-        <translation>Det är okänt om %1 skapades.</translation>
-    </message>
-    <message>
-        <source>%1 was changed elsewhere meanwhile, so it was not deleted.</source>
-        <translation>%1 ändrades på annat håll under tiden och togs därför inte bort.</translation>
-    </message>
-    <message>
-        <source>%1 could not be deleted.</source>
-        <translation>%1 kunde inte tas bort.</translation>
-    </message>
-    <message>
-        <source>%1 was created: both exist now.</source>
-        <translation>%1 skapades: nu finns båda.</translation>
+    <message numerus="yes">
+        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <extracomment>The total number of resources is not known.</extracomment>
+        <translation>
+            <numerusform>Läser det som finns i klustret: %Ln resurs hittills…</numerusform>
+            <numerusform>Läser det som finns i klustret: %Ln resurser hittills…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1430,127 +1431,39 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: creates the resource on the node.</extracomment>
         <translation>S&amp;kapa</translation>
     </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Vill du förkasta det du har angett?</translation>
+    </message>
+    <message>
+        <source>Keep &amp;Editing</source>
+        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
+        <translation>Fortsätt &amp;redigera</translation>
+    </message>
+    <message>
+        <source>&amp;Discard Changes</source>
+        <extracomment>Button: discards the unsaved changes.</extracomment>
+        <translation>&amp;Förkasta ändringarna</translation>
+    </message>
 </context>
 <context>
-    <name>nesoi::DeleteDialog</name>
+    <name>nesoi::CredentialStore</name>
     <message>
-        <source>Delete the application %1?</source>
-        <translation>Ta bort applikationen %1?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n application(s)?</source>
-        <translation>
-            <numerusform>Ta bort %n applikation?</numerusform>
-            <numerusform>Ta bort %n applikationer?</numerusform>
-        </translation>
+        <source>No keyring is available, so the token was saved as plain text in %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>Ingen nyckelring är tillgänglig, så din token sparades i klartext i %1.</translation>
     </message>
     <message>
-        <source>Delete the host %1 of %2?</source>
-        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
-        <translation>Ta bort värden %1 för %2?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n host(s)?</source>
-        <translation>
-            <numerusform>Ta bort %n värd?</numerusform>
-            <numerusform>Ta bort %n värdar?</numerusform>
-        </translation>
+        <source>The token was not saved: no keyring is available, and %1 can’t be written.</source>
+        <translation>Din token sparades inte: ingen nyckelring är tillgänglig, och det går inte att skriva till %1.</translation>
     </message>
     <message>
-        <source>Remove the web-hook %1?</source>
-        <translation>Ta bort webbhooken %1?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n web-hook(s)?</source>
-        <translation>
-            <numerusform>Ta bort %n webbhook?</numerusform>
-            <numerusform>Ta bort %n webbhookar?</numerusform>
-        </translation>
+        <source>The token could not be deleted from %1. Delete it there.</source>
+        <translation>Din token kunde inte tas bort från %1. Ta bort den där.</translation>
     </message>
     <message>
-        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
-        <translation>Klienter hittar den inte längre. Om den fortfarande körs kan den registrera sig igen.</translation>
-    </message>
-    <message>
-        <source>Its receiver will no longer be notified.</source>
-        <translation>Dess mottagare får inga fler meddelanden.</translation>
-    </message>
-    <message>
-        <source>Its configuration is gone for good.</source>
-        <translation>Dess konfiguration går förlorad för alltid.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Their configurations are gone for good.</source>
-        <translation>
-            <numerusform>Dess konfiguration går förlorad för alltid.</numerusform>
-            <numerusform>Deras konfigurationer går förlorade för alltid.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n web-hook(s) stay, and are notified of the deletion.</source>
-        <translation>
-            <numerusform>%n webbhook finns kvar och meddelas om borttagningen.</numerusform>
-            <numerusform>%n webbhookar finns kvar och meddelas om borttagningen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Ta bort</translation>
-    </message>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…och %n till</numerusform>
-            <numerusform>…och %n till</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What will be deleted</source>
-        <translation>Vad som tas bort</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Avbryt</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Ta bort</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %n</source>
-        <translation>
-            <numerusform>&amp;Ta bort %n</numerusform>
-            <numerusform>&amp;Ta bort %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
-        <translation>Klienter hittar inte längre de här värdarna. De som fortfarande körs kan registrera sig igen.</translation>
-    </message>
-    <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
-        <extracomment>%1: name of a service.</extracomment>
-        <translation>Tjänsten %1 har inga andra värdar och försvinner därför också.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n service(s) have no other hosts, so they are gone as well.</source>
-        <translation>
-            <numerusform>%n tjänst har inga andra värdar och försvinner därför också.</numerusform>
-            <numerusform>%n tjänster har inga andra värdar och försvinner därför också.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete the token %1?</source>
-        <translation>Ta bort token %1?</translation>
-    </message>
-    <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
-        <translation>Den som använder den förlorar genast åtkomsten. En ny token med detta namn har en annan hemlighet.</translation>
-    </message>
-    <message>
-        <source>Hosts that come back before they are deleted are kept.</source>
-        <translation>Värdar som kommer tillbaka innan de tas bort finns kvar.</translation>
+        <source>The keyring did not delete the token. Delete the entry “%1” there.</source>
+        <translation>Nyckelringen tog inte bort din token. Ta bort posten ”%1” där.</translation>
     </message>
 </context>
 <context>
@@ -1623,6 +1536,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The receiver&apos;s answer</source>
         <translation>Mottagarens svar</translation>
     </message>
+    <message>
+        <source>The node&apos;s answer is no list of deliveries.</source>
+        <translation>Nodens svar är ingen lista över leveranser.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s answer is no delivery.</source>
+        <translation>Nodens svar är ingen leverans.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nodes keep only the last %Ln attempt(s).</source>
+        <translation>
+            <numerusform>Noderna sparar bara %Ln försök, det senaste.</numerusform>
+            <numerusform>Noderna sparar bara de %Ln senaste försöken.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -1659,11 +1587,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a web-hook was notified: &quot;change&quot; or &quot;test&quot;.</extracomment>
         <translation>Orsak</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <extracomment>Title of a column: the node that sent a notification.</extracomment>
-        <translation>Nod</translation>
     </message>
     <message>
         <source>received</source>
@@ -1704,6 +1627,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 s</source>
         <extracomment>A number of seconds.</extracomment>
         <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>The receiver responded with status %1.</source>
+        <extracomment>%1: an HTTP status, such as 503.</extracomment>
+        <translation>Mottagaren svarade med status %1.</translation>
+    </message>
+    <message>
+        <source>The receiver did not respond within %1.</source>
+        <extracomment>%1: a duration, such as &quot;10.0 s&quot;.</extracomment>
+        <translation>Mottagaren svarade inte inom %1.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Dialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Avbryt</translation>
     </message>
 </context>
 <context>
@@ -1769,6 +1709,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>The selected change in a text: &quot;Change 2 of 5&quot;.</extracomment>
         <translation>Ändring %1 av %2</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Visa hemligheter</translation>
+    </message>
+    <message>
+        <source>All lines</source>
+        <extracomment>Shows the unchanged lines of a text, too.</extracomment>
+        <translation>Alla rader</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>%Ln oförändrad rad</numerusform>
+            <numerusform>%Ln oförändrade rader</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other members of the document</source>
+        <translation>Andra fält i dokumentet</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -1781,6 +1741,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Text</source>
         <extracomment>Tab: shows the JSON text of a resource. The other tab shows it as a form.</extracomment>
         <translation>Text</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <extracomment>Tab: shows the configuration file of an application.</extracomment>
+        <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <extracomment>Tab: shows all of an application as JSON.</extracomment>
+        <translation>Dokument</translation>
     </message>
 </context>
 <context>
@@ -1815,6 +1785,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::EditSession</name>
+    <message>
+        <source>%1 was not saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 sparades inte</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <extracomment>Button: shows the resource that could not be saved.</extracomment>
+        <translation>Visa</translation>
+    </message>
+    <message>
+        <source>What was changed elsewhere in %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Vad som har ändrats på annat håll i %1</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Stäng</translation>
+    </message>
+    <message>
+        <source>When you began</source>
+        <extracomment>Title of the version that the user began to edit.</extracomment>
+        <translation>När du började</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Title of the version that is stored on the server.</extracomment>
+        <translation>Nu</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditedDelegate</name>
     <message>
         <source>%1 •</source>
@@ -1825,6 +1827,86 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1, edited</source>
         <extracomment>Read out by screen readers for a resource with unsaved changes. %1: its name.</extracomment>
         <translation>%1, redigerad</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::EditorHints</name>
+    <message>
+        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <translation>Din text finns kvar. När du sparar visas båda för att sammanfogas.</translation>
+    </message>
+    <message>
+        <source>It was changed elsewhere while you edited it</source>
+        <translation>Den ändrades på annat håll medan du redigerade den</translation>
+    </message>
+    <message>
+        <source>Changed by %1.</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>Ändrad av %1.</translation>
+    </message>
+    <message>
+        <source>Show what changed</source>
+        <extracomment>Button: shows the difference between two texts.</extracomment>
+        <translation>Visa vad som ändrats</translation>
+    </message>
+    <message>
+        <source>Merge…</source>
+        <extracomment>Button: merges two texts.</extracomment>
+        <translation>Sammanfoga…</translation>
+    </message>
+    <message>
+        <source>Take theirs</source>
+        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
+        <translation>Ta deras</translation>
+    </message>
+    <message>
+        <source>This application has no schema yet</source>
+        <translation>Den här applikationen har inget schema ännu</translation>
+    </message>
+    <message>
+        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <translation>Det här är ett förslag utifrån den nuvarande konfigurationen. När du har sparat schemat avvisar noderna konfigurationer som bryter mot det.</translation>
+    </message>
+    <message>
+        <source>It was deleted elsewhere</source>
+        <translation>Den togs bort på annat håll</translation>
+    </message>
+    <message>
+        <source>What you see here is all that is left of it.</source>
+        <translation>Det du ser här är allt som är kvar av den.</translation>
+    </message>
+    <message>
+        <source>Create again…</source>
+        <translation>Skapa igen…</translation>
+    </message>
+    <message>
+        <source>You can read it, but not change it</source>
+        <translation>Du kan läsa det, men inte ändra det</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To change that, open File → Connections.</source>
+        <translation>Den här anslutningen är skrivskyddad. Öppna Arkiv → Anslutningar för att ändra det.</translation>
+    </message>
+    <message>
+        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
+        <translation>Din token ”%1” saknar rätten att skriva %2. Be en administratör om den.</translation>
+    </message>
+    <message>
+        <source>It could not be read</source>
+        <translation>Den kunde inte läsas</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was saved</source>
+        <translation>Det är okänt om den sparades</translation>
+    </message>
+    <message>
+        <source>It was not saved</source>
+        <translation>Den sparades inte</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Försök igen</translation>
     </message>
 </context>
 <context>
@@ -1839,6 +1921,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ExportJob</name>
+    <message>
+        <source>The connection has changed.</source>
+        <translation>Anslutningen har ändrats.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::FileExchange</name>
     <message>
         <source>Export</source>
@@ -1846,9 +1935,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>JSON (*.json)</source>
-        <extracomment>Kind of file.
-----------
-Kinds of files.</extracomment>
+        <extracomment>Kind of file.</extracomment>
         <translation>JSON (*.json)</translation>
     </message>
     <message>
@@ -1857,6 +1944,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>All files (*)</source>
+        <extracomment>Kinds of files.</extracomment>
         <translation>Alla filer (*)</translation>
     </message>
     <message>
@@ -1902,6 +1990,24 @@ Kinds of files.</extracomment>
         <source>Import %1</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>Importera %1</translation>
+    </message>
+    <message>
+        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
+        <translation>I %1 saknas det som togs bort under tiden eller som din token inte får läsa: %2</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>Läser %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) imported from %1</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>
+            <numerusform>%Ln resurs importerades från %1</numerusform>
+            <numerusform>%Ln resurser importerades från %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1969,6 +2075,27 @@ Kinds of files.</extracomment>
         <source>%1 of %2</source>
         <extracomment>Which match of a search is selected: &quot;3 of 12&quot;.</extracomment>
         <translation>%1 av %2</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Ersätt med</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <extracomment>Button: replaces the selected match of a search.</extracomment>
+        <translation>Ersätt</translation>
+    </message>
+    <message>
+        <source>Replace All</source>
+        <translation>Ersätt alla</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replaced</source>
+        <extracomment>How many matches of a search were replaced.</extracomment>
+        <translation>
+            <numerusform>%Ln ersatt</numerusform>
+            <numerusform>%Ln ersatta</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2120,16 +2247,51 @@ Kinds of files.</extracomment>
             <numerusform>%Ln värdar har gått ut: deras hjärtslag uteblev.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::HookDeliveries</name>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
-        <translation>Nodens svar är ingen lista över leveranser.</translation>
+        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <comment>a member</comment>
+        <translation>%1 är avskuren från majoriteten av medlemmarna. Dess data kan vara inaktuella.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln medlem är avskuren från majoriteten: %1</numerusform>
+            <numerusform>%Ln medlemmar är avskurna från majoriteten: %1</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
-        <translation>Nodens svar är ingen leverans.</translation>
+        <source>%1 has not finished any backup. See its log.</source>
+        <comment>a member</comment>
+        <translation>%1 har inte slutfört någon säkerhetskopiering. Se dess logg.</translation>
+    </message>
+    <message>
+        <source>The last backup of %1 is old (%2). See its log.</source>
+        <translation>Den senaste säkerhetskopian av %1 är gammal (%2). Se dess logg.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) have no recent backup: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln medlem saknar en aktuell säkerhetskopia: %1</numerusform>
+            <numerusform>%Ln medlemmar saknar en aktuell säkerhetskopia: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <extracomment>%1 is a list of software versions</extracomment>
+        <translation>Medlemmarna kör olika versioner: %1. Slutför uppgraderingen.</translation>
+    </message>
+    <message>
+        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <translation>Din token får inte läsa allt, så alla problem kanske inte visas här. Använd en annan token.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HitModel</name>
+    <message>
+        <source>Names, tokens and the values that come from a file are not replaced here.</source>
+        <translation>Namn, token och värden som kommer från en fil ersätts inte här.</translation>
     </message>
 </context>
 <context>
@@ -2239,6 +2401,10 @@ Kinds of files.</extracomment>
     <message>
         <source>All receivers accept their notifications.</source>
         <translation>Alla mottagare tar emot sina meddelanden.</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Visa hemligheter</translation>
     </message>
 </context>
 <context>
@@ -2418,10 +2584,6 @@ Kinds of files.</extracomment>
         <translation>Värdar för %1</translation>
     </message>
     <message>
-        <source>Filter by name or endpoint</source>
-        <translation>Filtrera på namn eller slutpunkt</translation>
-    </message>
-    <message>
         <source>New Host…</source>
         <translation>Ny värd…</translation>
     </message>
@@ -2445,10 +2607,6 @@ Kinds of files.</extracomment>
         <translation>Tjänsten är tillbaka så snart en värd registrerar sig för den, eller du skapar en.</translation>
     </message>
     <message>
-        <source>Names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Namn och slutpunkter genomsöks; varje värd måste innehålla alla orden.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Läser värdar…</translation>
     </message>
@@ -2459,10 +2617,6 @@ Kinds of files.</extracomment>
     <message>
         <source>Expired hosts</source>
         <translation>Utgångna värdar</translation>
-    </message>
-    <message>
-        <source>Filter by service, name or endpoint</source>
-        <translation>Filtrera på tjänst, namn eller slutpunkt</translation>
     </message>
     <message numerus="yes">
         <source>%Ln expired host(s)</source>
@@ -2480,8 +2634,41 @@ Kinds of files.</extracomment>
         <translation>Alla värdar skickar sina hjärtslag.</translation>
     </message>
     <message>
-        <source>Services, names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Tjänster, namn och slutpunkter genomsöks; varje värd måste innehålla alla orden.</translation>
+        <source>Filter by name, label or endpoint</source>
+        <translation>Filtrera på namn, etikett eller slutpunkt</translation>
+    </message>
+    <message>
+        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>Namn, etiketter och slutpunkter genomsöks; varje värd måste innehålla alla orden.</translation>
+    </message>
+    <message>
+        <source>Filter by service, name, label or endpoint</source>
+        <translation>Filtrera på tjänst, namn, etikett eller slutpunkt</translation>
+    </message>
+    <message>
+        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>Tjänster, namn, etiketter och slutpunkter genomsöks; varje värd måste innehålla alla orden.</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <extracomment>The hosts that use an application.</extracomment>
+        <translation>Instanser</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s)</source>
+        <translation>
+            <numerusform>%Ln instans</numerusform>
+            <numerusform>%Ln instanser</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No instance is registered</source>
+        <translation>Ingen instans är registrerad</translation>
+    </message>
+    <message>
+        <source>A rollout needs instances. Start them with:</source>
+        <extracomment>A command follows.</extracomment>
+        <translation>En utrullning behöver instanser. Starta dem med:</translation>
     </message>
 </context>
 <context>
@@ -2541,13 +2728,92 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3 min ago&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
         <translation>Konfiguration</translation>
     </message>
     <message>
         <source>Service</source>
         <extracomment>Title of a column: the service to which a host belongs.</extracomment>
         <translation>Tjänst</translation>
+    </message>
+    <message>
+        <source>It uses %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>Den använder %1 i versionen från %2.</translation>
+    </message>
+    <message>
+        <source>It has refused %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>Den har avvisat %1 i versionen från %2.</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
+        <translation>Etiketter</translation>
+    </message>
+    <message>
+        <source>current, refused the change</source>
+        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
+        <translation>aktuell, avvisade ändringen</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>avvisades</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
+        <translation>aktuell</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
+        <translation>gammal</translation>
+    </message>
+    <message>
+        <source>trying</source>
+        <translation>testar</translation>
+    </message>
+    <message>
+        <source>Its --verify command has not accepted the change.</source>
+        <translation>Dess --verify-kommando har inte godkänt ändringen.</translation>
+    </message>
+    <message>
+        <source>Its --verify command refuses the change with exit code %1.</source>
+        <translation>Dess --verify-kommando avvisar ändringen med slutkod %1.</translation>
+    </message>
+    <message>
+        <source>Its program cannot be started with the change.</source>
+        <translation>Dess program kan inte startas med ändringen.</translation>
+    </message>
+    <message>
+        <source>Its program has ended with exit code %1 since the change.</source>
+        <translation>Dess program har avslutats med slutkod %1 efter ändringen.</translation>
+    </message>
+    <message>
+        <source>Its check fails since the change.</source>
+        <extracomment>The health check of an instance.</extracomment>
+        <translation>Dess hälsokontroll misslyckas sedan ändringen.</translation>
+    </message>
+    <message>
+        <source>It cannot write the new file.</source>
+        <translation>Den kan inte skriva den nya filen.</translation>
+    </message>
+    <message>
+        <source>It has expired since the change.</source>
+        <translation>Den har gått ut efter ändringen.</translation>
+    </message>
+    <message>
+        <source>It has restarted again and again since the change.</source>
+        <translation>Den har startat om gång på gång sedan ändringen.</translation>
+    </message>
+    <message>
+        <source>It has ended, and has not registered again in time.</source>
+        <translation>Den har avslutats och har inte registrerat sig igen i tid.</translation>
+    </message>
+    <message>
+        <source>It has not become healthy with the change in time.</source>
+        <translation>Den blev inte frisk i tid med ändringen.</translation>
     </message>
 </context>
 <context>
@@ -2582,129 +2848,23 @@ Kinds of files.</extracomment>
     </message>
 </context>
 <context>
-    <name>nesoi::ImportDialog</name>
+    <name>nesoi::ImportPlan</name>
     <message>
-        <source>Nothing has been changed yet. Create: %1, replace: %2, unchanged: %3, refused: %4.</source>
-        <extracomment>What an import would do. %1 to %4 are numbers of resources.</extracomment>
-        <translation>Inget har ändrats ännu. Skapa: %1, ersätt: %2, oförändrade: %3, avvisade: %4.</translation>
+        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Utelämnade, eftersom de inte är applikationer, scheman, värdar eller webbhookar: %1</translation>
     </message>
     <message>
-        <source>Written: %1, failed: %2, not tried: %3.</source>
-        <extracomment>What an import has done. %1 to %3 are numbers of resources.</extracomment>
-        <translation>Skrivna: %1, misslyckade: %2, inte försökta: %3.</translation>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>Filen är ofullständig: fältet ”gaps” listar det som saknas.</translation>
     </message>
-    <message>
-        <source>Try the &amp;Rest Again</source>
-        <extracomment>Button: sends the resources that were not written yet.</extracomment>
-        <translation>Försök igen med &amp;resten</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops writing. Resources that were not written yet are not changed.</extracomment>
-        <translation>S&amp;toppa</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Stäng</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Avbryt</translation>
-    </message>
-    <message>
-        <source>What happens to each resource</source>
-        <translation>Vad som händer med varje resurs</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Förlopp</translation>
-    </message>
-    <message>
-        <source>Comparing with what is there…</source>
-        <translation>Jämför med det som finns…</translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>Skickar…</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>S&amp;kicka</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>Nu</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>Efter att ha skickats</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportJob</name>
-    <message>
-        <source>This is the path of no application, host or web-hook.</source>
-        <translation>Det här är inte sökvägen till någon applikation, värd eller webbhook.</translation>
-    </message>
-    <message>
-        <source>It was cancelled; it may have been written or not.</source>
-        <translation>Det avbröts; det kan ha skrivits eller inte.</translation>
-    </message>
-    <message>
-        <source>It has been deleted since the dry run.</source>
-        <translation>Den har tagits bort sedan testkörningen.</translation>
-    </message>
-    <message>
-        <source>It has been changed since the dry run.</source>
-        <translation>Någon har ändrat den sedan testkörningen.</translation>
-    </message>
-    <message>
-        <source>Nodes do not show the secret of this web-hook. Write it in the file instead of “true”, or create the web-hook yourself.</source>
-        <translation>Noder visar inte webbhookens hemlighet. Skriv den i filen i stället för ”true”, eller skapa webbhooken själv.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportModel</name>
-    <message>
-        <source>Create</source>
-        <extracomment>What an import does to a resource: creates it.</extracomment>
-        <translation>Skapa</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <extracomment>What an import does to a resource: replaces its content.</extracomment>
-        <translation>Ersätt</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <extracomment>What an import does to a resource: nothing, because it already has this content.</extracomment>
-        <translation>Oförändrad</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <extracomment>What an import does to a resource: nothing, because nodes would not accept it.</extracomment>
-        <translation>Avvisad</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <extracomment>Result of importing a resource: it was written.</extracomment>
-        <translation>Klart</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of an application, a host or a web-hook.</extracomment>
-        <translation>Resurs</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <extracomment>Title of a column: what an import does to a resource.</extracomment>
-        <translation>Åtgärd</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <extracomment>Title of a column: the result of importing a resource, or the reason why it failed.</extracomment>
-        <translation>Resultat</translation>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>
+            <numerusform>%1 och %Ln till</numerusform>
+            <numerusform>%1 och %Ln till</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2810,6 +2970,22 @@ Kinds of files.</extracomment>
         <extracomment>The position of the text cursor.</extracomment>
         <translation>Rad %1, kolumn %2</translation>
     </message>
+    <message>
+        <source>Rep&amp;lace…</source>
+        <translation>Ersä&amp;tt…</translation>
+    </message>
+    <message>
+        <source>&amp;Wrap Lines</source>
+        <translation>Rad&amp;brytning</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln more error(s))</source>
+        <extracomment>%1: the description of one error.</extracomment>
+        <translation>
+            <numerusform>%1 (%Ln fel till)</numerusform>
+            <numerusform>%1 (%Ln fel till)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -2821,17 +2997,6 @@ Kinds of files.</extracomment>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Följ systemet</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::LoadingNotice</name>
-    <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
-        <extracomment>The total number of resources is not known.</extracomment>
-        <translation>
-            <numerusform>Läser det som finns i klustret: %Ln resurs hittills…</numerusform>
-            <numerusform>Läser det som finns i klustret: %Ln resurser hittills…</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -2859,6 +3024,36 @@ Kinds of files.</extracomment>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>Ansluter till %1…</translation>
     </message>
+    <message>
+        <source>About Nesoi</source>
+        <translation>Om Nesoi</translation>
+    </message>
+    <message>
+        <source>Version %1, with Qt %2</source>
+        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
+        <translation>Version %1, med Qt %2</translation>
+    </message>
+    <message>
+        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
+        <translation>Visar och redigerar det som ett Nesoi-kluster innehåller: applikationer och deras konfiguration, tjänster och deras värdar, webbhookar. Nesoi är grekiska för öar.</translation>
+    </message>
+    <message>
+        <source>Free software under the Apache License 2.0.</source>
+        <translation>Fri programvara under Apache-licensen 2.0.</translation>
+    </message>
+    <message>
+        <source>&amp;Sign In…</source>
+        <translation>Logga &amp;in…</translation>
+    </message>
+    <message>
+        <source>&amp;Use HTTPS</source>
+        <translation>Använd HTT&amp;PS</translation>
+    </message>
+    <message>
+        <source>%1 needs a token</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>%1 kräver en token</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MapLegend</name>
@@ -2876,17 +3071,6 @@ Kinds of files.</extracomment>
         <source>8, alarm</source>
         <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
         <translation>8, larm</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MatchDelegate</name>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <extracomment>Number of lines in which a text was found.</extracomment>
-        <translation>
-            <numerusform>%Ln rad</numerusform>
-            <numerusform>%Ln rader</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -3251,6 +3435,11 @@ Kinds of files.</extracomment>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 ändrades på annat håll</translation>
     </message>
+    <message>
+        <source>The file of %1 was changed elsewhere</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Filen för %1 ändrades på annat håll</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -3274,10 +3463,6 @@ Kinds of files.</extracomment>
     <message>
         <source>&amp;Previous Conflict</source>
         <translation>&amp;Föregående konflikt</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Spara</translation>
     </message>
     <message>
         <source>&amp;Cancel</source>
@@ -3331,6 +3516,11 @@ Kinds of files.</extracomment>
         <source>Conflict %1 of %2</source>
         <extracomment>The selected conflict: &quot;Conflict 2 of 5&quot;.</extracomment>
         <translation>Konflikt %1 av %2</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <extracomment>Button: ends the merging. The user then reviews the result.</extracomment>
+        <translation>F&amp;ortsätt</translation>
     </message>
 </context>
 <context>
@@ -3450,6 +3640,10 @@ Kinds of files.</extracomment>
             <numerusform>Senast kända tillstånd, %n dagar gammalt. Ansluter igen…</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Logga in…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>
@@ -3564,13 +3758,486 @@ Kinds of files.</extracomment>
         <extracomment>State of the web-hooks.</extracomment>
         <translation>ingen misslyckas</translation>
     </message>
+    <message>
+        <source>no right</source>
+        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
+        <translation>ingen åtkomst</translation>
+    </message>
+    <message>
+        <source>only a part</source>
+        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
+        <translation>bara en del</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanDialog</name>
+    <message>
+        <source>Undo…</source>
+        <translation>Ångra…</translation>
+    </message>
+    <message>
+        <source>Redo…</source>
+        <translation>Gör om…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Redo %Ln change(s)</source>
+        <translation>
+            <numerusform>Gör om %Ln ändring</numerusform>
+            <numerusform>Gör om %Ln ändringar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) redone</source>
+        <translation>
+            <numerusform>%Ln ändring gjordes om</numerusform>
+            <numerusform>%Ln ändringar gjordes om</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) came back and were kept</source>
+        <translation>
+            <numerusform>%Ln värd kom tillbaka och finns kvar</numerusform>
+            <numerusform>%Ln värdar kom tillbaka och finns kvar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed</source>
+        <translation>
+            <numerusform>%Ln resurs ändrades</numerusform>
+            <numerusform>%Ln resurser ändrades</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln other(s) could not be changed.</source>
+        <translation>
+            <numerusform>%Ln annan kunde inte ändras.</numerusform>
+            <numerusform>%Ln andra kunde inte ändras.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Resurser</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
+        <translation>Nu</translation>
+    </message>
+    <message>
+        <source>After sending</source>
+        <translation>Efter att ha skickats</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Anledning</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Anledning, för historiken (valfritt)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Förlopp</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Läser resurserna…</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>Skickar…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed. The others are in the list.</source>
+        <translation>
+            <numerusform>%Ln resurs ändrades. De andra finns i listan.</numerusform>
+            <numerusform>%Ln resurser ändrades. De andra finns i listan.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This has not worked.</source>
+        <translation>Det misslyckades.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) will be changed on %1.</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>%Ln resurs kommer att ändras på %1.</numerusform>
+            <numerusform>%Ln resurser kommer att ändras på %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cannot be changed: the list says why.</source>
+        <translation>
+            <numerusform>%Ln kan inte ändras: listan säger varför.</numerusform>
+            <numerusform>%Ln kan inte ändras: listan säger varför.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln need(s) no change.</source>
+        <translation>
+            <numerusform>%Ln behöver inte ändras.</numerusform>
+            <numerusform>%Ln behöver inte ändras.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %Ln resource(s), changes are left out. Secrets and “for” are sent only if you choose them.</source>
+        <translation>
+            <numerusform>I %Ln resurs utelämnas ändringar. Hemligheter och ”for” skickas bara om du väljer dem.</numerusform>
+            <numerusform>I %Ln resurser utelämnas ändringar. Hemligheter och ”for” skickas bara om du väljer dem.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Send</source>
+        <extracomment>Button: sends the displayed changes to the node.</extracomment>
+        <translation>S&amp;kicka</translation>
+    </message>
+    <message>
+        <source>&amp;Review Again</source>
+        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
+        <translation>&amp;Granska igen</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Stäng</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Avbryt</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
+        <translation>S&amp;toppa</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanEffects</name>
+    <message numerus="yes">
+        <source>…and %Ln more</source>
+        <extracomment>Ends a list that does not show all entries.</extracomment>
+        <translation>
+            <numerusform>…och %Ln till</numerusform>
+            <numerusform>…och %Ln till</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <translation>Din token får inte läsa alla värdar, så det är okänt vilka instanser som påverkas.</translation>
+    </message>
+    <message>
+        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
+        <translation>Värdarna läses fortfarande in, så det är ännu okänt vilka instanser som påverkas.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) affected: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln instans i drift påverkas: %1</numerusform>
+            <numerusform>%Ln instanser i drift påverkas: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) use an application that will no longer exist: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln instans i drift använder en applikation som inte kommer att finnas kvar: %1</numerusform>
+            <numerusform>%Ln instanser i drift använder en applikation som inte kommer att finnas kvar: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No registered instance is affected.</source>
+        <translation>Ingen registrerad instans påverkas.</translation>
+    </message>
+    <message>
+        <source>everything</source>
+        <extracomment>In parentheses after the name of a patch: it replaces the whole configuration.</extracomment>
+        <translation>allt</translation>
+    </message>
+    <message>
+        <source>Patches for %1: %2</source>
+        <extracomment>%1: names of hosts. %2: names of patches in the member “for”, each with the keys that it sets.</extracomment>
+        <translation>Patchar för %1: %2</translation>
+    </message>
+    <message>
+        <source>“for” has no effect, because it is not an object.</source>
+        <translation>”for” har ingen effekt, eftersom det inte är ett objekt.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” replaces the whole configuration. Only an object can change single keys of an object.</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Patchen ”%1” ersätter hela konfigurationen. Bara ett objekt kan ändra enskilda nycklar i ett objekt.</translation>
+    </message>
+    <message>
+        <source>The patch “%1” adds a key “config”. Write its keys without “config” around them.</source>
+        <extracomment>Do not translate “config”.</extracomment>
+        <translation>Patchen ”%1” lägger till en nyckel ”config”. Skriv dess nycklar utan ”config” runt dem.</translation>
+    </message>
+    <message>
+        <source>No running instance has the name or the label “%1”.</source>
+        <translation>Ingen instans i drift har namnet eller etiketten ”%1”.</translation>
+    </message>
+    <message>
+        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <translation>Webbhookens nuvarande hemlighet går förlorad. Det går inte att ångra.</translation>
+    </message>
+    <message>
+        <source>“nesoi run” writes this host, so its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>”nesoi run” skriver den här värden, så nästa hjärtslag skriver över ändringen.</translation>
+    </message>
+    <message>
+        <source>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>Om ”nesoi run” eller ett annat program skriver den här värden, skrivs ändringen över vid nästa hjärtslag.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanModel</name>
+    <message>
+        <source>left out</source>
+        <extracomment>What a plan does to a resource: nothing, because the user has not chosen it.</extracomment>
+        <translation>utelämnas</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes</source>
+        <extracomment>How many of the changes of a resource the user has chosen.</extracomment>
+        <translation>%L1 av %L2 ändringar</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>ta bort</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>skapa</translation>
+    </message>
+    <message>
+        <source>change</source>
+        <translation>ändring</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRun</name>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>Den här anslutningen är skrivskyddad.</translation>
+    </message>
+    <message>
+        <source>Your token has no right to change it.</source>
+        <translation>Din token saknar rätten att ändra den.</translation>
+    </message>
+    <message>
+        <source>Another user has just changed it.</source>
+        <translation>Någon har just ändrat den.</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was changed: review it again.</source>
+        <translation>Det är okänt om den ändrades: granska den igen.</translation>
+    </message>
+    <message>
+        <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
+        <translation>Webbhooken förlorar sin hemlighet, eftersom noderna aldrig visar den. Ange den igen efteråt.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is no longer known.</source>
+        <translation>Dess tidigare innehåll är inte längre känt.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Planners</name>
+    <message>
+        <source>The token gets a new secret, which is shown only once.</source>
+        <translation>Denna token får en ny hemlighet, som bara visas en gång.</translation>
+    </message>
+    <message>
+        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <translation>Om webbhooken hade en hemlighet återställs den utan hemligheten. Ange den igen efteråt.</translation>
+    </message>
+    <message>
+        <source>It has been changed since.</source>
+        <translation>Den har ändrats sedan dess.</translation>
+    </message>
+    <message>
+        <source>Its earlier content is not known.</source>
+        <translation>Dess tidigare innehåll är okänt.</translation>
+    </message>
+    <message>
+        <source>Delete the application %1?</source>
+        <translation>Ta bort applikationen %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln application(s)?</source>
+        <translation>
+            <numerusform>Ta bort %Ln applikation?</numerusform>
+            <numerusform>Ta bort %Ln applikationer?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the host %1 of %2?</source>
+        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
+        <translation>Ta bort värden %1 för %2?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln host(s)?</source>
+        <translation>
+            <numerusform>Ta bort %Ln värd?</numerusform>
+            <numerusform>Ta bort %Ln värdar?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the token %1?</source>
+        <translation>Ta bort token %1?</translation>
+    </message>
+    <message>
+        <source>Delete the schema of %1?</source>
+        <translation>Ta bort schemat för %1?</translation>
+    </message>
+    <message>
+        <source>Remove the web-hook %1?</source>
+        <translation>Ta bort webbhooken %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %Ln web-hook(s)?</source>
+        <translation>
+            <numerusform>Ta bort %Ln webbhook?</numerusform>
+            <numerusform>Ta bort %Ln webbhookar?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>Tjänsten %1 har inga andra värdar och försvinner därför också.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <translation>
+            <numerusform>%Ln tjänst har inga andra värdar och försvinner därför också.</numerusform>
+            <numerusform>%Ln tjänster har inga andra värdar och försvinner därför också.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hosts that come back before they are deleted are kept.</source>
+        <translation>Värdar som kommer tillbaka innan de tas bort finns kvar.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
+        <translation>Klienter hittar den inte längre. Om den fortfarande körs kan den registrera sig igen.</translation>
+    </message>
+    <message>
+        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
+        <translation>Klienter hittar inte längre de här värdarna. De som fortfarande körs kan registrera sig igen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln web-hook(s) stay, and are notified of the deletion.</source>
+        <translation>
+            <numerusform>%Ln webbhook finns kvar och meddelas om borttagningen.</numerusform>
+            <numerusform>%Ln webbhookar finns kvar och meddelas om borttagningen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <translation>Den som använder den förlorar genast åtkomsten. En ny token med detta namn har en annan hemlighet.</translation>
+    </message>
+    <message>
+        <source>Its receiver will no longer be notified.</source>
+        <translation>Dess mottagare får inga fler meddelanden.</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>Den har tagits bort.</translation>
+    </message>
+    <message>
+        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <translation>Webbhooken har en hemlighet som noderna inte visar: skapa den nya med dess hemlighet.</translation>
+    </message>
+    <message>
+        <source>It was changed after it was copied, so both exist now.</source>
+        <translation>Den ändrades efter att den kopierats, så nu finns båda.</translation>
+    </message>
+    <message>
+        <source>%1 exists already.</source>
+        <translation>%1 finns redan.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Undo %Ln change(s)</source>
+        <translation>
+            <numerusform>Ångra %Ln ändring</numerusform>
+            <numerusform>Ångra %Ln ändringar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) undone</source>
+        <translation>
+            <numerusform>%Ln ändring ångrades</numerusform>
+            <numerusform>%Ln ändringar ångrades</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Återställ %1</translation>
+    </message>
+    <message>
+        <source>%1 was restored</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 har återställts</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Spara %1</translation>
+    </message>
+    <message>
+        <source>%1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 sparades</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Ta bort</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <extracomment>%1: name of a resource.</extracomment>
+        <translation>%1 togs bort</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) deleted</source>
+        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
+        <translation>
+            <numerusform>%Ln togs bort</numerusform>
+            <numerusform>%Ln togs bort</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It has come back, and is kept.</source>
+        <translation>Den har kommit tillbaka och behålls.</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>Byt namn på %1 till %2</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <extracomment>Button: changes the name of the resource.</extracomment>
+        <translation>&amp;Byt namn</translation>
+    </message>
+    <message>
+        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <translation>Webbhookar, tokenregler och historiken ligger kvar på det gamla namnet.</translation>
+    </message>
+    <message>
+        <source>%1 is now called %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>%1 heter nu %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
-    <message>
-        <source>Rename</source>
-        <translation>Byt namn</translation>
-    </message>
     <message>
         <source>Rename %1</source>
         <extracomment>%1: name of an application, a host or a web-hook.</extracomment>
@@ -3581,21 +4248,16 @@ Kinds of files.</extracomment>
         <translation>&amp;Nytt namn</translation>
     </message>
     <message>
-        <source>It is registered under its new name, and removed under the old one.</source>
-        <translation>Den registreras under sitt nya namn och tas bort under det gamla.</translation>
+        <source>&amp;Review…</source>
+        <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
+        <translation>&amp;Granska…</translation>
     </message>
+</context>
+<context>
+    <name>nesoi::RequestQueue</name>
     <message>
-        <source>It is created under the new name and deleted under the old one. The old name no longer exists then; web-hooks stay with it.</source>
-        <translation>Den skapas under det nya namnet och tas bort under det gamla. Den som frågar efter det gamla namnet hittar den inte längre; webbhookar stannar kvar vid det gamla namnet.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Avbryt</translation>
-    </message>
-    <message>
-        <source>&amp;Rename</source>
-        <extracomment>Button: changes the name of the resource.</extracomment>
-        <translation>&amp;Byt namn</translation>
+        <source>The response of the node is incomplete.</source>
+        <translation>Nodens svar är ofullständigt.</translation>
     </message>
 </context>
 <context>
@@ -3682,64 +4344,6 @@ Kinds of files.</extracomment>
     <message>
         <source>JSON of %1</source>
         <translation>JSON för %1</translation>
-    </message>
-    <message>
-        <source>%1 was not saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 sparades inte</translation>
-    </message>
-    <message>
-        <source>Show it</source>
-        <extracomment>Button: shows the resource that could not be saved.</extracomment>
-        <translation>Visa</translation>
-    </message>
-    <message>
-        <source>%1 was saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 sparades</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>Den ändrades på annat håll medan du redigerade den</translation>
-    </message>
-    <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
-        <translation>Din text finns kvar. När du sparar visas båda för att sammanfogas.</translation>
-    </message>
-    <message>
-        <source>Show what changed</source>
-        <extracomment>Button: shows the difference between two texts.</extracomment>
-        <translation>Visa vad som ändrats</translation>
-    </message>
-    <message>
-        <source>Merge…</source>
-        <extracomment>Button: merges two texts.</extracomment>
-        <translation>Sammanfoga…</translation>
-    </message>
-    <message>
-        <source>Take theirs</source>
-        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
-        <translation>Ta deras</translation>
-    </message>
-    <message>
-        <source>It was deleted elsewhere</source>
-        <translation>Den togs bort på annat håll</translation>
-    </message>
-    <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>Det du ser här är allt som är kvar av den.</translation>
-    </message>
-    <message>
-        <source>Create again…</source>
-        <translation>Skapa igen…</translation>
-    </message>
-    <message>
-        <source>It is not known whether it was saved</source>
-        <translation>Det är okänt om den sparades</translation>
-    </message>
-    <message>
-        <source>It was not saved</source>
-        <translation>Den sparades inte</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -3833,22 +4437,14 @@ Kinds of files.</extracomment>
         <translation>Mer</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>Du kan läsa det, men inte ändra det</translation>
-    </message>
-    <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
-        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Din token ”%1” saknar rätten att skriva %2. Be en administratör om den.</translation>
-    </message>
-    <message>
         <source>&amp;History</source>
         <extracomment>Shows all versions of a resource.</extracomment>
         <translation>&amp;Historik</translation>
     </message>
     <message>
-        <source>This connection is read-only. To change that, open File → Connections.</source>
-        <translation>Den här anslutningen är skrivskyddad. Öppna Arkiv → Anslutningar för att ändra det.</translation>
+        <source>Schema</source>
+        <extracomment>Tab: the JSON Schema of an application.</extracomment>
+        <translation>Schema</translation>
     </message>
 </context>
 <context>
@@ -3895,6 +4491,14 @@ Kinds of files.</extracomment>
         <source>This connection is read-only</source>
         <translation>Den här anslutningen är skrivskyddad</translation>
     </message>
+    <message>
+        <source>No access</source>
+        <translation>Ingen åtkomst</translation>
+    </message>
+    <message>
+        <source>None that you may read</source>
+        <translation>Inget som du får läsa</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceOperations</name>
@@ -3932,64 +4536,6 @@ Kinds of files.</extracomment>
         <translation>%1 skapades</translation>
     </message>
     <message>
-        <source>%1 is now called %2</source>
-        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
-        <translation>%1 heter nu %2</translation>
-    </message>
-    <message>
-        <source>%1 was created, but %2 is there as well</source>
-        <extracomment>%1: the new name of a resource, %2: the old one.</extracomment>
-        <translation>%1 skapades, men %2 finns också kvar</translation>
-    </message>
-    <message>
-        <source>%1 was not renamed</source>
-        <translation>%1 bytte inte namn</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere just now. Look at it again.</source>
-        <translation>Den ändrades nyss på annat håll. Titta på den igen.</translation>
-    </message>
-    <message>
-        <source>Deleting…</source>
-        <extracomment>Shown while resources are being deleted.</extracomment>
-        <translation>Tar bort…</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>Progress</comment>
-        <extracomment>Progress: how many of how many resources.</extracomment>
-        <translation>%1 av %2</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <extracomment>Button: stops deleting. Resources that were not deleted yet are kept.</extracomment>
-        <translation>Stoppa</translation>
-    </message>
-    <message>
-        <source>%1 was deleted</source>
-        <extracomment>%1: name of a resource.</extracomment>
-        <translation>%1 togs bort</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) deleted</source>
-        <translation>
-            <numerusform>%Ln togs bort</numerusform>
-            <numerusform>%Ln togs bort</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln could not be deleted</source>
-        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
-        <translation>
-            <numerusform>%Ln kunde inte tas bort</numerusform>
-            <numerusform>%Ln kunde inte tas bort</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Försök igen</translation>
-    </message>
-    <message>
         <source>New Service</source>
         <translation>Ny tjänst</translation>
     </message>
@@ -4006,52 +4552,320 @@ Kinds of files.</extracomment>
         <source>New Token</source>
         <translation>Ny token</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln host(s) came back and were kept</source>
-        <translation>
-            <numerusform>%Ln värd kom tillbaka och finns kvar</numerusform>
-            <numerusform>%Ln värdar kom tillbaka och finns kvar</numerusform>
-        </translation>
+</context>
+<context>
+    <name>nesoi::RightsNotice</name>
+    <message>
+        <source>Your token may read only some applications.</source>
+        <translation>Din token får bara läsa vissa applikationer.</translation>
+    </message>
+    <message>
+        <source>Your token may not read applications.</source>
+        <translation>Din token får inte läsa applikationer.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some services.</source>
+        <translation>Din token får bara läsa vissa tjänster.</translation>
+    </message>
+    <message>
+        <source>Your token may not read services.</source>
+        <translation>Din token får inte läsa tjänster.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some web-hooks.</source>
+        <translation>Din token får bara läsa vissa webbhookar.</translation>
+    </message>
+    <message>
+        <source>Your token may not read web-hooks.</source>
+        <translation>Din token får inte läsa webbhookar.</translation>
+    </message>
+    <message>
+        <source>Your token may read only some resources.</source>
+        <translation>Din token får bara läsa vissa resurser.</translation>
+    </message>
+    <message>
+        <source>Your token may not read any resource.</source>
+        <translation>Din token får inte läsa någon resurs.</translation>
+    </message>
+    <message>
+        <source>Your token may read only a part of %1.</source>
+        <extracomment>%1 is a path such as /srv/shop.</extracomment>
+        <translation>Din token får bara läsa en del av %1.</translation>
+    </message>
+    <message>
+        <source>Your token may not read %1.</source>
+        <translation>Din token får inte läsa %1.</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Logga in…</translation>
+    </message>
+    <message>
+        <source>Use Another Token…</source>
+        <translation>Använd en annan token…</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::ReviewDialog</name>
+    <name>nesoi::RolloutPlans</name>
     <message>
-        <source>Create %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Skapa %1 på %2</translation>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>valfri</translation>
     </message>
     <message>
-        <source>Replace %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Ersätt %1 på %2</translation>
+        <source>Steps</source>
+        <translation>Steg</translation>
     </message>
     <message>
-        <source>Delete %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>Ta bort %1 på %2</translation>
+        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <translation>Hur många instanser som har ändringen efter varje steg: stigande antal eller procentsatser.</translation>
     </message>
     <message>
-        <source>Review the Change</source>
-        <translation>Granska ändringen</translation>
+        <source>First label</source>
+        <translation>Första etikett</translation>
     </message>
     <message>
-        <source>&amp;Send</source>
-        <extracomment>A button: sends the displayed change to the node.</extracomment>
-        <translation>S&amp;kicka</translation>
+        <source>The instances with this label get the change first.</source>
+        <translation>Instanserna med den här etiketten får ändringen först.</translation>
     </message>
     <message>
-        <source>&amp;Back to Editing</source>
-        <translation>&amp;Tillbaka till redigeringen</translation>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Observationstid i sekunder</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Hur länge instanserna i ett steg måste förbli friska.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Tidsgräns i sekunder</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Hur lång tid en instans får ta på sig att bli frisk med ändringen.</translation>
+    </message>
+    <message>
+        <source>Roll out the change of %1</source>
+        <translation>Rulla ut ändringen av %1</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Starta utrullning</translation>
+    </message>
+    <message>
+        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
+        <translation>Några få instanser får ändringen först. Om någon av dem misslyckas rullar klustret tillbaka den.</translation>
+    </message>
+    <message>
+        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <translation>En utrullning distribuerar en fil, så konfigurationen sparas som en JSON-fil.</translation>
+    </message>
+    <message>
+        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
+        <translation>Applikationen har ändrats på annat håll. Sammanfoga först den ändringen i redigeraren.</translation>
+    </message>
+    <message>
+        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <extracomment>%1: names of members of a JSON document.</extracomment>
+        <translation>En utrullning distribuerar bara konfigurationen. Ångra dina ändringar av %1 eller spara utan utrullning.</translation>
+    </message>
+    <message>
+        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <translation>Ingen instans i drift kan testa ändringen. Starta en eller spara utan utrullning.</translation>
+    </message>
+    <message>
+        <source>Promote the rollout of %1</source>
+        <translation>Släpp utrullningen av %1 till alla</translation>
+    </message>
+    <message>
+        <source>Promote</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Släpp till alla</translation>
+    </message>
+    <message>
+        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <translation>Alla instanser får ändringen direkt. Den rullas inte längre tillbaka om någon av dem misslyckas.</translation>
+    </message>
+    <message>
+        <source>Abort the rollout of %1</source>
+        <translation>Avbryt utrullningen av %1</translation>
+    </message>
+    <message>
+        <source>Abort Rollout</source>
+        <translation>Avbryt utrullning</translation>
+    </message>
+    <message>
+        <source>Only instances that try the change go back. The application stays as it is.</source>
+        <translation>Bara instanser som testar ändringen återställs. Applikationen förblir oförändrad.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutView</name>
+    <message>
+        <source>Skipped because not alive: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Hoppas över (lever inte): %1</translation>
+    </message>
+    <message>
+        <source>Skipped because nesoi is too old: %1</source>
+        <translation>Hoppas över (nesoi är för gammalt): %1</translation>
+    </message>
+    <message>
+        <source>Skipped because it does not reload: %1</source>
+        <translation>Hoppas över (läser inte om konfigurationen): %1</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>Hoppas över: %1</translation>
+    </message>
+    <message>
+        <source>%1 has failed. %2</source>
+        <extracomment>%1: name of a host; %2: a sentence about it, such as &quot;Its check fails since the change.&quot;</extracomment>
+        <translation>%1 har misslyckats. %2</translation>
+    </message>
+    <message>
+        <source>The rollout has not changed the application.</source>
+        <translation>Utrullningen har inte ändrat applikationen.</translation>
+    </message>
+    <message>
+        <source>Rollout in step %1 of %2</source>
+        <translation>Utrullning i steg %1 av %2</translation>
+    </message>
+    <message>
+        <source>In this step: %1. Bake time: %2.</source>
+        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>I det här steget: %1. Observationstid: %2.</translation>
+    </message>
+    <message>
+        <source>Being promoted</source>
+        <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
+        <translation>Släpps till alla</translation>
+    </message>
+    <message>
+        <source>Promoted</source>
+        <extracomment>State of a rollout: its change was stored for all instances.</extracomment>
+        <translation>Släppt till alla</translation>
+    </message>
+    <message>
+        <source>The change was stored.</source>
+        <translation>Ändringen sparades.</translation>
+    </message>
+    <message>
+        <source>Taken back in step %1 of %2</source>
+        <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
+        <translation>Tillbakarullad i steg %1 av %2</translation>
+    </message>
+    <message>
+        <source>Aborted in step %1 of %2</source>
+        <translation>Avbruten i steg %1 av %2</translation>
+    </message>
+    <message>
+        <source>Superseded in step %1 of %2</source>
+        <translation>Ersatt i steg %1 av %2</translation>
+    </message>
+    <message>
+        <source>Another change of the application has ended the rollout.</source>
+        <translation>En annan ändring av applikationen har avslutat utrullningen.</translation>
+    </message>
+    <message>
+        <source>Reading the rollout…</source>
+        <translation>Läser utrullningen…</translation>
+    </message>
+    <message>
+        <source>This node is too old for rollouts and schemas</source>
+        <translation>Den här noden är för gammal för utrullningar och scheman</translation>
+    </message>
+    <message>
+        <source>Upgrade all members to use them.</source>
+        <translation>Uppgradera alla medlemmar för att använda de här funktionerna.</translation>
+    </message>
+    <message>
+        <source>The rollout cannot be read</source>
+        <translation>Utrullningen kan inte läsas</translation>
+    </message>
+    <message>
+        <source>Your token may not read it.</source>
+        <translation>Din token får inte läsa den.</translation>
+    </message>
+    <message>
+        <source>No rollout yet</source>
+        <translation>Ingen utrullning ännu</translation>
+    </message>
+    <message>
+        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
+        <translation>Om du först vill testa en ändring på några få instanser redigerar du konfigurationen och väljer ”Rulla ut…” i stället för ”Spara…”.</translation>
+    </message>
+    <message>
+        <source>Started by %1, %2.</source>
+        <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Startad av %1, %2.</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>Anledning: %1</translation>
+    </message>
+    <message>
+        <source>Rollout</source>
+        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
+        <translation>Utrullning</translation>
+    </message>
+    <message>
+        <source>Roll Out…</source>
+        <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
+        <translation>Rulla ut…</translation>
+    </message>
+    <message>
+        <source>Gives your edits to a few instances first, if no other rollout is running</source>
+        <translation>Ger dina ändringar till några få instanser först, om ingen annan utrullning pågår</translation>
+    </message>
+    <message>
+        <source>Promote…</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>Släpp till alla…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>Avbryt…</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Ångra…</translation>
+    </message>
+    <message>
+        <source>Edit This Change</source>
+        <translation>Redigera ändringen</translation>
+    </message>
+    <message>
+        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <translation>Vissa instanser testar en annan konfiguration. Om du sparar en ändring avslutas utrullningen.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Visa</translation>
     </message>
     <message>
         <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
         <translation>Nu</translation>
     </message>
     <message>
-        <source>After sending</source>
-        <translation>Efter att ha skickats</translation>
+        <source>Before</source>
+        <translation>Före</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>Med utrullningen</translation>
+    </message>
+    <message>
+        <source>Save or discard your edits first.</source>
+        <translation>Spara eller förkasta dina ändringar först.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutWatch</name>
+    <message>
+        <source>It needs a newer console.</source>
+        <translation>Den kräver en nyare konsol.</translation>
     </message>
 </context>
 <context>
@@ -4065,23 +4879,9 @@ Kinds of files.</extracomment>
         <source>&amp;Search</source>
         <translation>&amp;Sök</translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Replace in %Ln resource(s)…</source>
-        <translation>
-            <numerusform>&amp;Ersätt i %Ln resurs…</numerusform>
-            <numerusform>&amp;Ersätt i %Ln resurser…</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Replace…</source>
         <translation>&amp;Ersätt…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Found in %Ln resource(s).</source>
-        <translation>
-            <numerusform>Hittades i %Ln resurs.</numerusform>
-            <numerusform>Hittades i %Ln resurser.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Searching after %1…</source>
@@ -4168,6 +4968,79 @@ Kinds of files.</extracomment>
         <source>Searc&amp;h in Contents…</source>
         <extracomment>Opens the page that searches the contents of all resources.</extracomment>
         <translation>Sök i inne&amp;håll…</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>Den har tagits bort.</translation>
+    </message>
+    <message>
+        <source>It has been changed since the search. Search again.</source>
+        <translation>Den har ändrats sedan sökningen. Sök igen.</translation>
+    </message>
+    <message>
+        <source>Replace “%1” with “%2”</source>
+        <extracomment>%1 and %2 are texts in resources.</extracomment>
+        <translation>Ersätt ”%1” med ”%2”</translation>
+    </message>
+    <message>
+        <source>The search is not complete. Other resources may contain the text, too.</source>
+        <translation>Sökningen är inte fullständig. Även andra resurser kan innehålla texten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replace %Ln hit(s)…</source>
+        <translation>
+            <numerusform>&amp;Ersätt %Ln träff…</numerusform>
+            <numerusform>&amp;Ersätt %Ln träffar…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2.</source>
+        <extracomment>%1: such as &quot;3 hits&quot;. %2: such as &quot;2 resources&quot;.</extracomment>
+        <translation>%1 i %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hit(s)</source>
+        <translation>
+            <numerusform>%Ln träff</numerusform>
+            <numerusform>%Ln träffar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s)</source>
+        <translation>
+            <numerusform>%Ln resurs</numerusform>
+            <numerusform>%Ln resurser</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The search was stopped</source>
+        <translation>Sökningen stoppades</translation>
+    </message>
+    <message>
+        <source>Nothing that you may read contains “%1”</source>
+        <translation>Inget som du får läsa innehåller ”%1”</translation>
+    </message>
+    <message>
+        <source>Schemas and the secrets of web-hooks and tokens are not searched.</source>
+        <translation>Scheman och hemligheter för webbhookar och token genomsöks inte.</translation>
+    </message>
+    <message>
+        <source>&amp;Whole word</source>
+        <translation>Hela &amp;ord</translation>
+    </message>
+    <message>
+        <source>&amp;All</source>
+        <extracomment>Box above the hits of a search: all of them are to be replaced.</extracomment>
+        <translation>&amp;Markera alla</translation>
+    </message>
+    <message>
+        <source>Search &amp;More</source>
+        <extracomment>Button: continues a search.</extracomment>
+        <translation>Sök v&amp;idare</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Visa hemligheter</translation>
     </message>
 </context>
 <context>
@@ -4451,6 +5324,33 @@ Kinds of files.</extracomment>
         <extracomment>Tool tip: %1 is a page&apos;s name, %2 a shortcut.</extracomment>
         <translation>%1 (%2)</translation>
     </message>
+    <message>
+        <source>Token: %1</source>
+        <extracomment>%1 is the name of the token that the console uses.</extracomment>
+        <translation>Token: %1</translation>
+    </message>
+    <message>
+        <source>Open cluster</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>Öppet kluster</translation>
+    </message>
+    <message>
+        <source>Token not checked</source>
+        <translation>Token ej kontrollerad</translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation>Inte inloggad</translation>
+    </message>
+    <message>
+        <source>Anonymous</source>
+        <extracomment>The console uses no token.</extracomment>
+        <translation>Anonym</translation>
+    </message>
+    <message>
+        <source>Everybody who reaches a node may read and change everything.</source>
+        <translation>Alla som når en nod får läsa och ändra allt.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SidebarButton</name>
@@ -4463,6 +5363,59 @@ Kinds of files.</extracomment>
         <source>%1, %2</source>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SignInDialog</name>
+    <message>
+        <source>&amp;Remember the token on this computer</source>
+        <translation>&amp;Kom ihåg token på den här datorn</translation>
+    </message>
+    <message>
+        <source>Sign In to %1</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>Logga in på %1</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more. Enter another one.</source>
+        <translation>Klustret godtar inte längre din token. Ange en annan.</translation>
+    </message>
+    <message>
+        <source>Enter a token. The cluster’s administrator can create one for you.</source>
+        <translation>Ange en token. Klustrets administratör kan skapa en åt dig.</translation>
+    </message>
+    <message>
+        <source>On a node, this command prints the administrator’s token:
+nesoid --cluster-key-file FILE --admin-token</source>
+        <extracomment>The command stays as it is.</extracomment>
+        <translation>På en nod skriver det här kommandot ut administratörens token:
+nesoid --cluster-key-file FILE --admin-token</translation>
+    </message>
+    <message>
+        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>Den sparas då i din nyckelring eller, om det inte finns någon, i klartext i %1.</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>A token has no spaces or special characters. Copy only the token itself.</source>
+        <translation>En token har inga blanksteg eller specialtecken. Kopiera bara själva token.</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <extracomment>Button, while the console tries a token.</extracomment>
+        <translation>Kontrollerar…</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept this token. It may be mistyped, expired, or meant for another cluster.</source>
+        <translation>Klustret godtar inte denna token. Den kan vara felskriven, ha gått ut eller vara avsedd för ett annat kluster.</translation>
+    </message>
+    <message>
+        <source>Sign In</source>
+        <translation>Logga in</translation>
     </message>
 </context>
 <context>
@@ -4675,10 +5628,6 @@ Kinds of files.</extracomment>
         <translation>För &amp;applikationen</translation>
     </message>
     <message>
-        <source>The token may then read the configuration of this application, and nothing else. Leave this empty to choose other rules.</source>
-        <translation>Token får då läsa konfigurationen för den här applikationen, och inget annat. Lämna fältet tomt för att välja andra regler.</translation>
-    </message>
-    <message>
         <source>No token selected</source>
         <translation>Ingen token vald</translation>
     </message>
@@ -4694,6 +5643,26 @@ Kinds of files.</extracomment>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Ingen kan använda denna token. Ta bort den, eller spara en ändring för att få en ny hemlighet.</translation>
+    </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>Konsolen känner inte till någon applikation med det namnet. Kontrollera stavningen.</translation>
+    </message>
+    <message>
+        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <translation>Denna token får då läsa applikationen med dess historik, schema, utrullning och webbhookar, men inte ändra något. Lämna fältet tomt för att välja andra regler.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>Ingen åtkomst</translation>
+    </message>
+    <message>
+        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <translation>Din token får inte läsa token. Det får en administratörs token.</translation>
+    </message>
+    <message>
+        <source>Reading tokens…</source>
+        <translation>Läser token…</translation>
     </message>
 </context>
 <context>
@@ -4734,11 +5703,70 @@ Kinds of files.</extracomment>
         <source>Changes</source>
         <translation>Ändringar</translation>
     </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation>Historiken kunde inte läsas. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading the history: %Ln change(s) so far…</source>
+        <translation>
+            <numerusform>Läser historiken: %Ln ändring hittills…</numerusform>
+            <numerusform>Läser historiken: %Ln ändringar hittills…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only the newest %Ln change(s) have been read.</source>
+        <translation>
+            <numerusform>Bara %Ln ändring har lästs in, den senaste.</numerusform>
+            <numerusform>Bara de %Ln senaste ändringarna har lästs in.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln change(s).</source>
+        <extracomment>%1: the number of changes that the filter leaves.</extracomment>
+        <translation>
+            <numerusform>%1 av %Ln ändring.</numerusform>
+            <numerusform>%1 av %Ln ändringar.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The history has no changes here.</source>
+        <translation>Historiken har inga ändringar här.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s).</source>
+        <translation>
+            <numerusform>%Ln ändring.</numerusform>
+            <numerusform>%Ln ändringar.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) of hosts are left out.</source>
+        <translation>
+            <numerusform>%Ln ändring av värdar är dold.</numerusform>
+            <numerusform>%Ln ändringar av värdar är dolda.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %Ln gap(s): some versions are not kept.</source>
+        <translation>
+            <numerusform>Historiken har %Ln lucka: vissa versioner finns inte sparade.</numerusform>
+            <numerusform>Historiken har %Ln luckor: vissa versioner finns inte sparade.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) do not respond, and may have more.</source>
+        <translation>
+            <numerusform>%Ln medlem svarar inte och kan ha fler ändringar.</numerusform>
+            <numerusform>%Ln medlemmar svarar inte och kan ha fler ändringar.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::VersionModel</name>
     <message>
         <source>%1, but overwritten</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. Another user changed it at the same time and won.</extracomment>
         <translation>%1, men överskriven</translation>
     </message>
     <message>
@@ -4761,6 +5789,16 @@ Kinds of files.</extracomment>
     <message>
         <source>Size</source>
         <translation>Storlek</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <extracomment>Title of a column: why a change was made.</extracomment>
+        <translation>Anledning</translation>
+    </message>
+    <message>
+        <source>%1, after a gap</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
+        <translation>%1, efter en lucka</translation>
     </message>
 </context>
 <context>
@@ -4886,6 +5924,18 @@ Kinds of files.</extracomment>
     <message>
         <source>Cl&amp;ose Window</source>
         <translation>Stän&amp;g fönstret</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>Logga &amp;ut</translation>
+    </message>
+    <message>
+        <source>Use Another &amp;Token…</source>
+        <translation>Använ&amp;d en annan token…</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>Logga in &amp;på klustret…</translation>
     </message>
 </context>
 </TS>

@@ -101,9 +101,87 @@
         <translation>规则需要应用或服务的路径（如 /app/shop）、整个集合（如 /srv），或路径开头（如 /app/shop*）。</translation>
     </message>
     <message>
-        <source>This application has a file, and “config” must have its values. Change the file with the command “nesoi edit”.</source>
-        <extracomment>Do not translate the words in quotes.</extracomment>
-        <translation>此应用有一个文件，“config”必须与该文件的值一致。请使用命令“nesoi edit”修改文件。</translation>
+        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <extracomment>Do not translate the word in quotes.</extracomment>
+        <translation>配置应放在成员“config”中，但此处缺少该成员。</translation>
+    </message>
+    <message>
+        <source>Add the member “%1”.</source>
+        <translation>请添加成员“%1”。</translation>
+    </message>
+    <message>
+        <source>This must be the name of the resource. To change it, use More → Rename.</source>
+        <translation>此处必须是资源的名称。要更改名称，请使用“更多”→“重命名”。</translation>
+    </message>
+    <message>
+        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>端点由名称和文本组成，例如 {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}。</translation>
+    </message>
+    <message>
+        <source>Only true or false belongs here.</source>
+        <translation>此处只能是 true 或 false。</translation>
+    </message>
+    <message>
+        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>此处应为 UTC 时间，例如 &quot;2027-01-31 12:00:00&quot;。</translation>
+    </message>
+    <message>
+        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <extracomment>Do not translate &quot;config&quot;.</extracomment>
+        <translation>“config”的值必须与应用的文件一致。请在“配置”选项卡中编辑文件。</translation>
+    </message>
+    <message>
+        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <extracomment>Do not translate &quot;for&quot;.</extracomment>
+        <translation>“for”中的补丁仅适用于 JSON。请移除补丁，或选择该格式。</translation>
+    </message>
+    <message>
+        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
+        <translation>文件含有其编码 Latin-1 不支持的字符。请移除该字符，或在“文档”选项卡中将“encoding”设为 utf-8。</translation>
+    </message>
+    <message>
+        <source>%1 To keep the text as it is, choose the format “%2”.</source>
+        <extracomment>%1: a sentence that says what is wrong. %2: such as &quot;YAML&quot;.</extracomment>
+        <translation>%1要原样保留文本，请选择格式“%2”。</translation>
+    </message>
+    <message>
+        <source>This is %1, not JSON.</source>
+        <translation>这是 %1，不是 JSON。</translation>
+    </message>
+    <message>
+        <source>JSON has no comments.</source>
+        <translation>JSON 不支持注释。</translation>
+    </message>
+    <message>
+        <source>Not valid as %1: %2.</source>
+        <extracomment>%1: such as &quot;YAML&quot;. %2: the cause, in English.</extracomment>
+        <translation>不是有效的 %1：%2。</translation>
+    </message>
+    <message>
+        <source>Schema, with the patch “%1” in “for”: %2.</source>
+        <extracomment>%1: name of a patch. %2: in English, such as &quot;pool.max must be at most 100&quot;. Do not translate &quot;for&quot;.</extracomment>
+        <translation>Schema（应用“for”中的补丁“%1”后）：%2。</translation>
+    </message>
+    <message>
+        <source>Schema: %1. In this format, all values are strings.</source>
+        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
+        <translation>Schema：%1。在此格式中，所有值都是字符串。</translation>
+    </message>
+    <message>
+        <source>Schema: %1.</source>
+        <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
+        <translation>Schema：%1。</translation>
+    </message>
+    <message>
+        <source>JSON file</source>
+        <extracomment>A format. It keeps comments and white space, unlike the format &quot;JSON&quot;.</extracomment>
+        <translation>JSON 文件</translation>
+    </message>
+    <message>
+        <source>Plain text</source>
+        <extracomment>A format: any text.</extracomment>
+        <translation>纯文本</translation>
     </message>
 </context>
 <context>
@@ -274,36 +352,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AboutDialog</name>
-    <message>
-        <source>About Nesoi</source>
-        <translation>关于 Nesoi</translation>
-    </message>
-    <message>
-        <source>Nesoi Console</source>
-        <extracomment>Name of the program. Do not translate &quot;Nesoi&quot;.</extracomment>
-        <translation>Nesoi 控制台</translation>
-    </message>
-    <message>
-        <source>Version %1, with Qt %2</source>
-        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
-        <translation>版本 %1，Qt %2</translation>
-    </message>
-    <message>
-        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
-        <translation>查看和编辑 Nesoi 集群中的内容：应用及其配置、服务及其主机、网络钩子。Nesoi 在希腊语中意为“群岛”。</translation>
-    </message>
-    <message>
-        <source>Free software under the Apache License 2.0.</source>
-        <translation>以 Apache 许可证 2.0 发布的自由软件。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <extracomment>Button: closes a window that only shows information.</extracomment>
-        <translation>关闭</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::AccessCheck</name>
     <message>
         <source>Write a path, such as /app/shop.</source>
@@ -438,6 +486,7 @@
     </message>
     <message>
         <source>Updated</source>
+        <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>更新时间</translation>
     </message>
 </context>
@@ -472,6 +521,10 @@
     <message>
         <source>New &amp;Token for This Application…</source>
         <translation>为此应用新建令牌(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Delete Schema…</source>
+        <translation>删除 Schema…</translation>
     </message>
 </context>
 <context>
@@ -509,185 +562,6 @@
     <message>
         <source>Dismiss</source>
         <translation>关闭</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkChange</name>
-    <message>
-        <source>This connection is read-only.</source>
-        <translation>此连接为只读。</translation>
-    </message>
-    <message>
-        <source>Your token has no right to change it.</source>
-        <translation>您的令牌无权更改它。</translation>
-    </message>
-    <message>
-        <source>Its earlier content is no longer known.</source>
-        <translation>它以前的内容已不再保留。</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it.</source>
-        <translation>有人刚刚修改了它。</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkDialog</name>
-    <message>
-        <source>Reading the resources. Nothing has been changed yet.</source>
-        <translation>正在读取资源。尚未更改任何内容。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) will be changed on %1.</source>
-        <extracomment>%1: address of a node.</extracomment>
-        <translation>
-            <numerusform>将在 %1 上更改 %Ln 个资源。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>正在发送…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed. The others are in the list.</source>
-        <translation>
-            <numerusform>已更改 %Ln 个资源。其余的在列表中。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln cannot be changed: the list says why.</source>
-        <translation>
-            <numerusform>%Ln 个无法更改：原因见列表。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Review Again</source>
-        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
-        <translation>重新检查(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>发送(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
-        <translation>停止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Review the Changes</source>
-        <translation>检查更改</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Titles of two columns: path of a resource, and whether it was changed, or why not.</extracomment>
-        <translation>资源</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>结果</translation>
-    </message>
-    <message>
-        <source>Resources</source>
-        <translation>资源</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>进度</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>发送之后</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::BulkOperations</name>
-    <message>
-        <source>Replace “%1” with “%2”</source>
-        <extracomment>%1 and %2 are texts in resources.</extracomment>
-        <translation>将“%1”替换为“%2”</translation>
-    </message>
-    <message>
-        <source>It has been deleted.</source>
-        <translation>它已被删除。</translation>
-    </message>
-    <message>
-        <source>Change the rights of a token on the page Tokens.</source>
-        <translation>请在“令牌”页面更改令牌的权限。</translation>
-    </message>
-    <message>
-        <source>Only its name or its time contains the text.</source>
-        <translation>只有它的名称或时间包含该文本。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Undo %Ln change(s)</source>
-        <translation>
-            <numerusform>撤销 %Ln 处更改</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its earlier content is not known.</source>
-        <translation>不知道它以前的内容。</translation>
-    </message>
-    <message>
-        <source>Restore it alone: its secret will be new, and is shown only once.</source>
-        <translation>请单独恢复它：它的密钥会是新的，并且只显示一次。</translation>
-    </message>
-    <message>
-        <source>It has been changed since.</source>
-        <translation>此后它又被更改过。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) changed</source>
-        <translation>
-            <numerusform>已更改 %Ln 个资源</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>撤销…</translation>
-    </message>
-    <message>
-        <source>Its file does not contain the text.</source>
-        <translation>它的文件不包含该文本。</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ChangeDialog</name>
-    <message>
-        <source>Changed Elsewhere</source>
-        <translation>已在别处更改</translation>
-    </message>
-    <message>
-        <source>What was changed elsewhere in %1</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 在别处的更改</translation>
-    </message>
-    <message>
-        <source>When you began</source>
-        <extracomment>Title of the version that the user began to edit.</extracomment>
-        <translation>开始编辑时</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Title of the version that is stored on the server.</extracomment>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -732,13 +606,93 @@
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>已恢复</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, and %Ln more change(s) of hosts</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>
+            <numerusform>%1，以及另外 %Ln 处主机更改</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeSet</name>
+    <message>
+        <source>Order of the members</source>
+        <translation>成员的顺序</translation>
+    </message>
+    <message>
+        <source>Order in %1</source>
+        <translation>%1 中的顺序</translation>
+    </message>
+    <message>
+        <source>The whole resource</source>
+        <translation>整个资源</translation>
+    </message>
+    <message>
+        <source>%1 (document)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1（文档）</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>文件编码</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>末尾的换行符</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>换行符</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <translation>文件与其值必须一致。它们的更改请全选或全不选。</translation>
+    </message>
+    <message>
+        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <translation>按此选择，文件的第 %L1 行无效。请一并选择它前后的更改。</translation>
+    </message>
+    <message>
+        <source>This choice is not valid: %1</source>
+        <translation>此选择无效：%1</translation>
+    </message>
+    <message>
+        <source>Line %L1</source>
+        <translation>第 %L1 行</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ChangeView</name>
+    <message>
+        <source>secret</source>
+        <extracomment>A note on a change: it has a password or a key.</extracomment>
+        <translation>密钥</translation>
+    </message>
+    <message>
+        <source>for some hosts</source>
+        <extracomment>A note on a change: it only applies to certain hosts.</extracomment>
+        <translation>仅限部分主机</translation>
+    </message>
+    <message>
+        <source>List of changes</source>
+        <translation>更改列表</translation>
+    </message>
+    <message>
+        <source>Choose &amp;All Changes</source>
+        <translation>选择全部更改(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Choose &amp;No Change</source>
+        <translation>不选任何更改(&amp;N)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangesPage</name>
-    <message>
-        <source>The history could not be read</source>
-        <translation>无法读取历史记录</translation>
-    </message>
     <message>
         <source>Then</source>
         <translation>当时</translation>
@@ -746,23 +700,6 @@
     <message>
         <source>Now</source>
         <translation>现在</translation>
-    </message>
-    <message>
-        <source>The current version could not be read</source>
-        <translation>无法读取当前版本</translation>
-    </message>
-    <message>
-        <source>%1 was restored</source>
-        <translation>%1 已恢复</translation>
-    </message>
-    <message>
-        <source>%1 was not restored</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 未恢复</translation>
-    </message>
-    <message>
-        <source>Another user has just changed it. Try again.</source>
-        <translation>有人刚刚修改了它。请重试。</translation>
     </message>
     <message>
         <source>Changes</source>
@@ -853,14 +790,6 @@
         <translation>暂停(&amp;P)</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file</source>
-        <translation>将列表中的更改写入文件</translation>
-    </message>
-    <message>
-        <source>Filter by author or path</source>
-        <translation>按操作者或路径筛选</translation>
-    </message>
-    <message>
         <source>Brings this version back. Shows the difference before anything is sent.</source>
         <translation>恢复此版本。发送前先显示差异。</translation>
     </message>
@@ -878,8 +807,37 @@
         <translation>导出(&amp;X)…</translation>
     </message>
     <message>
-        <source>The earlier version could not be read.</source>
-        <translation>无法读取以前的版本。</translation>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>差异未知：历史记录中没有之前的版本。</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>差异未知。%1</translation>
+    </message>
+    <message>
+        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <translation>部分所选更改不会撤销，因为未选择同一资源之后的更改。</translation>
+    </message>
+    <message>
+        <source>Writes the listed changes to a file, also the older ones</source>
+        <translation>将列出的更改写入文件，包括较早的更改</translation>
+    </message>
+    <message>
+        <source>Filter by path, author or reason</source>
+        <translation>按路径、操作者或原因筛选</translation>
+    </message>
+    <message>
+        <source>&amp;Load All</source>
+        <extracomment>Button: reads the whole history.</extracomment>
+        <translation>全部加载(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Show h&amp;osts</source>
+        <translation>显示主机(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Each instance changes its host when it gets a new configuration</source>
+        <translation>每个实例收到新配置时都会更改其主机</translation>
     </message>
 </context>
 <context>
@@ -1062,7 +1020,6 @@
     </message>
     <message>
         <source>Copy to %1…</source>
-        <extracomment>Button: copies the selected resources to a cluster. %1: its name.</extracomment>
         <translation>复制到 %1…</translation>
     </message>
     <message>
@@ -1076,6 +1033,47 @@
     <message>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>文件不完整：其成员“gaps”列出了缺少的内容。</translation>
+    </message>
+    <message>
+        <source>A comparison needs a token that may read everything.</source>
+        <translation>比较需要可读取全部内容的令牌。</translation>
+    </message>
+    <message>
+        <source>%1 could not be read. %2</source>
+        <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
+        <translation>无法读取 %1。%2</translation>
+    </message>
+    <message>
+        <source>Restore in %1 the State of %2</source>
+        <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
+        <translation>将 %1 恢复到 %2 的状态</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) restored in %1</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>已在 %1 中恢复 %Ln 个资源</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) copied to %1</source>
+        <translation>
+            <numerusform>已将 %Ln 个资源复制到 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. The button “Undo” is in the main window.</source>
+        <extracomment>%1: what was done.</extracomment>
+        <translation>%1。“撤销”按钮在主窗口中。</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
+        <translation>恢复(&amp;R)…</translation>
     </message>
 </context>
 <context>
@@ -1092,10 +1090,6 @@
     <message>
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>比较</translation>
     </message>
     <message>
         <source>Compare %1 With</source>
@@ -1126,6 +1120,30 @@
         <source>%1 could not be read</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>无法读取 %1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ConfigEditor</name>
+    <message>
+        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <translation>存储的文件与程序获取的这些值不一致。要更改这些值，请先在下方选择格式。这会替换该文件。</translation>
+    </message>
+    <message>
+        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <translation>无法显示配置。请先更正“文档”选项卡中的内容。</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <extracomment>Of a configuration, such as YAML.</extracomment>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>With “JSON”, only the values are stored. All other formats store the text as a file, with its comments.</source>
+        <translation>选择“JSON”时只存储值。其他格式都会将文本连同注释存储为文件。</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>配置</translation>
     </message>
 </context>
 <context>
@@ -1199,6 +1217,18 @@
         <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
         <translation>其数据可能已过时，所做的更改要稍后才能到达其他节点。</translation>
     </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more.</source>
+        <translation>集群不再接受您的令牌。</translation>
+    </message>
+    <message>
+        <source>Sign in to see its data.</source>
+        <translation>请登录以查看其数据。</translation>
+    </message>
+    <message>
+        <source>The node accepts only HTTPS.</source>
+        <translation>该节点只接受 HTTPS。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1241,15 +1271,6 @@
     <message>
         <source>A&amp;ddresses of nodes</source>
         <translation>节点地址(&amp;D)</translation>
-    </message>
-    <message>
-        <source>One is enough: the console learns of the others from it. With several, between commas, it also starts while one of them is down.</source>
-        <translation>一个就够：控制台会从它那里得知其他节点。用逗号写上几个，其中一个停机时也能启动。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <extracomment>Button: discards the changes that were made in the dialog.</extracomment>
-        <translation>取消</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -1295,25 +1316,25 @@
         <source>Read-on&amp;ly: the console changes nothing in this cluster</source>
         <translation>只读：控制台不会更改此集群中的任何内容(&amp;E)</translation>
     </message>
+    <message>
+        <source>Also deletes the saved token of the connection.</source>
+        <translation>同时删除此连接已保存的令牌。</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>登录(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>退出登录(&amp;G)</translation>
+    </message>
+    <message>
+        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
+        <translation>一个即可：控制台会保存其他成员的地址，并在此节点宕机时使用它们。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
-    <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>This cluster needs a token. Its administrator can create one for you.</source>
-        <translation>此集群需要令牌。管理员可以为您创建一个。</translation>
-    </message>
-    <message>
-        <source>The cluster does not accept this token any more. Enter another one.</source>
-        <translation>集群不再接受此令牌。请输入另一个。</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>连接</translation>
-    </message>
     <message>
         <source>Unknown Certificate</source>
         <translation>未知证书</translation>
@@ -1351,44 +1372,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Entry of the command palette: searches the contents of all resources for the text that was typed.</extracomment>
         <translation>在内容中搜索“%1”</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::CopyJob</name>
     <message>
-        <source>The new name is the old one.</source>
-        <translation>新名称与原名称相同。</translation>
+        <source>Unsent changes will be lost if the console ends</source>
+        <translation>如果控制台退出，未发送的更改将丢失</translation>
     </message>
     <message>
-        <source>A name is 1 to 128 letters, digits, dots, dashes or underscores of ASCII.</source>
-        <translation>名称由 1 到 128 个 ASCII 字母、数字、点、连字符或下划线组成。</translation>
+        <source>Unsent changes from an earlier start are back</source>
+        <translation>已恢复之前运行时未发送的更改</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
-        <translation>这个网络钩子有密钥，而节点不会显示密钥：请连同密钥一起创建新的网络钩子。</translation>
+        <source>Show</source>
+        <extracomment>Button: opens the first resource that has unsent changes.</extracomment>
+        <translation>显示</translation>
     </message>
-    <message>
-        <source>The node&apos;s answer is not a resource.</source>
-        <translation>节点返回的不是资源。</translation>
-    </message>
-    <message>
-        <source>%1 exists already.</source>
-        <translation>%1 已存在。</translation>
-    </message>
-    <message>
-        <source>It is not known whether %1 was created.</source>
-        <translation>不知道 %1 是否已创建。</translation>
-    </message>
-    <message>
-        <source>%1 was changed elsewhere meanwhile, so it was not deleted.</source>
-        <translation>%1 在此期间在别处被更改，因此没有删除。</translation>
-    </message>
-    <message>
-        <source>%1 could not be deleted.</source>
-        <translation>无法删除 %1。</translation>
-    </message>
-    <message>
-        <source>%1 was created: both exist now.</source>
-        <translation>已创建 %1：现在两者都存在。</translation>
+    <message numerus="yes">
+        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <extracomment>The total number of resources is not known.</extracomment>
+        <translation>
+            <numerusform>正在读取集群中的内容：目前 %Ln 个资源…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1416,119 +1418,39 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: creates the resource on the node.</extracomment>
         <translation>创建(&amp;R)</translation>
     </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>放弃已输入的内容？</translation>
+    </message>
+    <message>
+        <source>Keep &amp;Editing</source>
+        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
+        <translation>继续编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Discard Changes</source>
+        <extracomment>Button: discards the unsaved changes.</extracomment>
+        <translation>放弃更改(&amp;D)</translation>
+    </message>
 </context>
 <context>
-    <name>nesoi::DeleteDialog</name>
+    <name>nesoi::CredentialStore</name>
     <message>
-        <source>Delete the application %1?</source>
-        <translation>删除应用 %1 吗？</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n application(s)?</source>
-        <translation>
-            <numerusform>删除 %n 个应用吗？</numerusform>
-        </translation>
+        <source>No keyring is available, so the token was saved as plain text in %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>没有可用的密钥环，因此令牌已以明文保存在 %1 中。</translation>
     </message>
     <message>
-        <source>Delete the host %1 of %2?</source>
-        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
-        <translation>删除 %2 的主机 %1 吗？</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %n host(s)?</source>
-        <translation>
-            <numerusform>删除 %n 个主机吗？</numerusform>
-        </translation>
+        <source>The token was not saved: no keyring is available, and %1 can’t be written.</source>
+        <translation>令牌未保存：没有可用的密钥环，且无法写入 %1。</translation>
     </message>
     <message>
-        <source>Remove the web-hook %1?</source>
-        <translation>移除网络钩子 %1 吗？</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %n web-hook(s)?</source>
-        <translation>
-            <numerusform>移除 %n 个网络钩子吗？</numerusform>
-        </translation>
+        <source>The token could not be deleted from %1. Delete it there.</source>
+        <translation>无法从 %1 中删除令牌。请在该文件中手动删除。</translation>
     </message>
     <message>
-        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
-        <translation>客户端将不再能找到它。如果它仍在运行，可能会重新注册。</translation>
-    </message>
-    <message>
-        <source>Its receiver will no longer be notified.</source>
-        <translation>接收方将不再收到任何通知。</translation>
-    </message>
-    <message>
-        <source>Its configuration is gone for good.</source>
-        <translation>其配置将永久丢失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Their configurations are gone for good.</source>
-        <translation>
-            <numerusform>这些应用的配置将永久丢失。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n web-hook(s) stay, and are notified of the deletion.</source>
-        <translation>
-            <numerusform>%n 个网络钩子会保留，并收到删除通知。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…以及另外 %n 个</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What will be deleted</source>
-        <translation>将要删除的内容</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>删除(&amp;D)</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Delete %n</source>
-        <translation>
-            <numerusform>删除 %n 个(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
-        <translation>客户端将不再能找到它们。仍在运行的主机可能会重新注册。</translation>
-    </message>
-    <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
-        <extracomment>%1: name of a service.</extracomment>
-        <translation>服务 %1 没有其他主机，因此也会一并消失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n service(s) have no other hosts, so they are gone as well.</source>
-        <translation>
-            <numerusform>%n 个服务没有其他主机，因此也会一并消失。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete the token %1?</source>
-        <translation>删除令牌 %1？</translation>
-    </message>
-    <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
-        <translation>使用它的人会立即失去访问权限。同名的新令牌会有不同的密钥。</translation>
-    </message>
-    <message>
-        <source>Hosts that come back before they are deleted are kept.</source>
-        <translation>在删除之前恢复的主机会保留。</translation>
+        <source>The keyring did not delete the token. Delete the entry “%1” there.</source>
+        <translation>密钥环未删除令牌。请在其中删除条目“%1”。</translation>
     </message>
 </context>
 <context>
@@ -1601,6 +1523,20 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The receiver&apos;s answer</source>
         <translation>接收方的响应</translation>
     </message>
+    <message>
+        <source>The node&apos;s answer is no list of deliveries.</source>
+        <translation>节点返回的不是投递列表。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s answer is no delivery.</source>
+        <translation>节点返回的不是投递。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nodes keep only the last %Ln attempt(s).</source>
+        <translation>
+            <numerusform>节点只保留最近 %Ln 次尝试。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -1637,11 +1573,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a web-hook was notified: &quot;change&quot; or &quot;test&quot;.</extracomment>
         <translation>原因</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <extracomment>Title of a column: the node that sent a notification.</extracomment>
-        <translation>节点</translation>
     </message>
     <message>
         <source>received</source>
@@ -1682,6 +1613,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 s</source>
         <extracomment>A number of seconds.</extracomment>
         <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>The receiver responded with status %1.</source>
+        <extracomment>%1: an HTTP status, such as 503.</extracomment>
+        <translation>接收方返回了状态码 %1。</translation>
+    </message>
+    <message>
+        <source>The receiver did not respond within %1.</source>
+        <extracomment>%1: a duration, such as &quot;10.0 s&quot;.</extracomment>
+        <translation>接收方未在 %1内响应。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Dialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -1745,6 +1693,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>The selected change in a text: &quot;Change 2 of 5&quot;.</extracomment>
         <translation>第 %1 处更改，共 %2 处</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>显示密钥</translation>
+    </message>
+    <message>
+        <source>All lines</source>
+        <extracomment>Shows the unchanged lines of a text, too.</extracomment>
+        <translation>所有行</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>%Ln 行未更改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other members of the document</source>
+        <translation>文档的其他成员</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -1757,6 +1724,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Text</source>
         <extracomment>Tab: shows the JSON text of a resource. The other tab shows it as a form.</extracomment>
         <translation>文本</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <extracomment>Tab: shows the configuration file of an application.</extracomment>
+        <translation>配置</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <extracomment>Tab: shows all of an application as JSON.</extracomment>
+        <translation>文档</translation>
     </message>
 </context>
 <context>
@@ -1791,6 +1768,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::EditSession</name>
+    <message>
+        <source>%1 was not saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 未保存</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <extracomment>Button: shows the resource that could not be saved.</extracomment>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>What was changed elsewhere in %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 在别处的更改</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>When you began</source>
+        <extracomment>Title of the version that the user began to edit.</extracomment>
+        <translation>开始编辑时</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Title of the version that is stored on the server.</extracomment>
+        <translation>现在</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditedDelegate</name>
     <message>
         <source>%1 •</source>
@@ -1801,6 +1810,86 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1, edited</source>
         <extracomment>Read out by screen readers for a resource with unsaved changes. %1: its name.</extracomment>
         <translation>%1，已编辑</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::EditorHints</name>
+    <message>
+        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <translation>您的文本已保留。保存时会显示两者以便合并。</translation>
+    </message>
+    <message>
+        <source>It was changed elsewhere while you edited it</source>
+        <translation>您编辑期间，它已在别处更改</translation>
+    </message>
+    <message>
+        <source>Changed by %1.</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>由 %1 更改。</translation>
+    </message>
+    <message>
+        <source>Show what changed</source>
+        <extracomment>Button: shows the difference between two texts.</extracomment>
+        <translation>显示更改</translation>
+    </message>
+    <message>
+        <source>Merge…</source>
+        <extracomment>Button: merges two texts.</extracomment>
+        <translation>合并…</translation>
+    </message>
+    <message>
+        <source>Take theirs</source>
+        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
+        <translation>采用对方的</translation>
+    </message>
+    <message>
+        <source>This application has no schema yet</source>
+        <translation>此应用还没有 Schema</translation>
+    </message>
+    <message>
+        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <translation>这是根据其当前配置生成的建议。保存后，节点会拒绝不符合它的配置。</translation>
+    </message>
+    <message>
+        <source>It was deleted elsewhere</source>
+        <translation>它已在别处删除</translation>
+    </message>
+    <message>
+        <source>What you see here is all that is left of it.</source>
+        <translation>它只剩下您在这里看到的内容。</translation>
+    </message>
+    <message>
+        <source>Create again…</source>
+        <translation>重新创建…</translation>
+    </message>
+    <message>
+        <source>You can read it, but not change it</source>
+        <translation>您可以读取它，但不能修改</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To change that, open File → Connections.</source>
+        <translation>此连接为只读。要更改此设置，请打开 文件 → 连接。</translation>
+    </message>
+    <message>
+        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
+        <translation>您的令牌“%1”无权写入 %2。请联系管理员。</translation>
+    </message>
+    <message>
+        <source>It could not be read</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was saved</source>
+        <translation>不知道是否已保存</translation>
+    </message>
+    <message>
+        <source>It was not saved</source>
+        <translation>未保存</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
     </message>
 </context>
 <context>
@@ -1815,6 +1904,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ExportJob</name>
+    <message>
+        <source>The connection has changed.</source>
+        <translation>连接已更改。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::FileExchange</name>
     <message>
         <source>Export</source>
@@ -1822,9 +1918,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>JSON (*.json)</source>
-        <extracomment>Kind of file.
-----------
-Kinds of files.</extracomment>
+        <extracomment>Kind of file.</extracomment>
         <translation>JSON (*.json)</translation>
     </message>
     <message>
@@ -1833,6 +1927,7 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>All files (*)</source>
+        <extracomment>Kinds of files.</extracomment>
         <translation>所有文件 (*)</translation>
     </message>
     <message>
@@ -1877,6 +1972,23 @@ Kinds of files.</extracomment>
         <source>Import %1</source>
         <extracomment>%1: name of a file.</extracomment>
         <translation>导入 %1</translation>
+    </message>
+    <message>
+        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
+        <translation>%1 缺少在此期间被删除或您的令牌无权读取的内容：%2</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) imported from %1</source>
+        <extracomment>%1: name of a file.</extracomment>
+        <translation>
+            <numerusform>已从 %1 导入 %Ln 个资源</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1944,6 +2056,26 @@ Kinds of files.</extracomment>
         <source>%1 of %2</source>
         <extracomment>Which match of a search is selected: &quot;3 of 12&quot;.</extracomment>
         <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>替换为</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <extracomment>Button: replaces the selected match of a search.</extracomment>
+        <translation>替换</translation>
+    </message>
+    <message>
+        <source>Replace All</source>
+        <translation>全部替换</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replaced</source>
+        <extracomment>How many matches of a search were replaced.</extracomment>
+        <translation>
+            <numerusform>已替换 %Ln 处</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2087,16 +2219,49 @@ Kinds of files.</extracomment>
             <numerusform>%Ln 个主机已过期：它们没有按时发送心跳。</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::HookDeliveries</name>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
-        <translation>节点返回的不是投递列表。</translation>
+        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <comment>a member</comment>
+        <translation>%1 已与多数成员失去联系。其数据可能已过时。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln 个成员已与多数成员失去联系：%1</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
-        <translation>节点返回的不是投递。</translation>
+        <source>%1 has not finished any backup. See its log.</source>
+        <comment>a member</comment>
+        <translation>%1 尚未完成任何备份。请查看其日志。</translation>
+    </message>
+    <message>
+        <source>The last backup of %1 is old (%2). See its log.</source>
+        <translation>%1 的上次备份已过旧（%2）。请查看其日志。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) have no recent backup: %1</source>
+        <extracomment>%1 is a list of the first members</extracomment>
+        <translation>
+            <numerusform>%Ln 个成员没有近期备份：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <extracomment>%1 is a list of software versions</extracomment>
+        <translation>成员运行的版本不同：%1。请完成升级。</translation>
+    </message>
+    <message>
+        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <translation>您的令牌无权读取全部内容，因此这里可能遗漏问题。请使用其他令牌。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HitModel</name>
+    <message>
+        <source>Names, tokens and the values that come from a file are not replaced here.</source>
+        <translation>名称、令牌和来自文件的值不会在此替换。</translation>
     </message>
 </context>
 <context>
@@ -2205,6 +2370,10 @@ Kinds of files.</extracomment>
     <message>
         <source>All receivers accept their notifications.</source>
         <translation>所有接收方都接收了通知。</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>显示密钥</translation>
     </message>
 </context>
 <context>
@@ -2383,10 +2552,6 @@ Kinds of files.</extracomment>
         <translation>%1 的主机</translation>
     </message>
     <message>
-        <source>Filter by name or endpoint</source>
-        <translation>按名称或端点筛选</translation>
-    </message>
-    <message>
         <source>New Host…</source>
         <translation>新建主机…</translation>
     </message>
@@ -2409,10 +2574,6 @@ Kinds of files.</extracomment>
         <translation>只要有主机为其注册，或您创建一个主机，该服务就会恢复。</translation>
     </message>
     <message>
-        <source>Names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>搜索名称和端点；每个主机须包含所有词语。</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>正在读取主机…</translation>
     </message>
@@ -2423,10 +2584,6 @@ Kinds of files.</extracomment>
     <message>
         <source>Expired hosts</source>
         <translation>已过期的主机</translation>
-    </message>
-    <message>
-        <source>Filter by service, name or endpoint</source>
-        <translation>按服务、名称或端点筛选</translation>
     </message>
     <message numerus="yes">
         <source>%Ln expired host(s)</source>
@@ -2443,8 +2600,40 @@ Kinds of files.</extracomment>
         <translation>所有主机都在按时发送心跳。</translation>
     </message>
     <message>
-        <source>Services, names and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>搜索服务、名称和端点；每个主机须包含所有词语。</translation>
+        <source>Filter by name, label or endpoint</source>
+        <translation>按名称、标签或端点筛选</translation>
+    </message>
+    <message>
+        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>搜索名称、标签和端点；每个主机须包含所有词语。</translation>
+    </message>
+    <message>
+        <source>Filter by service, name, label or endpoint</source>
+        <translation>按服务、名称、标签或端点筛选</translation>
+    </message>
+    <message>
+        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <translation>搜索服务、名称、标签和端点；每个主机须包含所有词语。</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <extracomment>The hosts that use an application.</extracomment>
+        <translation>实例</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s)</source>
+        <translation>
+            <numerusform>%Ln 个实例</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No instance is registered</source>
+        <translation>没有已注册的实例</translation>
+    </message>
+    <message>
+        <source>A rollout needs instances. Start them with:</source>
+        <extracomment>A command follows.</extracomment>
+        <translation>灰度发布需要实例。请用以下命令启动：</translation>
     </message>
 </context>
 <context>
@@ -2504,13 +2693,92 @@ Kinds of files.</extracomment>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3 min ago&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
         <translation>配置</translation>
     </message>
     <message>
         <source>Service</source>
         <extracomment>Title of a column: the service to which a host belongs.</extracomment>
         <translation>服务</translation>
+    </message>
+    <message>
+        <source>It uses %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>它使用 %1 在 %2 的版本。</translation>
+    </message>
+    <message>
+        <source>It has refused %1 of %2.</source>
+        <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
+        <translation>它拒绝了 %1 在 %2 的版本。</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
+        <translation>标签</translation>
+    </message>
+    <message>
+        <source>current, refused the change</source>
+        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
+        <translation>最新，已拒绝更改</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
+        <translation>旧版</translation>
+    </message>
+    <message>
+        <source>trying</source>
+        <translation>试用中</translation>
+    </message>
+    <message>
+        <source>Its --verify command has not accepted the change.</source>
+        <translation>其 --verify 命令未接受此更改。</translation>
+    </message>
+    <message>
+        <source>Its --verify command refuses the change with exit code %1.</source>
+        <translation>其 --verify 命令拒绝了此更改，退出码为 %1。</translation>
+    </message>
+    <message>
+        <source>Its program cannot be started with the change.</source>
+        <translation>应用此更改后，其程序无法启动。</translation>
+    </message>
+    <message>
+        <source>Its program has ended with exit code %1 since the change.</source>
+        <translation>更改后其程序已退出，退出码为 %1。</translation>
+    </message>
+    <message>
+        <source>Its check fails since the change.</source>
+        <extracomment>The health check of an instance.</extracomment>
+        <translation>更改后其健康检查一直失败。</translation>
+    </message>
+    <message>
+        <source>It cannot write the new file.</source>
+        <translation>它无法写入新文件。</translation>
+    </message>
+    <message>
+        <source>It has expired since the change.</source>
+        <translation>更改后它已过期。</translation>
+    </message>
+    <message>
+        <source>It has restarted again and again since the change.</source>
+        <translation>更改后它反复重启。</translation>
+    </message>
+    <message>
+        <source>It has ended, and has not registered again in time.</source>
+        <translation>它已退出，且未及时重新注册。</translation>
+    </message>
+    <message>
+        <source>It has not become healthy with the change in time.</source>
+        <translation>应用此更改后，它未及时进入正常状态。</translation>
     </message>
 </context>
 <context>
@@ -2545,129 +2813,22 @@ Kinds of files.</extracomment>
     </message>
 </context>
 <context>
-    <name>nesoi::ImportDialog</name>
+    <name>nesoi::ImportPlan</name>
     <message>
-        <source>Nothing has been changed yet. Create: %1, replace: %2, unchanged: %3, refused: %4.</source>
-        <extracomment>What an import would do. %1 to %4 are numbers of resources.</extracomment>
-        <translation>尚未更改任何内容。创建：%1，替换：%2，不变：%3，拒绝：%4。</translation>
+        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>以下内容不是应用、Schema、主机或网络钩子，已略过：%1</translation>
     </message>
     <message>
-        <source>Written: %1, failed: %2, not tried: %3.</source>
-        <extracomment>What an import has done. %1 to %3 are numbers of resources.</extracomment>
-        <translation>已写入：%1，失败：%2，未尝试：%3。</translation>
+        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <translation>文件不完整：其成员“gaps”列出了缺少的内容。</translation>
     </message>
-    <message>
-        <source>Try the &amp;Rest Again</source>
-        <extracomment>Button: sends the resources that were not written yet.</extracomment>
-        <translation>重试其余部分(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <extracomment>Button: stops writing. Resources that were not written yet are not changed.</extracomment>
-        <translation>停止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>What happens to each resource</source>
-        <translation>对每个资源的操作</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>进度</translation>
-    </message>
-    <message>
-        <source>Comparing with what is there…</source>
-        <translation>正在与现有内容比较…</translation>
-    </message>
-    <message>
-        <source>Sending…</source>
-        <translation>正在发送…</translation>
-    </message>
-    <message>
-        <source>&amp;Send</source>
-        <translation>发送(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>After sending</source>
-        <translation>发送之后</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportJob</name>
-    <message>
-        <source>This is the path of no application, host or web-hook.</source>
-        <translation>这不是应用、主机或网络钩子的路径。</translation>
-    </message>
-    <message>
-        <source>It was cancelled; it may have been written or not.</source>
-        <translation>已取消；可能已写入，也可能没有。</translation>
-    </message>
-    <message>
-        <source>It has been deleted since the dry run.</source>
-        <translation>试运行之后，它已被删除。</translation>
-    </message>
-    <message>
-        <source>It has been changed since the dry run.</source>
-        <translation>试运行之后，其他人更改了它。</translation>
-    </message>
-    <message>
-        <source>Nodes do not show the secret of this web-hook. Write it in the file instead of “true”, or create the web-hook yourself.</source>
-        <translation>节点不会显示此网络钩子的密钥。请在文件中用密钥替换“true”，或自行创建该网络钩子。</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::ImportModel</name>
-    <message>
-        <source>Create</source>
-        <extracomment>What an import does to a resource: creates it.</extracomment>
-        <translation>创建</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <extracomment>What an import does to a resource: replaces its content.</extracomment>
-        <translation>替换</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <extracomment>What an import does to a resource: nothing, because it already has this content.</extracomment>
-        <translation>不变</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <extracomment>What an import does to a resource: nothing, because nodes would not accept it.</extracomment>
-        <translation>拒绝</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <extracomment>Result of importing a resource: it was written.</extracomment>
-        <translation>完成</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of an application, a host or a web-hook.</extracomment>
-        <translation>资源</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <extracomment>Title of a column: what an import does to a resource.</extracomment>
-        <translation>操作</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <extracomment>Title of a column: the result of importing a resource, or the reason why it failed.</extracomment>
-        <translation>结果</translation>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>
+            <numerusform>%1 以及另外 %Ln 个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2773,6 +2934,21 @@ Kinds of files.</extracomment>
         <extracomment>The position of the text cursor.</extracomment>
         <translation>第 %1 行，第 %2 列</translation>
     </message>
+    <message>
+        <source>Rep&amp;lace…</source>
+        <translation>替换(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>&amp;Wrap Lines</source>
+        <translation>自动换行(&amp;W)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln more error(s))</source>
+        <extracomment>%1: the description of one error.</extracomment>
+        <translation>
+            <numerusform>%1（另有 %Ln 个错误）</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -2784,16 +2960,6 @@ Kinds of files.</extracomment>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>跟随系统(&amp;F)</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::LoadingNotice</name>
-    <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
-        <extracomment>The total number of resources is not known.</extracomment>
-        <translation>
-            <numerusform>正在读取集群中的内容：目前 %Ln 个资源…</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -2821,6 +2987,36 @@ Kinds of files.</extracomment>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>正在连接 %1…</translation>
     </message>
+    <message>
+        <source>About Nesoi</source>
+        <translation>关于 Nesoi</translation>
+    </message>
+    <message>
+        <source>Version %1, with Qt %2</source>
+        <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
+        <translation>版本 %1，Qt %2</translation>
+    </message>
+    <message>
+        <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
+        <translation>查看和编辑 Nesoi 集群中的内容：应用及其配置、服务及其主机、网络钩子。Nesoi 在希腊语中意为“群岛”。</translation>
+    </message>
+    <message>
+        <source>Free software under the Apache License 2.0.</source>
+        <translation>以 Apache 许可证 2.0 发布的自由软件。</translation>
+    </message>
+    <message>
+        <source>&amp;Sign In…</source>
+        <translation>登录(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Use HTTPS</source>
+        <translation>使用 HTTPS(&amp;U)</translation>
+    </message>
+    <message>
+        <source>%1 needs a token</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>%1 需要令牌</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MapLegend</name>
@@ -2838,16 +3034,6 @@ Kinds of files.</extracomment>
         <source>8, alarm</source>
         <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
         <translation>8，警报</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MatchDelegate</name>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <extracomment>Number of lines in which a text was found.</extracomment>
-        <translation>
-            <numerusform>%Ln 行</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -3203,6 +3389,11 @@ Kinds of files.</extracomment>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 已在别处更改</translation>
     </message>
+    <message>
+        <source>The file of %1 was changed elsewhere</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>%1 的文件已在别处更改</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -3226,10 +3417,6 @@ Kinds of files.</extracomment>
     <message>
         <source>&amp;Previous Conflict</source>
         <translation>上一个冲突(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>保存(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Cancel</source>
@@ -3281,6 +3468,11 @@ Kinds of files.</extracomment>
         <source>Conflict %1 of %2</source>
         <extracomment>The selected conflict: &quot;Conflict 2 of 5&quot;.</extracomment>
         <translation>第 %1 个冲突，共 %2 个</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <extracomment>Button: ends the merging. The user then reviews the result.</extracomment>
+        <translation>继续(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -3395,6 +3587,10 @@ Kinds of files.</extracomment>
             <numerusform>最后已知的状态，%n 天前。正在重新连接…</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>登录…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>
@@ -3505,13 +3701,465 @@ Kinds of files.</extracomment>
         <extracomment>State of the web-hooks.</extracomment>
         <translation>没有失败</translation>
     </message>
+    <message>
+        <source>no right</source>
+        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
+        <translation>无权限</translation>
+    </message>
+    <message>
+        <source>only a part</source>
+        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
+        <translation>仅部分</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanDialog</name>
+    <message>
+        <source>Undo…</source>
+        <translation>撤销…</translation>
+    </message>
+    <message>
+        <source>Redo…</source>
+        <translation>重做…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Redo %Ln change(s)</source>
+        <translation>
+            <numerusform>重做 %Ln 处更改</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) redone</source>
+        <translation>
+            <numerusform>已重做 %Ln 处更改</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) came back and were kept</source>
+        <translation>
+            <numerusform>%Ln 个主机已恢复，因此保留</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed</source>
+        <translation>
+            <numerusform>已更改 %Ln 个资源</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln other(s) could not be changed.</source>
+        <translation>
+            <numerusform>另有 %Ln 个无法更改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>资源</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>After sending</source>
+        <translation>发送之后</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>原因，记入历史记录（可选）</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>正在读取资源…</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>正在发送…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) changed. The others are in the list.</source>
+        <translation>
+            <numerusform>已更改 %Ln 个资源。其余的在列表中。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This has not worked.</source>
+        <translation>操作未成功。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) will be changed on %1.</source>
+        <extracomment>%1: name of a cluster.</extracomment>
+        <translation>
+            <numerusform>将在 %1 上更改 %Ln 个资源。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cannot be changed: the list says why.</source>
+        <translation>
+            <numerusform>%Ln 个无法更改：原因见列表。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln need(s) no change.</source>
+        <translation>
+            <numerusform>%Ln 个无需更改。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %Ln resource(s), changes are left out. Secrets and “for” are sent only if you choose them.</source>
+        <translation>
+            <numerusform>%Ln 个资源中有更改被略过。密钥和“for”只有在您选择后才会发送。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Send</source>
+        <extracomment>Button: sends the displayed changes to the node.</extracomment>
+        <translation>发送(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Review Again</source>
+        <extracomment>Button: reads the resources again that could not be changed, and shows the differences.</extracomment>
+        <translation>重新检查(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
+        <translation>停止(&amp;T)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanEffects</name>
+    <message numerus="yes">
+        <source>…and %Ln more</source>
+        <extracomment>Ends a list that does not show all entries.</extracomment>
+        <translation>
+            <numerusform>…以及另外 %Ln 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <translation>您的令牌无权读取全部主机，因此无法确定哪些实例受影响。</translation>
+    </message>
+    <message>
+        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
+        <translation>仍在读取主机，因此尚无法确定哪些实例受影响。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) affected: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln 个运行中的实例受影响：%1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running instance(s) use an application that will no longer exist: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>
+            <numerusform>%Ln 个运行中的实例正在使用将不复存在的应用：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No registered instance is affected.</source>
+        <translation>已注册的实例均不受影响。</translation>
+    </message>
+    <message>
+        <source>everything</source>
+        <extracomment>In parentheses after the name of a patch: it replaces the whole configuration.</extracomment>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Patches for %1: %2</source>
+        <extracomment>%1: names of hosts. %2: names of patches in the member “for”, each with the keys that it sets.</extracomment>
+        <translation>用于 %1 的补丁：%2</translation>
+    </message>
+    <message>
+        <source>“for” has no effect, because it is not an object.</source>
+        <translation>“for”不是对象，因此不起作用。</translation>
+    </message>
+    <message>
+        <source>The patch “%1” replaces the whole configuration. Only an object can change single keys of an object.</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>补丁“%1”会替换整个配置。只有对象才能更改对象中的单个键。</translation>
+    </message>
+    <message>
+        <source>The patch “%1” adds a key “config”. Write its keys without “config” around them.</source>
+        <extracomment>Do not translate “config”.</extracomment>
+        <translation>补丁“%1”会添加键“config”。请直接写出各个键，不要用“config”包裹。</translation>
+    </message>
+    <message>
+        <source>No running instance has the name or the label “%1”.</source>
+        <translation>没有名称或标签为“%1”的运行中实例。</translation>
+    </message>
+    <message>
+        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <translation>网络钩子当前的密钥将丢失，撤销也无法找回。</translation>
+    </message>
+    <message>
+        <source>“nesoi run” writes this host, so its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>此主机由“nesoi run”写入，因此其下一次心跳会还原此更改。</translation>
+    </message>
+    <message>
+        <source>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</source>
+        <extracomment>Do not translate “nesoi run”.</extracomment>
+        <translation>如果此主机由“nesoi run”或其他程序写入，其下一次心跳会还原此更改。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanModel</name>
+    <message>
+        <source>left out</source>
+        <extracomment>What a plan does to a resource: nothing, because the user has not chosen it.</extracomment>
+        <translation>略过</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes</source>
+        <extracomment>How many of the changes of a resource the user has chosen.</extracomment>
+        <translation>%L2 处更改中的 %L1 处</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <extracomment>What a plan does to a resource.</extracomment>
+        <translation>创建</translation>
+    </message>
+    <message>
+        <source>change</source>
+        <translation>更改</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRun</name>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>此连接为只读。</translation>
+    </message>
+    <message>
+        <source>Your token has no right to change it.</source>
+        <translation>您的令牌无权更改它。</translation>
+    </message>
+    <message>
+        <source>Another user has just changed it.</source>
+        <translation>有人刚刚修改了它。</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was changed: review it again.</source>
+        <translation>无法确定它是否已更改：请重新检查。</translation>
+    </message>
+    <message>
+        <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
+        <translation>节点从不显示密钥，因此网络钩子会丢失其密钥。请之后重新输入。</translation>
+    </message>
+    <message>
+        <source>Its earlier content is no longer known.</source>
+        <translation>它以前的内容已不再保留。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::Planners</name>
+    <message>
+        <source>The token gets a new secret, which is shown only once.</source>
+        <translation>令牌会获得新密钥，该密钥只显示一次。</translation>
+    </message>
+    <message>
+        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <translation>如果网络钩子原有密钥，恢复后将不含密钥。请之后重新输入。</translation>
+    </message>
+    <message>
+        <source>It has been changed since.</source>
+        <translation>此后它又被更改过。</translation>
+    </message>
+    <message>
+        <source>Its earlier content is not known.</source>
+        <translation>不知道它以前的内容。</translation>
+    </message>
+    <message>
+        <source>Delete the application %1?</source>
+        <translation>删除应用 %1 吗？</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln application(s)?</source>
+        <translation>
+            <numerusform>删除 %Ln 个应用？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the host %1 of %2?</source>
+        <extracomment>%1: name of a host, %2: name of a service.</extracomment>
+        <translation>删除 %2 的主机 %1 吗？</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln host(s)?</source>
+        <translation>
+            <numerusform>删除 %Ln 个主机？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete the token %1?</source>
+        <translation>删除令牌 %1？</translation>
+    </message>
+    <message>
+        <source>Delete the schema of %1?</source>
+        <translation>删除 %1 的 Schema？</translation>
+    </message>
+    <message>
+        <source>Remove the web-hook %1?</source>
+        <translation>移除网络钩子 %1 吗？</translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %Ln web-hook(s)?</source>
+        <translation>
+            <numerusform>移除 %Ln 个网络钩子？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>服务 %1 没有其他主机，因此也会一并消失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <translation>
+            <numerusform>%Ln 个服务没有其他主机，因此也会消失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hosts that come back before they are deleted are kept.</source>
+        <translation>在删除之前恢复的主机会保留。</translation>
+    </message>
+    <message>
+        <source>Clients no longer find it. If it is still running, it may register itself again.</source>
+        <translation>客户端将不再能找到它。如果它仍在运行，可能会重新注册。</translation>
+    </message>
+    <message>
+        <source>Clients no longer find them. Those that are still running may register themselves again.</source>
+        <translation>客户端将不再能找到它们。仍在运行的主机可能会重新注册。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln web-hook(s) stay, and are notified of the deletion.</source>
+        <translation>
+            <numerusform>%Ln 个网络钩子会保留，并收到删除通知。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <translation>使用它的人会立即失去访问权限。同名的新令牌会有不同的密钥。</translation>
+    </message>
+    <message>
+        <source>Its receiver will no longer be notified.</source>
+        <translation>接收方将不再收到任何通知。</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>它已被删除。</translation>
+    </message>
+    <message>
+        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <translation>这个网络钩子有密钥，而节点不会显示密钥：请连同密钥一起创建新的网络钩子。</translation>
+    </message>
+    <message>
+        <source>It was changed after it was copied, so both exist now.</source>
+        <translation>它在复制后被更改，因此现在两者都存在。</translation>
+    </message>
+    <message>
+        <source>%1 exists already.</source>
+        <translation>%1 已存在。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Undo %Ln change(s)</source>
+        <translation>
+            <numerusform>撤销 %Ln 处更改</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) undone</source>
+        <translation>
+            <numerusform>已撤销 %Ln 处更改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>恢复 %1</translation>
+    </message>
+    <message>
+        <source>%1 was restored</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 已恢复</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>保存 %1</translation>
+    </message>
+    <message>
+        <source>%1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 已保存</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>删除(&amp;D)</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <extracomment>%1: name of a resource.</extracomment>
+        <translation>已删除 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s) deleted</source>
+        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
+        <translation>
+            <numerusform>已删除 %Ln 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It has come back, and is kept.</source>
+        <translation>它已恢复，将予以保留。</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>将 %1 重命名为 %2</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <extracomment>Button: changes the name of the resource.</extracomment>
+        <translation>重命名(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <translation>网络钩子、令牌规则和历史记录仍关联旧名称。</translation>
+    </message>
+    <message>
+        <source>%1 is now called %2</source>
+        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
+        <translation>%1 现已更名为 %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
-    <message>
-        <source>Rename</source>
-        <translation>重命名</translation>
-    </message>
     <message>
         <source>Rename %1</source>
         <extracomment>%1: name of an application, a host or a web-hook.</extracomment>
@@ -3522,21 +4170,16 @@ Kinds of files.</extracomment>
         <translation>新名称(&amp;N)</translation>
     </message>
     <message>
-        <source>It is registered under its new name, and removed under the old one.</source>
-        <translation>它将以新名称注册，并移除旧名称下的注册。</translation>
+        <source>&amp;Review…</source>
+        <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
+        <translation>检查(&amp;R)…</translation>
     </message>
+</context>
+<context>
+    <name>nesoi::RequestQueue</name>
     <message>
-        <source>It is created under the new name and deleted under the old one. The old name no longer exists then; web-hooks stay with it.</source>
-        <translation>它将以新名称创建，旧名称下的将被删除。按旧名称将无法再找到它；网络钩子仍保留在旧名称下。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>&amp;Rename</source>
-        <extracomment>Button: changes the name of the resource.</extracomment>
-        <translation>重命名(&amp;R)</translation>
+        <source>The response of the node is incomplete.</source>
+        <translation>节点的响应不完整。</translation>
     </message>
 </context>
 <context>
@@ -3623,64 +4266,6 @@ Kinds of files.</extracomment>
     <message>
         <source>JSON of %1</source>
         <translation>%1 的 JSON</translation>
-    </message>
-    <message>
-        <source>%1 was not saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 未保存</translation>
-    </message>
-    <message>
-        <source>Show it</source>
-        <extracomment>Button: shows the resource that could not be saved.</extracomment>
-        <translation>显示</translation>
-    </message>
-    <message>
-        <source>%1 was saved</source>
-        <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 已保存</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>您编辑期间，它已在别处更改</translation>
-    </message>
-    <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
-        <translation>您的文本已保留。保存时会显示两者以便合并。</translation>
-    </message>
-    <message>
-        <source>Show what changed</source>
-        <extracomment>Button: shows the difference between two texts.</extracomment>
-        <translation>显示更改</translation>
-    </message>
-    <message>
-        <source>Merge…</source>
-        <extracomment>Button: merges two texts.</extracomment>
-        <translation>合并…</translation>
-    </message>
-    <message>
-        <source>Take theirs</source>
-        <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
-        <translation>采用对方的</translation>
-    </message>
-    <message>
-        <source>It was deleted elsewhere</source>
-        <translation>它已在别处删除</translation>
-    </message>
-    <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>它只剩下您在这里看到的内容。</translation>
-    </message>
-    <message>
-        <source>Create again…</source>
-        <translation>重新创建…</translation>
-    </message>
-    <message>
-        <source>It is not known whether it was saved</source>
-        <translation>不知道是否已保存</translation>
-    </message>
-    <message>
-        <source>It was not saved</source>
-        <translation>未保存</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -3774,22 +4359,14 @@ Kinds of files.</extracomment>
         <translation>更多</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>您可以读取它，但不能修改</translation>
-    </message>
-    <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
-        <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>您的令牌“%1”无权写入 %2。请联系管理员。</translation>
-    </message>
-    <message>
         <source>&amp;History</source>
         <extracomment>Shows all versions of a resource.</extracomment>
         <translation>历史记录(&amp;H)</translation>
     </message>
     <message>
-        <source>This connection is read-only. To change that, open File → Connections.</source>
-        <translation>此连接为只读。要更改此设置，请打开 文件 → 连接。</translation>
+        <source>Schema</source>
+        <extracomment>Tab: the JSON Schema of an application.</extracomment>
+        <translation>Schema</translation>
     </message>
 </context>
 <context>
@@ -3836,6 +4413,14 @@ Kinds of files.</extracomment>
         <source>This connection is read-only</source>
         <translation>此连接为只读</translation>
     </message>
+    <message>
+        <source>No access</source>
+        <translation>无权访问</translation>
+    </message>
+    <message>
+        <source>None that you may read</source>
+        <translation>没有您有权读取的内容</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceOperations</name>
@@ -3873,62 +4458,6 @@ Kinds of files.</extracomment>
         <translation>已创建 %1</translation>
     </message>
     <message>
-        <source>%1 is now called %2</source>
-        <extracomment>%1: the old name of a resource, %2: the new one.</extracomment>
-        <translation>%1 现已更名为 %2</translation>
-    </message>
-    <message>
-        <source>%1 was created, but %2 is there as well</source>
-        <extracomment>%1: the new name of a resource, %2: the old one.</extracomment>
-        <translation>已创建 %1，但 %2 也仍然存在</translation>
-    </message>
-    <message>
-        <source>%1 was not renamed</source>
-        <translation>%1 未重命名</translation>
-    </message>
-    <message>
-        <source>It was changed elsewhere just now. Look at it again.</source>
-        <translation>它刚刚在别处被更改。请重新查看。</translation>
-    </message>
-    <message>
-        <source>Deleting…</source>
-        <extracomment>Shown while resources are being deleted.</extracomment>
-        <translation>正在删除…</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>Progress</comment>
-        <extracomment>Progress: how many of how many resources.</extracomment>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <extracomment>Button: stops deleting. Resources that were not deleted yet are kept.</extracomment>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>%1 was deleted</source>
-        <extracomment>%1: name of a resource.</extracomment>
-        <translation>已删除 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln resource(s) deleted</source>
-        <translation>
-            <numerusform>已删除 %Ln 个</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln could not be deleted</source>
-        <extracomment>Number of applications, hosts or web-hooks.</extracomment>
-        <translation>
-            <numerusform>%Ln 个无法删除</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>重试</translation>
-    </message>
-    <message>
         <source>New Service</source>
         <translation>新建服务</translation>
     </message>
@@ -3945,51 +4474,320 @@ Kinds of files.</extracomment>
         <source>New Token</source>
         <translation>新建令牌</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln host(s) came back and were kept</source>
-        <translation>
-            <numerusform>%Ln 个主机已恢复，因此保留</numerusform>
-        </translation>
+</context>
+<context>
+    <name>nesoi::RightsNotice</name>
+    <message>
+        <source>Your token may read only some applications.</source>
+        <translation>您的令牌只能读取部分应用。</translation>
+    </message>
+    <message>
+        <source>Your token may not read applications.</source>
+        <translation>您的令牌无权读取应用。</translation>
+    </message>
+    <message>
+        <source>Your token may read only some services.</source>
+        <translation>您的令牌只能读取部分服务。</translation>
+    </message>
+    <message>
+        <source>Your token may not read services.</source>
+        <translation>您的令牌无权读取服务。</translation>
+    </message>
+    <message>
+        <source>Your token may read only some web-hooks.</source>
+        <translation>您的令牌只能读取部分网络钩子。</translation>
+    </message>
+    <message>
+        <source>Your token may not read web-hooks.</source>
+        <translation>您的令牌无权读取网络钩子。</translation>
+    </message>
+    <message>
+        <source>Your token may read only some resources.</source>
+        <translation>您的令牌只能读取部分资源。</translation>
+    </message>
+    <message>
+        <source>Your token may not read any resource.</source>
+        <translation>您的令牌无权读取任何资源。</translation>
+    </message>
+    <message>
+        <source>Your token may read only a part of %1.</source>
+        <extracomment>%1 is a path such as /srv/shop.</extracomment>
+        <translation>您的令牌只能读取 %1 的一部分。</translation>
+    </message>
+    <message>
+        <source>Your token may not read %1.</source>
+        <translation>您的令牌无权读取 %1。</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>登录…</translation>
+    </message>
+    <message>
+        <source>Use Another Token…</source>
+        <translation>使用其他令牌…</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::ReviewDialog</name>
+    <name>nesoi::RolloutPlans</name>
     <message>
-        <source>Create %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>在 %2 上创建 %1</translation>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>任意</translation>
     </message>
     <message>
-        <source>Replace %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>在 %2 上替换 %1</translation>
+        <source>Steps</source>
+        <translation>批次</translation>
     </message>
     <message>
-        <source>Delete %1 on %2</source>
-        <extracomment>What will happen when a change is sent. %1: path of a resource, %2: address of a node.</extracomment>
-        <translation>在 %2 上删除 %1</translation>
+        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <translation>每批之后已应用更改的实例数：递增的数量或百分比。</translation>
     </message>
     <message>
-        <source>Review the Change</source>
-        <translation>检查更改</translation>
+        <source>First label</source>
+        <translation>优先标签</translation>
     </message>
     <message>
-        <source>&amp;Send</source>
-        <extracomment>A button: sends the displayed change to the node.</extracomment>
-        <translation>发送(&amp;S)</translation>
+        <source>The instances with this label get the change first.</source>
+        <translation>带有此标签的实例最先获得更改。</translation>
     </message>
     <message>
-        <source>&amp;Back to Editing</source>
-        <translation>返回编辑(&amp;B)</translation>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>观察时间（秒）</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>每批实例必须保持正常的时长。</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>超时（秒）</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>实例应用更改后进入正常状态的最长时间。</translation>
+    </message>
+    <message>
+        <source>Roll out the change of %1</source>
+        <translation>灰度发布 %1 的更改</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>开始灰度发布</translation>
+    </message>
+    <message>
+        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
+        <translation>少数实例先获得更改。如果其中有实例失败，集群会回滚更改。</translation>
+    </message>
+    <message>
+        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <translation>灰度发布分发的是文件，因此配置将存储为 JSON 文件。</translation>
+    </message>
+    <message>
+        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
+        <translation>应用已在别处更改。请先在编辑器中合并该更改。</translation>
+    </message>
+    <message>
+        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <extracomment>%1: names of members of a JSON document.</extracomment>
+        <translation>灰度发布只分发配置。请撤销对 %1 的更改，或不经灰度发布直接保存。</translation>
+    </message>
+    <message>
+        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <translation>没有可试用此更改的运行中实例。请启动一个实例，或不经灰度发布直接保存。</translation>
+    </message>
+    <message>
+        <source>Promote the rollout of %1</source>
+        <translation>全量发布 %1 的更改</translation>
+    </message>
+    <message>
+        <source>Promote</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>全量发布</translation>
+    </message>
+    <message>
+        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <translation>所有实例同时获得更改。即使有实例失败，也不再回滚。</translation>
+    </message>
+    <message>
+        <source>Abort the rollout of %1</source>
+        <translation>中止 %1 的灰度发布</translation>
+    </message>
+    <message>
+        <source>Abort Rollout</source>
+        <translation>中止灰度发布</translation>
+    </message>
+    <message>
+        <source>Only instances that try the change go back. The application stays as it is.</source>
+        <translation>只有正在试用更改的实例会回滚。应用保持不变。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutView</name>
+    <message>
+        <source>Skipped because not alive: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>因未存活而跳过：%1</translation>
+    </message>
+    <message>
+        <source>Skipped because nesoi is too old: %1</source>
+        <translation>因 nesoi 版本过旧而跳过：%1</translation>
+    </message>
+    <message>
+        <source>Skipped because it does not reload: %1</source>
+        <translation>因不会重新加载而跳过：%1</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>已跳过：%1</translation>
+    </message>
+    <message>
+        <source>%1 has failed. %2</source>
+        <extracomment>%1: name of a host; %2: a sentence about it, such as &quot;Its check fails since the change.&quot;</extracomment>
+        <translation>%1 已失败。%2</translation>
+    </message>
+    <message>
+        <source>The rollout has not changed the application.</source>
+        <translation>灰度发布未更改应用。</translation>
+    </message>
+    <message>
+        <source>Rollout in step %1 of %2</source>
+        <translation>正在灰度发布第 %1 批，共 %2 批</translation>
+    </message>
+    <message>
+        <source>In this step: %1. Bake time: %2.</source>
+        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>本批：%1。观察时间：%2。</translation>
+    </message>
+    <message>
+        <source>Being promoted</source>
+        <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
+        <translation>正在全量发布</translation>
+    </message>
+    <message>
+        <source>Promoted</source>
+        <extracomment>State of a rollout: its change was stored for all instances.</extracomment>
+        <translation>已全量发布</translation>
+    </message>
+    <message>
+        <source>The change was stored.</source>
+        <translation>更改已保存。</translation>
+    </message>
+    <message>
+        <source>Taken back in step %1 of %2</source>
+        <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
+        <translation>已在第 %1 批回滚，共 %2 批</translation>
+    </message>
+    <message>
+        <source>Aborted in step %1 of %2</source>
+        <translation>已在第 %1 批中止，共 %2 批</translation>
+    </message>
+    <message>
+        <source>Superseded in step %1 of %2</source>
+        <translation>已在第 %1 批被取代，共 %2 批</translation>
+    </message>
+    <message>
+        <source>Another change of the application has ended the rollout.</source>
+        <translation>应用的另一处更改结束了此次灰度发布。</translation>
+    </message>
+    <message>
+        <source>Reading the rollout…</source>
+        <translation>正在读取灰度发布…</translation>
+    </message>
+    <message>
+        <source>This node is too old for rollouts and schemas</source>
+        <translation>此节点版本过旧，不支持灰度发布和 Schema</translation>
+    </message>
+    <message>
+        <source>Upgrade all members to use them.</source>
+        <translation>请升级所有成员以使用这些功能。</translation>
+    </message>
+    <message>
+        <source>The rollout cannot be read</source>
+        <translation>无法读取灰度发布</translation>
+    </message>
+    <message>
+        <source>Your token may not read it.</source>
+        <translation>您的令牌无权读取它。</translation>
+    </message>
+    <message>
+        <source>No rollout yet</source>
+        <translation>还没有灰度发布</translation>
+    </message>
+    <message>
+        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
+        <translation>要先在少数实例上试用更改，请编辑配置，然后选择“灰度发布…”而不是“保存…”。</translation>
+    </message>
+    <message>
+        <source>Started by %1, %2.</source>
+        <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>由 %1 于 %2 发起。</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>原因：%1</translation>
+    </message>
+    <message>
+        <source>Rollout</source>
+        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
+        <translation>灰度发布</translation>
+    </message>
+    <message>
+        <source>Roll Out…</source>
+        <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
+        <translation>灰度发布…</translation>
+    </message>
+    <message>
+        <source>Gives your edits to a few instances first, if no other rollout is running</source>
+        <translation>如果没有其他灰度发布在进行，先将您的编辑应用到少数实例</translation>
+    </message>
+    <message>
+        <source>Promote…</source>
+        <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
+        <translation>全量发布…</translation>
+    </message>
+    <message>
+        <source>Abort…</source>
+        <translation>中止…</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>撤销…</translation>
+    </message>
+    <message>
+        <source>Edit This Change</source>
+        <translation>编辑此更改</translation>
+    </message>
+    <message>
+        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <translation>部分实例正在试用另一份配置。保存更改会结束灰度发布。</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
     </message>
     <message>
         <source>Now</source>
-        <extracomment>Titles of two texts: the stored one, and the one after a change is sent.</extracomment>
         <translation>现在</translation>
     </message>
     <message>
-        <source>After sending</source>
-        <translation>发送之后</translation>
+        <source>Before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>灰度发布后</translation>
+    </message>
+    <message>
+        <source>Save or discard your edits first.</source>
+        <translation>请先保存或放弃您的编辑。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutWatch</name>
+    <message>
+        <source>It needs a newer console.</source>
+        <translation>需要更新版本的控制台。</translation>
     </message>
 </context>
 <context>
@@ -4003,21 +4801,9 @@ Kinds of files.</extracomment>
         <source>&amp;Search</source>
         <translation>搜索(&amp;S)</translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Replace in %Ln resource(s)…</source>
-        <translation>
-            <numerusform>在 %Ln 个资源中替换(&amp;R)…</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Replace…</source>
         <translation>替换(&amp;R)…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Found in %Ln resource(s).</source>
-        <translation>
-            <numerusform>在 %Ln 个资源中找到。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Searching after %1…</source>
@@ -4104,6 +4890,76 @@ Kinds of files.</extracomment>
         <source>Searc&amp;h in Contents…</source>
         <extracomment>Opens the page that searches the contents of all resources.</extracomment>
         <translation>在内容中搜索(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>It has been deleted.</source>
+        <translation>它已被删除。</translation>
+    </message>
+    <message>
+        <source>It has been changed since the search. Search again.</source>
+        <translation>它在搜索后已被更改。请重新搜索。</translation>
+    </message>
+    <message>
+        <source>Replace “%1” with “%2”</source>
+        <extracomment>%1 and %2 are texts in resources.</extracomment>
+        <translation>将“%1”替换为“%2”</translation>
+    </message>
+    <message>
+        <source>The search is not complete. Other resources may contain the text, too.</source>
+        <translation>搜索尚不完整。其他资源也可能包含该文本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Replace %Ln hit(s)…</source>
+        <translation>
+            <numerusform>替换 %Ln 处匹配(&amp;R)…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2.</source>
+        <extracomment>%1: such as &quot;3 hits&quot;. %2: such as &quot;2 resources&quot;.</extracomment>
+        <translation>%2中有 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hit(s)</source>
+        <translation>
+            <numerusform>%Ln 处匹配</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln resource(s)</source>
+        <translation>
+            <numerusform>%Ln 个资源</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The search was stopped</source>
+        <translation>搜索已停止</translation>
+    </message>
+    <message>
+        <source>Nothing that you may read contains “%1”</source>
+        <translation>您有权读取的内容中均不含“%1”</translation>
+    </message>
+    <message>
+        <source>Schemas and the secrets of web-hooks and tokens are not searched.</source>
+        <translation>不搜索 Schema，也不搜索网络钩子和令牌的密钥。</translation>
+    </message>
+    <message>
+        <source>&amp;Whole word</source>
+        <translation>全字匹配(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;All</source>
+        <extracomment>Box above the hits of a search: all of them are to be replaced.</extracomment>
+        <translation>全部(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Search &amp;More</source>
+        <extracomment>Button: continues a search.</extracomment>
+        <translation>继续搜索(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>显示密钥</translation>
     </message>
 </context>
 <context>
@@ -4380,6 +5236,33 @@ Kinds of files.</extracomment>
         <extracomment>Tool tip: %1 is a page&apos;s name, %2 a shortcut.</extracomment>
         <translation>%1 (%2)</translation>
     </message>
+    <message>
+        <source>Token: %1</source>
+        <extracomment>%1 is the name of the token that the console uses.</extracomment>
+        <translation>令牌：%1</translation>
+    </message>
+    <message>
+        <source>Open cluster</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>开放的集群</translation>
+    </message>
+    <message>
+        <source>Token not checked</source>
+        <translation>令牌未验证</translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation>未登录</translation>
+    </message>
+    <message>
+        <source>Anonymous</source>
+        <extracomment>The console uses no token.</extracomment>
+        <translation>匿名</translation>
+    </message>
+    <message>
+        <source>Everybody who reaches a node may read and change everything.</source>
+        <translation>任何能访问节点的人都可以读取和修改全部内容。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SidebarButton</name>
@@ -4392,6 +5275,59 @@ Kinds of files.</extracomment>
         <source>%1, %2</source>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1，%2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SignInDialog</name>
+    <message>
+        <source>&amp;Remember the token on this computer</source>
+        <translation>在此计算机上记住令牌(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Sign In to %1</source>
+        <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
+        <translation>登录 %1</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your token any more. Enter another one.</source>
+        <translation>集群不再接受您的令牌。请输入其他令牌。</translation>
+    </message>
+    <message>
+        <source>Enter a token. The cluster’s administrator can create one for you.</source>
+        <translation>请输入令牌。集群管理员可以为您创建令牌。</translation>
+    </message>
+    <message>
+        <source>On a node, this command prints the administrator’s token:
+nesoid --cluster-key-file FILE --admin-token</source>
+        <extracomment>The command stays as it is.</extracomment>
+        <translation>在节点上，此命令会输出管理员令牌：
+nesoid --cluster-key-file FILE --admin-token</translation>
+    </message>
+    <message>
+        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>令牌会存入您的密钥环；如果没有密钥环，则以明文存入 %1。</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>A token has no spaces or special characters. Copy only the token itself.</source>
+        <translation>令牌不含空格或特殊字符。请只复制令牌本身。</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <extracomment>Button, while the console tries a token.</extracomment>
+        <translation>正在验证…</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept this token. It may be mistyped, expired, or meant for another cluster.</source>
+        <translation>集群不接受此令牌。它可能输入有误、已过期，或属于另一个集群。</translation>
+    </message>
+    <message>
+        <source>Sign In</source>
+        <translation>登录</translation>
     </message>
 </context>
 <context>
@@ -4603,10 +5539,6 @@ Kinds of files.</extracomment>
         <translation>用于应用(&amp;A)</translation>
     </message>
     <message>
-        <source>The token may then read the configuration of this application, and nothing else. Leave this empty to choose other rules.</source>
-        <translation>此令牌将只能读取该应用的配置。要选择其他规则，请留空。</translation>
-    </message>
-    <message>
         <source>No token selected</source>
         <translation>未选择令牌</translation>
     </message>
@@ -4622,6 +5554,26 @@ Kinds of files.</extracomment>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>此令牌已无法使用。请删除它，或保存一项更改以获得新的密钥。</translation>
+    </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>控制台未找到此名称的应用。请检查拼写。</translation>
+    </message>
+    <message>
+        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <translation>令牌将可以读取此应用及其历史记录、Schema、灰度发布和网络钩子，但不能做任何修改。留空可选择其他规则。</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>无权访问</translation>
+    </message>
+    <message>
+        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <translation>您的令牌无权读取令牌。管理员令牌可以读取。</translation>
+    </message>
+    <message>
+        <source>Reading tokens…</source>
+        <translation>正在读取令牌…</translation>
     </message>
 </context>
 <context>
@@ -4660,11 +5612,63 @@ Kinds of files.</extracomment>
         <source>Changes</source>
         <translation>更改</translation>
     </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation>无法读取历史记录。%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading the history: %Ln change(s) so far…</source>
+        <translation>
+            <numerusform>正在读取历史记录：目前 %Ln 处更改…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only the newest %Ln change(s) have been read.</source>
+        <translation>
+            <numerusform>只读取了最新的 %Ln 处更改。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln change(s).</source>
+        <extracomment>%1: the number of changes that the filter leaves.</extracomment>
+        <translation>
+            <numerusform>%Ln 处更改中的 %1 处。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The history has no changes here.</source>
+        <translation>此处没有更改的历史记录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s).</source>
+        <translation>
+            <numerusform>%Ln 处更改。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) of hosts are left out.</source>
+        <translation>
+            <numerusform>已略过 %Ln 处主机更改。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has %Ln gap(s): some versions are not kept.</source>
+        <translation>
+            <numerusform>历史记录有 %Ln 处缺失：部分版本未保留。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln member(s) do not respond, and may have more.</source>
+        <translation>
+            <numerusform>%Ln 个成员未响应，其中可能还有更多更改。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::VersionModel</name>
     <message>
         <source>%1, but overwritten</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. Another user changed it at the same time and won.</extracomment>
         <translation>%1，但被覆盖</translation>
     </message>
     <message>
@@ -4687,6 +5691,16 @@ Kinds of files.</extracomment>
     <message>
         <source>Size</source>
         <translation>大小</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <extracomment>Title of a column: why a change was made.</extracomment>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>%1, after a gap</source>
+        <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
+        <translation>%1（此前有缺失）</translation>
     </message>
 </context>
 <context>
@@ -4812,6 +5826,18 @@ Kinds of files.</extracomment>
     <message>
         <source>Cl&amp;ose Window</source>
         <translation>关闭窗口(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Si&amp;gn Out</source>
+        <translation>退出登录(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Use Another &amp;Token…</source>
+        <translation>使用其他令牌(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In…</source>
+        <translation>登录(&amp;I)…</translation>
     </message>
 </context>
 </TS>

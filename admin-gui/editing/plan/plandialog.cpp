@@ -277,8 +277,8 @@ QString PlanDialog::summary() const
     const auto isPartial
         = [](const PlanItem &item) { return item.state == PlanItem::State::Ready && item.text != item.planned; };
     if (const int partial = count(isPartial); partial > 0 && m_run.plan().leavesSecretsOut)
-        texts << tr("In %Ln, changes are left out. Secrets and “for” are sent only if you choose them.", nullptr,
-                    partial);
+        texts << tr("In %Ln resource(s), changes are left out. Secrets and “for” are sent only if you choose them.",
+                    nullptr, partial);
     return texts.join(u' ');
 }
 

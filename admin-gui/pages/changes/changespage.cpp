@@ -402,7 +402,7 @@ void ChangesPage::retranslate()
     m_filter->setAccessibleName(m_filter->placeholderText());
     //: Button: reads the whole history.
     m_loadAll->setText(tr("&Load All"));
-    m_hosts->setText(tr("Show &hosts"));
+    m_hosts->setText(tr("Show h&osts"));
     m_hosts->setToolTip(tr("Each instance changes its host when it gets a new configuration"));
     showSummary();
     m_time->setAccessibleName(tr("Point in time"));
