@@ -131,6 +131,7 @@ void TasksTest::replaceAHostNameEverywhereAndUndoIt()
     user.type(u"db1.example"_s);
     user.pressEnter();
     QVERIFY(waitFor([&] { return window.findChild<HitModel *>()->count() == 3; }));
+    QVERIFY(waitFor([&] { return button(window, u"replace"_s)->isEnabled(); })); // The search has ended.
     user.click(*window.findChild<QLineEdit *>(u"replacement"_s));
     user.type(u"db2.example"_s);
     takePicture(window, u"task-search"_s);
