@@ -61,9 +61,9 @@ public:
     }
 
     // These take the first row that contains the text. They return false if there is none, or if it has no box.
-    bool select(const QString &path) const { return selectRow("items", path).isValid(); }
-    bool toggle(const QString &path) const { return toggleRow("items", path); }
-    bool toggleChange(const QString &label) const { return toggleRow("changes", label); }
+    [[nodiscard]] bool select(const QString &path) const { return selectRow("items", path).isValid(); }
+    [[nodiscard]] bool toggle(const QString &path) const { return toggleRow("items", path); }
+    [[nodiscard]] bool toggleChange(const QString &label) const { return toggleRow("changes", label); }
     void setReason(const QString &reason) const { child<QLineEdit>("reasonField").setText(reason); }
 
     /// Clicks the right button, and waits for the result. Returns whether the dialog has closed.

@@ -45,8 +45,10 @@ void RolloutWatch::processResponse(const ApiResponse &response)
     if (response.status == 304)
         return;
     std::optional<Rollout> rollout;
-    if (response.ok())
-        rollout = Rollout::parse(*RecordPointer(Record::create(*m_path, {}, {}, Record::Kind::Value, response.body)));
+    if (response.ok()) {
+        const RecordPointer record(Record::create(*m_path, {}, {}, Record::Kind::Value, response.body));
+        rollout = Rollout::parse(*record);
+    }
     if (rollout) {
         setRollout(*std::move(rollout), response.etag);
     } else if (response.status == 404) { // An old node does not know the path.

@@ -17,7 +17,7 @@ namespace nesoi
 
 class EventStreams;
 class LongPolls;
-class RequestBatches;
+class RequestBatches; // NOLINT(cppcoreguidelines-virtual-class-destructor): it is final.
 class Searches;
 class Transfers;
 
