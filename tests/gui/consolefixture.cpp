@@ -3,6 +3,7 @@
 
 #include "consolefixture.h"
 
+#include "patientclients.h"
 #include "shell/banner/bannerstack.h"
 #include "waitfor.h"
 
@@ -53,6 +54,7 @@ private:
 ConsoleFixture::ConsoleFixture()
     : m_console(std::make_unique<Console>(m_settings, m_appearance, m_language))
 {
+    makeClientsPatient();
     new SmallScreenCheck(m_appearance, m_console.get());
     m_appearance.choose(Appearance::Choice::Light);
     m_language.choose(u"en"_s);

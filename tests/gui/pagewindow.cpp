@@ -3,6 +3,7 @@
 
 #include "pagewindow.h"
 
+#include "patientclients.h"
 #include "shell/banner/bannerstack.h"
 
 #include <QAbstractButton>
@@ -25,6 +26,7 @@ PageWindow::PageWindow()
               {}}
     , m_layout(new QVBoxLayout(&window))
 {
+    makeClientsPatient();
     m_layout->setContentsMargins(0, 0, 0, 0);
     m_layout->addWidget(banners);
     window.resize(1100, 700);

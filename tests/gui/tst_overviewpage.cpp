@@ -12,6 +12,7 @@
 #include "pages/overview/issuebutton.h"
 #include "pages/overview/issuelist.h"
 #include "pages/overview/overviewpage.h"
+#include "patientclients.h"
 #include "shell/banner/bannerstack.h"
 #include "signin.h"
 
@@ -40,6 +41,7 @@ class Shown
 public:
     explicit Shown(quint16 port)
     {
+        makeClientsPatient();
         m_client.connectTo({{u"127.0.0.1"_s, port}});
         m_page.resize(980, 700);
         m_page.show();

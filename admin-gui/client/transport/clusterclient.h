@@ -77,8 +77,8 @@ class ClusterClient : public QObject
 
 public:
     static constexpr std::chrono::milliseconds pollInterval{1'000};
-    /// If the entry node does not respond in this time, it is considered lost.
-    static constexpr std::chrono::milliseconds pollTimeout{1'500};
+    /// If the entry node does not respond in this time, it is considered lost. Only tests change it.
+    static inline std::chrono::milliseconds pollTimeout{1'500};
     static constexpr std::chrono::milliseconds probeDelay{
         200}; ///< Delay between requests to two nodes during a search.
     static constexpr std::chrono::milliseconds searchTimeout{3'000}; ///< Timeout of each request during a search.

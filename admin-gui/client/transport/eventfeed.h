@@ -28,8 +28,8 @@ class EventFeed : public QObject
 public:
     /// Timeout after the last input. Nodes send something every 15 s (docs/rest-api.md).
     static constexpr std::chrono::seconds inputTimeout{45};
-    /// Timeout for the first input. Nodes send it at once, but a proxy may hold it back.
-    static constexpr std::chrono::seconds firstInputTimeout{3};
+    /// Timeout for the first input. Nodes send it at once, but a proxy may hold it back. Only tests change it.
+    static inline std::chrono::seconds firstInputTimeout{3};
 
     /// credentials: must outlive this object; may change.
     explicit EventFeed(const Credentials &credentials, QObject *parent = nullptr);
