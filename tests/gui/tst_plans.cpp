@@ -102,6 +102,7 @@ private Q_SLOTS:
     void readOnlyConnectionSendsNothing();
     void endsIfTheClientLeavesTheCluster();
     void endsIfTheClientIsDestroyed();
+    void canBeClosedAfterItsEnd();
     void stopsAndContinues();
     void sendsARequestOfThePlan();
     void warnsThatAWebHookLosesItsSecret();
@@ -395,6 +396,17 @@ void PlansTest::endsIfTheClientIsDestroyed()
     QCOMPARE(f.banners->count(), 0);
     QVERIFY(waitFor([&] { return f.window.findChildren<PlanDialog *>().isEmpty(); }));
     QVERIFY(!f.stored("/app/a").isNull());
+}
+
+/// An editor closes its review if another resource is opened, also just before the dialog deletes itself.
+void PlansTest::canBeClosedAfterItsEnd()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    Plan plan = planOf({{"/app/a", applicationBody("a")}});
+    plan.finished = [&f](const PlanResult &) { f.window.findChild<PlanDialog *>()->reject(); };
+    QVERIFY(f.open(plan).send());
+    QCOMPARE(f.banners->count(), 1);
 }
 
 void PlansTest::stopsAndContinues()

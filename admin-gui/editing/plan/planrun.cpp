@@ -250,7 +250,8 @@ void PlanRun::send(const QByteArray &reason)
 void PlanRun::stop()
 {
     m_unsent.clear();
-    m_queue->dropPending();
+    if (m_queue) // The dialog outlives its end by a moment.
+        m_queue->dropPending();
 }
 
 void PlanRun::write(qsizetype index)

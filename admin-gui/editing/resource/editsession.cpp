@@ -212,7 +212,7 @@ void EditSession::updateDraft()
 /// Applies the rules of a node, and checks an application and its schema against each other.
 std::optional<Problem> EditSession::check(const QByteArray &text, const std::optional<ResourceSnapshot> &base) const
 {
-    if (!base)
+    if (!base || !m_state.path)
         return std::nullopt;
     const bool isSchema = m_state.path->kind() == ResourceKind::Schema;
     std::optional<Problem> problem = findProblem(*m_state.path, text, &*base);
