@@ -249,8 +249,13 @@ void RequestBatches::submitPair(Write &&application, Write &&schema)
     if (schema.request.isDeletion())
         return submitInOrder(std::move(schema), std::move(application));
     const SchemaCheck check = SchemaCheck::ofPair(schema.request.document, application.request.document);
-    const auto decide = [this, application = std::move(application), schema = std::move(schema)](bool isValid) {
-        if (!isValid) // The checks of the single writes say why.
+    const auto decide = [this, application = std::move(application),
+                         schema = std::move(schema)](const std::optional<Problem> &problem) {
+        if (problem && problem->status == 503) { // Single writes would blame a pair that was not checked.
+            application.done({.problem = problem});
+            return schema.done({.problem = problem});
+        }
+        if (problem) // The checks of the single writes say why.
             return submitInOrder(schema, application);
         Write checked = application;
         checked.fitsNewSchema = true;
@@ -258,7 +263,7 @@ void RequestBatches::submitPair(Write &&application, Write &&schema)
         submitInOrder(std::move(checked), schema);
     };
     const auto done = [mailbox = m_worker.mailbox(), decide](const std::optional<Problem> &problem) {
-        mailbox->post([decide, isValid = !problem] { decide(isValid); });
+        mailbox->post([decide, problem] { decide(problem); });
     };
     if (const auto problem = m_node.schemaChecker->runLater(check.path.subject().text(), check, done))
         done(problem);
