@@ -3,6 +3,8 @@
 
 #include "rejectingproxy.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace nesoi
@@ -38,7 +40,15 @@ void RejectingProxy::accept()
 
 void RejectingProxy::pass(QTcpSocket *client, QTcpSocket *node)
 {
-    const QByteArray bytes = client->readAll();
+    // The body can arrive after its head, and must not reach the node alone.
+    static const QRegularExpression length(QStringLiteral("\ncontent-length: *(\\d+)"),
+                                           QRegularExpression::CaseInsensitiveOption);
+    const QByteArray bytes = client->peek(client->bytesAvailable());
+    const qsizetype headSize = bytes.indexOf("\r\n\r\n") + 4;
+    const qsizetype bodySize = length.match(QString::fromLatin1(bytes.left(headSize))).captured(1).toLongLong();
+    if (headSize < 4 || bytes.size() < headSize + bodySize)
+        return;
+    client->skip(bytes.size());
     m_requests.append(bytes);
     const bool isRejected
         = std::ranges::any_of(m_rejected, [&](const QByteArray &request) { return bytes.startsWith(request); });

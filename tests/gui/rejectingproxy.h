@@ -19,8 +19,8 @@ class RejectingProxy : public QObject
     Q_OBJECT
 
 public:
-    /// rejected: beginnings of the requests to refuse, such as "GET /events". Clients must not pipeline requests, and
-    /// must send the head of a request at once. status: if empty, the node gets the request, but its response is lost.
+    /// rejected: beginnings of the requests to refuse, such as "GET /events". Clients must not pipeline requests.
+    /// status: if empty, the node gets the request, but its response is lost.
     RejectingProxy(quint16 nodePort, QByteArrayList rejected, QByteArray status = "404 Not Found");
 
     [[nodiscard]] quint16 port() const { return m_server.serverPort(); }
