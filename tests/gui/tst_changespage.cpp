@@ -282,7 +282,7 @@ void ChangesPageTest::shownChangesAreExported()
     const auto exportTo = [&](const QString &name) {
         fixture.page->exportTo(folder.filePath(name));
         QFile file(folder.filePath(name));
-        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+        return waitFor([&] { return file.open(QIODevice::ReadOnly); }) ? file.readAll() : QByteArray();
     };
     const QJsonArray history = QJsonDocument::fromJson(fixture.rest().get("/history?path=/app/shop").body).array();
     const QByteArrayList lines = exportTo(u"changes.jsonl"_s).split('\n');
@@ -321,7 +321,7 @@ void ChangesPageTest::theExportReadsTheWholeHistory()
     QVERIFY(fixture.importMany(1200));
     fixture.reopen();
     QVERIFY(fixture.waitForRows(100));
-    QVERIFY(click(*fixture.page, u"loadAll"_s));
+    QVERIFY(waitFor([&] { return click(*fixture.page, u"loadAll"_s); })); // It is hidden while the list reads.
     QVERIFY(fixture.waitForRows(1202));
 
     fixture.reopen();

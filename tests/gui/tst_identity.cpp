@@ -295,7 +295,9 @@ void IdentityTest::savedMembersReplaceADeadNode()
     QVERIFY(fixture.open(connection) && fixture.waitForMembers(2));
     QCOMPARE(fixture.window().findChild<QPushButton *>(u"identity"_s)->text(), u"Open cluster"_s);
     fixture.choose("disconnect");
+    const quint16 port = fixture.node(0).port();
     fixture.node(0).kill();
+    const ReservedPort reserved(port);
     QVERIFY(fixture.open(connection));
     QCOMPARE(fixture.client().state().node, fixture.nodeAddress(1));
 }

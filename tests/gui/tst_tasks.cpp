@@ -384,7 +384,8 @@ void TasksTest::rollOutABadChangeAndReadWhyItWasTakenBack()
     QVERIFY(user.click(u"rollOut"_s));
     QVERIFY(user.click(u"send"_s));
     QVERIFY(waitFor([&] { return showsText(window, u"Taken back in step 1 of 2"_s); }));
-    QVERIFY(showsText(window, u"shop/web1 has failed. Its program has ended with exit code 3"_s));
+    // The leader may see the host go before it has said why.
+    QTRY_VERIFY(showsText(window, u"shop/web1 has failed. Its program has ended with exit code 3"_s));
     QCOMPARE(user.clicks(), 2);
     QVERIFY(waitFor([&] { return first.file() == good; }));
     QCOMPARE(second.file(), good);
