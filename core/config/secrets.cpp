@@ -117,7 +117,17 @@ std::string maskUserInfo(std::string_view line)
     return masked.append(line);
 }
 
-/// Returns the position after the first secret name of a line, or npos. A folder or a host is no such name.
+/// Returns whether a position is surely in the password of "scheme://user:password@host", which maskUserInfo() masks.
+bool isInPasswordOfUrl(std::string_view line, std::size_t position)
+{
+    constexpr std::string_view separators = "@/?;&=,\"' \t";
+    const std::size_t slash = line.find_last_of(separators, position);
+    const std::size_t at = line.find_first_of(separators, position);
+    return slash != std::string_view::npos && at != std::string_view::npos && line[at] == '@'
+        && line.substr(0, slash + 1).ends_with("://") && line.find(':', slash) < position;
+}
+
+/// Returns the position after the first secret name of a line, or npos. A folder, a host or a password is no such name.
 std::size_t endOfSecretName(std::string_view line)
 {
     for (std::size_t end = 0;;) {
@@ -127,7 +137,8 @@ std::size_t endOfSecretName(std::string_view line)
         end = std::min(line.find_first_not_of(nameCharacters, begin), line.size());
         const std::string_view name = line.substr(begin, end - begin);
         const bool isHost = line.substr(0, begin).ends_with("://") && !line.substr(end).starts_with('=');
-        if (!isHost && !line.substr(end).starts_with('/') && name != "proxy_pass" && isSecretNameOfText(name))
+        if (!isHost && !line.substr(end).starts_with('/') && name != "proxy_pass" && isSecretNameOfText(name)
+            && !isInPasswordOfUrl(line, begin))
             return end;
     }
 }

@@ -156,7 +156,11 @@ private Q_SLOTS:
         QCOMPARE(masked("https://abc@h/x"), "https://***@h/x");
         QCOMPARE(masked("u:x@tcp(h)/db"), "u:***@tcp(h)/db");
         QCOMPARE(masked("jdbc:oracle:thin:u/x@h"), "jdbc:***@h");
-        QCOMPARE(masked("db://u:my.secret!x@h"), "db://u:***");
+        QCOMPARE(masked("db://u:my.secret!x@h"), "db://u:***@h");
+        QCOMPARE(masked("url: pg://me:pw@db1.example/x"), "url: pg://me:***@db1.example/x");
+        QCOMPARE(masked("db://u:my.secret=x@h"), "db://u:***");
+        QCOMPARE(masked("db://h:1;password:a@b"), "db://h:***");
+        QCOMPARE(masked("db://u:pw@h/?token=x"), "db://u:***");
         QCOMPARE(masked("db://u:a b@h"), "db://u:***@h");
         QCOMPARE(masked("Server=h;User Id=u;Password='a;b';"), "Server=h;User Id=u;Password='***");
         QCOMPARE(masked("https://h/?a=1&access_token=x"), "https://h/?a=1&access_token=***");
