@@ -42,7 +42,7 @@ bool isVariableLine(std::string_view line)
 
 bool isYamlLine(const std::string &line)
 {
-    const std::size_t colon = (line + ' ').find(": ");
+    const std::size_t colon = std::min((line + ' ').find(": "), line.find(":\t"));
     return line.starts_with("---") || line.starts_with("- ") || (colon != std::string::npos && colon < line.find('='));
 }
 

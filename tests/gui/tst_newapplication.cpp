@@ -90,6 +90,7 @@ void NewApplicationTest::guessesTheFormat_data()
     add("yaml", "# the shop\r\nurl: http://db/?a=1\r\n");
     add("yaml", "pool:\n  max: [1\n");
     add("yaml", "---\n- a\n");
+    add("yaml", "max:\t30\n");
     add("toml", "[pool]\nmax = 30\nname = \"a: b\"\n");
     add("ini", "; the shop\n[pool]\nname = main pool\n");
     add("env", "DB_URL=postgres://db/shop\nMAX=3\n");
