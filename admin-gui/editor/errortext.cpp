@@ -175,7 +175,7 @@ QString problemText(const Problem &problem)
         return ErrorText::tr(
             "This number would come back different, as it has more digits than can be kept. Put it into "
             "\"quotes\".");
-    return QString::fromUtf8(problem.detail);
+    return QString::fromUtf8(problem.detail).section(" Or name another format:"_L1, 0, 0); // Advice for the REST API
 }
 
 } // namespace nesoi

@@ -399,6 +399,7 @@ void SearchPageTest::refusesToDamageFiles()
     const PlanReview review(fixture.window);
     QVERIFY(review.isOpen());
     QVERIFY2(review.text().contains("line"_L1), qPrintable(review.text()));
+    QVERIFY(!review.text().contains("format=text"_L1));
     QVERIFY(!review.canSend());
     review.cancel();
 
