@@ -153,6 +153,7 @@ ChangeView::ChangeView(QWidget *parent)
     QAction *all = m_list->addAction({}, this, [this] { m_model->setAllChosen(true); });
     QAction *none = m_list->addAction({}, this, [this] { m_model->setAllChosen(false); });
     m_problem->hide();
+    m_diff->findChild<QWidget *>(u"counter"_s)->hide(); // It counts runs of lines, and would contradict the list.
     boxColumn(4, {m_list, m_problem, {m_diff, 1}}, this);
     setFocusProxy(m_list);
 

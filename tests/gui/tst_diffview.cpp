@@ -468,6 +468,7 @@ void DiffViewTest::listsSevenChangesAtOnce()
     auto *list = view.findChild<QTreeView *>(u"changes"_s);
     const QAbstractItemModel &model = *list->model();
     QCOMPARE(model.rowCount(), 7);
+    QVERIFY(!view.findChild<QWidget *>(u"counter"_s)->isVisible());
     QVERIFY(list->viewport()->rect().contains(list->visualRect(model.index(6, 0))));
     const int height = list->height();
     view.setStyleSheet(u"QTreeView::item { padding: 6px; }"_s);
