@@ -240,6 +240,18 @@ std::vector<ConfigValue> applyToMembers(ValueChange change, const ChangeChoice &
     return members;
 }
 
+/// Elements that differ only in their secrets get the same text. So a secret that is kept stays with its owner.
+ItemTexts printWithoutSecrets(const std::vector<ConfigValue> &elements)
+{
+    ItemTexts texts;
+    for (const ConfigValue &element : elements) {
+        Secrets secrets;
+        secrets.findInConfig(element);
+        texts.push_back(printCompact(secrets.masked(element)));
+    }
+    return texts;
+}
+
 std::vector<ConfigValue> applyToElements(const ValueChange &change, const ChangeChoice &choice)
 {
     const ConfigValue none;
@@ -247,9 +259,7 @@ std::vector<ConfigValue> applyToElements(const ValueChange &change, const Change
     const std::vector<ConfigValue> &after = change.after->children;
     std::vector<ConfigValue> elements;
     ItemPair next{0, 0};
-    for (const auto [b, a] : findChangedItems(printElements(before), printElements(after))) {
-        for (; b == noItem ? next.after < a : next.before < b; ++next.after)
-            elements.push_back(before[next.before++]);
+    const auto apply = [&](std::size_t b, std::size_t a) {
         const ValueChange part{keyOfElement(change.key, {b, a}), b == noItem ? nullptr : &before[b],
                                a == noItem ? nullptr : &after[a], change.before,
                                next.before == 0 ? nullptr : &before[next.before - 1]};
@@ -257,8 +267,14 @@ std::vector<ConfigValue> applyToElements(const ValueChange &change, const Change
             elements.push_back(*std::move(element));
         next.before += b == noItem ? 0 : 1;
         next.after += a == noItem ? 0 : 1;
+    };
+    for (const auto [b, a] : findChangedItems(printWithoutSecrets(before), printWithoutSecrets(after))) {
+        while (b == noItem ? next.after < a : next.before < b)
+            apply(next.before, next.after);
+        apply(b, a);
     }
-    elements.insert(elements.end(), before.begin() + static_cast<std::ptrdiff_t>(next.before), before.end());
+    while (next.before < before.size())
+        apply(next.before, next.after);
     return elements;
 }
 

@@ -28,6 +28,8 @@ private Q_SLOTS:
     void ignoresWhatNodesDoNotStore();
     void leavesOutSecretsAndPatches();
     void leavesSecretsOutOfANewResource();
+    void aKeptSecretStaysWithItsElement();
+    void refusesToMoveALineToAnotherSection();
     void deletionIsOneChange();
     void keepsTheLineEndsThatAreChosen();
     void changesOfFormatKeepFileAndValuesTogether();
@@ -211,6 +213,32 @@ void ChangeSetTest::leavesSecretsOutOfANewResource()
     ChangeSet file(pathOf(), {}, withFile("yaml", "a: 1\r\ntoken: t\r\nkey: |\r\n  x\r\n  y\r\nb: 2"));
     QCOMPARE(file.leaveOutSecrets(), 2);
     QCOMPARE(resultingFile(file), "a: 1\r\nb: 2");
+}
+
+void ChangeSetTest::aKeptSecretStaysWithItsElement()
+{
+    ChangeSet set(pathOf(), withConfig(R"({"users": [{"name": "bob", "password": "prod"}]})"),
+                  withConfig(R"({"users": [{"name": "al", "password": "a"}, {"name": "bob", "password": "b"}]})"));
+    QCOMPARE(set.leaveOutSecrets(), 2);
+    QCOMPARE(*set.result(), withConfig(R"({"users": [{"name": "al"}, {"name": "bob", "password": "prod"}]})"));
+}
+
+void ChangeSetTest::refusesToMoveALineToAnotherSection()
+{
+    ChangeSet yaml(pathOf(), withFile("yaml", "log:\n  level: 1\nmail:\n  password: p\n"),
+                   withFile("yaml", "log:\n  level: 2\n"));
+    QCOMPARE(yaml.leaveOutSecrets(), 1);
+    QVERIFY(resultingFile(yaml).contains("line 3 of the file gets into another section"));
+    yaml.setChosen(1, false);
+    QCOMPARE(resultingFile(yaml), "log:\n  level: 2\nmail:\n  password: p\n");
+
+    ChangeSet ini(pathOf(), {}, withFile("ini", "[log]\ntoken = t\n[mail]\npassword = p\nhost = h\n"));
+    ini.setChosen(2, false);
+    QVERIFY(resultingFile(ini).contains("another section"));
+
+    ChangeSet list(pathOf(), withFile("yaml", "- a: 1\n- b: 2\n"), withFile("yaml", "- b: 2\n- c: 3\n"));
+    list.setChosen(0, false);
+    QCOMPARE(resultingFile(list), "- a: 1\n- b: 2\n- c: 3\n");
 }
 
 void ChangeSetTest::deletionIsOneChange()

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <set>
 #include <span>
 #include <unordered_map>
@@ -191,6 +192,32 @@ QString setWholeFile(ConfigValue &document, const ParsedVersion &source)
     return ChangeSet::tr("A file and its values must agree. Choose all of their changes, or none.");
 }
 
+/// Notes the line of each key below a value. All elements of an array count as the same key.
+void collectLinesOfKeys(const ConfigValue &value, const std::string &key, std::map<std::string, size_t> &lines)
+{
+    for (const ConfigValue &child : value.children)
+        collectLinesOfKeys(child, lines.emplace(key + '\n' + child.key, child.line).first->first, lines);
+}
+
+/// Returns a problem if a key is in neither version. This happens to a line that stays without the heading above it.
+QString findStrayKey(const ConfigValue &values, const VersionPair &versions)
+{
+    std::map<std::string, size_t> known;
+    for (const VersionPair::Side side : {Before, After}) {
+        if (const ConfigValue *config = versions.version(side).document.find("config"))
+            collectLinesOfKeys(*config, {}, known);
+    }
+    std::map<std::string, size_t> lines;
+    collectLinesOfKeys(values, {}, lines);
+    for (const auto &[key, line] : lines) {
+        if (!known.contains(key))
+            return ChangeSet::tr("With this choice, line %L1 of the file gets into another section. Choose the changes "
+                                 "around it together.")
+                .arg(line);
+    }
+    return {};
+}
+
 /// Gives a document the old file with the chosen blocks, and its values. Returns why it is invalid, or nothing.
 QString setChosenLines(ConfigValue &document, const VersionPair &versions, std::span<const ChangeSet::Change> blocks)
 {
@@ -211,7 +238,7 @@ QString setChosenLines(ConfigValue &document, const VersionPair &versions, std::
     document.set("config_file", file.toMember(values ? *values : ConfigValue()));
     if (values) {
         document.set("config", *values);
-        return {};
+        return findStrayKey(*values, versions);
     }
     removeMemberOf(document, "config"); // The cause is not shown, because it may quote a secret.
     return ChangeSet::tr("With this choice, line %L1 of the file is invalid. Choose the changes around it together.")
