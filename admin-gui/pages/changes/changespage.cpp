@@ -166,7 +166,9 @@ void ChangesPage::connectSignals()
     connect(m_merge, &QPushButton::clicked, this, &ChangesPage::merge);
     connect(m_restore, &QPushButton::clicked, this, [this] {
         const ShownVersion version = m_versions->selectedVersions().first();
-        review(PlanTarget::of(m_context), restorePlan(version.path, version.restorable()), *this);
+        Plan plan = restorePlan(version.path, version.restorable());
+        plan.schemas = m_schemas;
+        review(PlanTarget::of(m_context), std::move(plan), *this);
     });
     connect(m_undo, &QPushButton::clicked, this, &ChangesPage::undo);
 }
@@ -208,6 +210,7 @@ void ChangesPage::showState()
 void ChangesPage::showDifference()
 {
     const QList<ShownVersion> selected = m_versions->selectedVersions();
+    m_schemas.clear();
     if (selected.size() == 2 && selected.first().path == selected.last().path) {
         compare(selected.first().path, {versionAfter(selected.last()), versionAfter(selected.first())},
                 {timeText(selected.last().updatedAt), timeText(selected.first().updatedAt)});
@@ -225,7 +228,10 @@ void ChangesPage::compare(const ResourcePath &path, const QByteArrayList &versio
 {
     readTexts(path, versions, [this, path, titles](const QList<ResourceSnapshot> &texts) {
         m_diff->setTitles(titles.value(0), titles.value(1));
-        m_diff->setDocuments(path, texts[0].text, texts[1].text, texts[2].text);
+        QByteArrayList schemas{texts[2].text, texts[3].text};
+        schemas.removeAll(QByteArray());
+        m_schemas = {{path, '[' + schemas.join(',') + ']'}};
+        m_diff->setDocuments(path, texts[0].text, texts[1].text, m_schemas.value(path));
         m_problem->hide();
         m_diff->show();
     });
@@ -248,11 +254,12 @@ void ChangesPage::readTexts(const ResourcePath &path, const QByteArrayList &vers
         showProblem(tr("The difference is not known: the history does not have the earlier version."));
         return;
     }
-    const auto texts = std::make_shared<QList<ResourceSnapshot>>(versions.size() + 1);
+    const auto texts = std::make_shared<QList<ResourceSnapshot>>(versions.size() + 2);
     const auto read = [&](qsizetype index, const ResourcePath &of, const QByteArray &version) {
         const bool isCurrent = version == currentVersion;
         const auto processResponse = [=, this](const ApiResponse &response) {
-            const bool isMissing = isCurrent && (response.status == 404 || (of != path && response.status == 403));
+            const bool isMissing
+                = isCurrent ? response.status == 404 || (of != path && response.status == 403) : of != path;
             const auto text = response.ok() ? parseSnapshot(of, response) : std::nullopt;
             (*texts)[index] = text.value_or(ResourceSnapshot());
             if (!text && !isMissing) {
@@ -269,8 +276,10 @@ void ChangesPage::readTexts(const ResourcePath &path, const QByteArrayList &vers
         if (versions[i] != absentVersion)
             read(i, path, versions[i]);
     }
-    if (path.kind() == ResourceKind::Application)
+    if (path.kind() == ResourceKind::Application) { // After a rename, only the history has its schema.
         read(versions.size(), path.part(ResourceKind::Schema), currentVersion);
+        read(versions.size() + 1, path.part(ResourceKind::Schema), "previous");
+    }
     if (m_requests.empty())
         done(*texts);
 }
@@ -299,6 +308,7 @@ void ChangesPage::undo()
     }
     Plan plan = undoPlan(changes);
     plan.notes << notes;
+    plan.schemas = m_schemas;
     review(PlanTarget::of(m_context), std::move(plan), *this);
 }
 

@@ -8,6 +8,7 @@
 #include "editing/resource/snapshot.h"
 #include "pages/changes/versionlist.h"
 
+#include <QHash>
 #include <QWidget>
 
 #include <functional>
@@ -46,7 +47,7 @@ public:
 private:
     /// What is compared with the selected version.
     enum class Other : quint8 { Before, Now };
-    /// Gets the texts in the order of the versions, and then the schema.
+    /// Gets the texts in the order of the versions, and then the present and the previous schema.
     using TextsRead = std::function<void(const QList<ResourceSnapshot> &texts)>;
 
     void createLayout();
@@ -67,6 +68,7 @@ private:
 
     PageContext m_context;
     std::vector<RequestHandle> m_requests; ///< Of readTexts().
+    QHash<ResourcePath, QByteArray> m_schemas; ///< Those that mask the shown difference, as for Plan::schemas.
 
     Label *m_title;
     Label *m_hint;
