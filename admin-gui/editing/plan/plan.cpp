@@ -53,6 +53,7 @@ Plan inverseOf(const Plan &plan, const PlanResult &items)
         std::ranges::reverse(changes);
     Plan inverse = undoPlan(changes);
     inverse.isOrdered = plan.isOrdered;
+    inverse.isIndivisible = plan.isIndivisible; // Half of a rename would delete the only copy.
     inverse.schemas = plan.schemas;
     inverse.changed = plan.changed;
     if (plan.isUndo) {
