@@ -3,8 +3,10 @@
 
 #include "editing/resource/importplan.h"
 
+#include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "editor/errortext.h"
+#include "resource/application.h"
 #include "resource/document.h"
 
 namespace nesoi
@@ -40,10 +42,14 @@ Plan ImportPlan::of(const ExportDocument &document)
         }
     }
     plan.decide = [texts](const PlanStep &step) {
-        if (const auto &text = texts.at(step.index()))
-            step.write(*text);
-        else
-            step.refuse(problemText(text.error()));
+        const auto &text = texts.at(step.index());
+        if (!text)
+            return step.refuse(problemText(text.error()));
+        if (hasConfigFile(step.path(), *text) && hasFileMismatch(*text) && *text != step.now().text)
+            //: Do not translate the words in quotes.
+            step.warn(tr("“config” disagrees with the file, so programs will not get the file. In an export, edit its "
+                         "“text” and remove “config”."));
+        step.write(*text);
     };
     if (!unknown.isEmpty()) {
         //: %1: a list of paths.
