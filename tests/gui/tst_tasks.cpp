@@ -11,6 +11,7 @@
 #include "pages/compare/comparedialog.h"
 #include "pages/overview/issuebutton.h"
 #include "pages/search/hitmodel.h"
+#include "pages/search/searchpage.h"
 #include "pagewindow.h"
 #include "planreview.h"
 #include "runninginstance.h"
@@ -132,7 +133,7 @@ void TasksTest::replaceAHostNameEverywhereAndUndoIt()
     user.pressEnter();
     QVERIFY(waitFor([&] { return window.findChild<HitModel *>()->count() == 3; }));
     QVERIFY(waitFor([&] { return button(window, u"replace"_s)->isEnabled(); })); // The search has ended.
-    user.click(*window.findChild<QLineEdit *>(u"replacement"_s));
+    user.click(*window.findChild<SearchPage *>()->findChild<QLineEdit *>(u"replacement"_s)); // Editors have one, too.
     user.type(u"db2.example"_s);
     takePicture(window, u"task-search"_s);
     user.pressEnter();

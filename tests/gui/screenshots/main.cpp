@@ -21,6 +21,7 @@
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
+#include "pages/search/searchpage.h"
 #include "planreview.h"
 #include "runninginstance.h"
 #include "signin.h"
@@ -219,7 +220,8 @@ bool Photographer::takeReplacing()
 {
     show({pageId::search, u"EUR"_s});
     bool isGood = take(u"search"_s);
-    auto *replacement = m_fixture.console().window().findChild<QLineEdit *>(u"replacement"_s);
+    auto *replacement
+        = m_fixture.console().window().findChild<SearchPage *>()->findChild<QLineEdit *>(u"replacement"_s);
     replacement->setText(u"CHF"_s);
     QTest::keyClick(replacement, Qt::Key_Return);
     auto *review = openDialog<PlanDialog>();
