@@ -59,6 +59,7 @@ private Q_SLOTS:
     void theHistoryOfTheOldNameMasksSecrets();
     void undoKeepsTheOnlyCopy();
     void importWarnsIfValuesDisagreeWithTheFile();
+    void aSchemaThatIsLeftOutStillMasks();
 };
 
 void SafeguardsTest::theHistoryOfTheOldNameMasksSecrets()
@@ -107,6 +108,19 @@ void SafeguardsTest::importWarnsIfValuesDisagreeWithTheFile()
         QCOMPARE(review.text().contains("disagrees with the file"_L1), pool == "pool: 40");
         review.cancel();
     }
+}
+
+void SafeguardsTest::aSchemaThatIsLeftOutStillMasks()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const ExportDocument document{.resources = {{"/app/a", applicationBody("a")},
+                                                {"/app/b", applicationBody("b", R"({"pin": "hunter2", "pool": 30})")},
+                                                {"/app/b/schema", f.rest().get("/app/new/schema").body}}};
+    review(PlanTarget::of(f.context), ImportPlan::of(document), f.window);
+    const PlanReview review(f.window);
+    QVERIFY(review.toggle(u"/app/b/schema"_s) && review.select(u"/app/b"_s));
+    QVERIFY(textOfPanes(review.dialog()).contains(R"("pin": "***")"_L1));
 }
 
 QTEST_MAIN(SafeguardsTest)

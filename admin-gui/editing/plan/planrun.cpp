@@ -193,8 +193,9 @@ std::shared_ptr<ChangeSet> PlanRun::changesOf(qsizetype index)
     PlanItem &item = m_items[index];
     if (item.changes)
         return item.changes;
-    const PlanItem *planned = item.path.kind() == ResourceKind::Application ? plannedSchemaOf(item) : nullptr;
-    QByteArrayList own{item.schema, planned ? planned->text : QByteArray()};
+    const bool isApplication = item.path.kind() == ResourceKind::Application;
+    const qsizetype planned = isApplication ? m_indexes.value(item.path.part(ResourceKind::Schema), -1) : -1;
+    QByteArrayList own{item.schema, planned < 0 ? QByteArray() : m_items.at(planned).planned}; // Also if left out
     own.removeAll(QByteArray());
     const QByteArray schema
         = m_plan.schemas.value(item.path, own.size() > 1 ? '[' + own.join(',') + ']' : own.value(0));
