@@ -20,6 +20,8 @@
 #include <QComboBox>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QLabel>
+#include <QPushButton>
 #include <QSpinBox>
 #include <QTreeView>
 
@@ -133,8 +135,14 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     QVERIFY(f.waitForText(u"Saving a change ends the rollout."_s));
     takePicture(f.window, u"rollout-hint"_s);
     QVERIFY(f.clickSoon(u"Show"_s));
+    QVERIFY(f.clickSoon(u"abort"_s));
+    const PlanReview abort(f.window);
+    QCOMPARE(abort.child<QLabel>("notes").text().section(u": "_s, -1), u"shop/web2"_s);
+    abort.cancel();
     QVERIFY(f.clickSoon(u"promote"_s));
-    QVERIFY(PlanReview(f.window).send());
+    const PlanReview promotion(f.window);
+    QVERIFY2(promotion.text().contains(u"affected: shop/web1, shop/web3"_s), qPrintable(promotion.text()));
+    QVERIFY(promotion.send());
     QVERIFY(f.waitForText(u"Promoted"_s));
     QVERIFY(f.waitForInstances(HostModel::Configuration, {u"current"_s, u"current"_s, u"old"_s}));
     QCOMPARE(f.rest().get("/app/shop/config").body, changed);
@@ -182,6 +190,13 @@ void RolloutsTest::doesNotEndALaterRollout()
     QVERIFY(promotion.sendAndFail());
     QVERIFY2(promotion.text().contains(u"too late"_s), qPrintable(promotion.text()));
     QCOMPARE(jsonOf(f.rest().get("/app/shop/rollout")).value("state"_L1).toString(), u"running"_s);
+
+    // Another review does not offer it again.
+    QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
+    QVERIFY(f.waitForText(u"Aborted in step"_s));
+    promotion.child<QPushButton>("send").click();
+    QVERIFY(f.waitForText(RolloutView::tr("This rollout has ended.")));
+    QVERIFY(!promotion.canSend());
 }
 
 void RolloutsTest::refusesWhatARolloutCannotDo()
@@ -198,7 +213,7 @@ void RolloutsTest::refusesWhatARolloutCannotDo()
         if (!f.clickSoon(u"rollOut"_s))
             return QString();
         const PlanReview review(f.window);
-        const QString text = review.canSend() ? QString() : review.text();
+        QString text = review.canSend() ? QString() : review.text();
         review.cancel();
         return text;
     };

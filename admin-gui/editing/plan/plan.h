@@ -24,6 +24,7 @@ namespace nesoi
 {
 
 class ChangeSet;
+struct HostRow;
 class PlanRun;
 
 /// One resource of a plan, and what becomes of it.
@@ -87,6 +88,7 @@ struct Plan {
     /// By application. They say what is secret, instead of the schemas of the cluster.
     QHash<ResourcePath, QByteArray> schemas{};
     QStringList notes{}; ///< What else the user should know.
+    std::function<bool(const HostRow &)> reaches{}; ///< Whether the change gets to an instance. Null: to all.
     bool leavesSecretsOut = false; ///< Changes of secrets and of `for` are not chosen at first.
     bool isOrdered = false; ///< Sends one resource after the other, and stops at the first failure.
     bool isIndivisible = false; ///< The user can leave nothing out.

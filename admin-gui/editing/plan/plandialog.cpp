@@ -138,7 +138,7 @@ void PlanDialog::connectSignals()
     const auto updateEffects = [this] {
         if (m_phase != Phase::Reviewing || !isVisible())
             return;
-        m_effects = PlanEffects(m_target, m_run.items());
+        m_effects = PlanEffects(m_target, m_run.plan(), m_run.items());
         updateTexts();
     };
     connect(&m_target.catalog, &Catalog::countsChanged, this, updateEffects);
@@ -196,7 +196,7 @@ void PlanDialog::setPhase(Phase phase)
     for (QWidget *input : std::initializer_list<QWidget *>{m_list, m_changes, m_reason})
         input->setEnabled(!isBusy);
     if (!isBusy) {
-        m_effects = PlanEffects(m_target, m_run.items());
+        m_effects = PlanEffects(m_target, m_run.plan(), m_run.items());
         m_model->reload(phase == Phase::Reviewing && !m_run.plan().isIndivisible);
         m_list->setCurrentIndex(m_model->index(0, PlanModel::Resource));
     }

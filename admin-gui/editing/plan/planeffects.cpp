@@ -90,7 +90,8 @@ QString joinFirst(const QStringList &texts, const QString &separator, qsizetype 
         + PlanEffects::tr("…and %Ln more", nullptr, static_cast<int>(texts.size() - max));
 }
 
-PlanEffects::PlanEffects(const PlanTarget &target, const QList<PlanItem> &items)
+PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList<PlanItem> &items)
+    : m_reaches(plan.reaches)
 {
     for (const PlanItem &item : items) {
         if (changesApplication(item))
@@ -122,7 +123,7 @@ QStringList PlanEffects::affectedBy(const PlanItem &item) const
         const auto patches = before.patchesOf(host) + after.patchesOf(host);
         if (!differs.contains(patches))
             differs[patches] = before.fileWith(before.patchesOf(host)) != after.fileWith(after.patchesOf(host));
-        if (differs.value(patches))
+        if (differs.value(patches) && (!m_reaches || m_reaches(host)))
             names << instanceName(host);
     }
     return names;

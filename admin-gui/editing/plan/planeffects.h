@@ -19,7 +19,7 @@ class PlanEffects
 public:
     PlanEffects() = default;
     /// Takes the live hosts that use the applications of these items.
-    PlanEffects(const PlanTarget &target, const QList<PlanItem> &items);
+    PlanEffects(const PlanTarget &target, const Plan &plan, const QList<PlanItem> &items);
 
     /// Names the instances whose configuration changes if the chosen items are sent. Empty if these are no
     /// applications.
@@ -32,6 +32,7 @@ private:
     [[nodiscard]] QStringList affectedBy(const PlanItem &item) const;
 
     QHash<QByteArray, QList<HostRow>> m_instances; ///< By the name of their application.
+    std::function<bool(const HostRow &)> m_reaches;
     QString m_gap; ///< Why there may be other instances. Empty: all are known.
 };
 

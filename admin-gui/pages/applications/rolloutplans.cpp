@@ -104,16 +104,22 @@ QStringList changedOtherMembers(const QByteArray &before, const QByteArray &afte
     return names;
 }
 
+bool triesCandidate(const HostRow &host, const Rollout &rollout)
+{
+    const ApplicationUse *use = host.useOf(rollout.candidate.path.name());
+    return use && use->version == rollout.startedAt;
+}
+
 /// action: the last part of the route.
 Plan endRolloutPlan(const Rollout &rollout, const char *action, const QByteArray &text, const ResourceSnapshot &seen)
 {
     Plan plan = writePlan(rollout.candidate.path, text, seen);
     plan.decide = [text](const PlanStep &step) { step.write(text); }; // The version is the only condition.
     plan.isIndivisible = true;
-    const ApiRequest request{.method = ApiRequest::Method::Post,
-                             .path = rollout.path().text() + '/' + action,
-                             .query = {{"version", rollout.version()}}};
-    plan.request = [request](const PlanItem &) { return request; };
+    plan.request
+        = [path = QByteArray(rollout.path().text() + '/' + action), version = rollout.version()](const PlanItem &) {
+              return ApiRequest{.method = ApiRequest::Method::Post, .path = path, .query = {{"version", version}}};
+          };
     plan.doneText = [](int) { return QString(); }; // The tab says what becomes of it.
     return plan;
 }
@@ -165,6 +171,7 @@ Plan RolloutPlans::promote(const Rollout &rollout, const QByteArray &candidate, 
     plan.title = tr("Promote the rollout of %1").arg(QString::fromLatin1(rollout.candidate.path.name()));
     //: Ends a rollout early and gives its change to all instances.
     plan.button = tr("Promote");
+    plan.reaches = [rollout](const HostRow &host) { return !triesCandidate(host, rollout); };
     plan.notes << tr("All instances get the change at once. It is no longer taken back if one of them fails.");
     return plan;
 }
@@ -175,6 +182,7 @@ Plan RolloutPlans::abort(const Rollout &rollout, const QByteArray &candidate, co
     Plan plan = endRolloutPlan(rollout, "abort", now.text, {candidate, now.etag});
     plan.title = tr("Abort the rollout of %1").arg(QString::fromLatin1(rollout.candidate.path.name()));
     plan.button = tr("Abort Rollout");
+    plan.reaches = [rollout](const HostRow &host) { return triesCandidate(host, rollout); };
     plan.notes << tr("Only instances that try the change go back. The application stays as it is.");
     return plan;
 }

@@ -320,7 +320,15 @@ void RolloutView::start()
 void RolloutView::end(decltype(RolloutPlans::abort) makePlan)
 {
     const RolloutWatch::Reading &reading = m_watch.reading();
-    review(PlanTarget::of(m_context), makePlan(*reading.rollout, reading.candidate, m_now), *this);
+    Plan plan = makePlan(*reading.rollout, reading.candidate, m_now);
+    plan.decide = [this, decide = plan.decide, startedAt = reading.rollout->startedAt](const PlanStep &step) {
+        const std::optional<Rollout> &now = m_watch.reading().rollout;
+        if (now && (now->hasEnded() || now->startedAt != startedAt))
+            step.refuse(tr("This rollout has ended."));
+        else
+            decide(step);
+    };
+    review(PlanTarget::of(m_context), std::move(plan), *this);
 }
 
 void RolloutView::undo()
