@@ -602,6 +602,8 @@ void PlotsTest::findsIssues_data()
     facts = wellFacts();
     facts.metrics = {{idOf(1), {.isStorageReady = false}}};
     QTest::newRow("disk") << facts << u"cannot write to its disk"_s << Critical << Members << idOf(1);
+    facts.metrics = {{idOf(0), {.storageUsed = 0.85}}, {idOf(1), {.storageUsed = 1}}, {idOf(2), {}}};
+    QTest::newRow("full") << facts << u"100 % of --max-storage"_s << Warning << Members << idOf(1);
     facts.metrics = {{idOf(2), {.isCutOff = true}}};
     QTest::newRow("cut off") << facts << u"is cut off"_s << Critical << Members << idOf(2);
     facts.metrics = {{idOf(0), {.backupAgeS = 7200, .backupIntervalS = 3600}},

@@ -3,6 +3,7 @@
 
 #include "healthsummary.h"
 
+#include "charts/health/nodehints.h"
 #include "charts/membertexts.h"
 #include "models/agetext.h"
 
@@ -85,6 +86,16 @@ void HealthSummary::addFromMetrics(QList<HealthIssue> &list, const HealthFacts &
             //: %1 is a list of the first members
             return tr("%Ln member(s) are cut off from the majority: %1", nullptr, count).arg(names);
         });
+    // All members store the same data, so one entry is enough.
+    const auto fullest
+        = std::max_element(facts.metrics.begin(), facts.metrics.end(),
+                           [](const NodeMetrics &a, const NodeMetrics &b) { return a.storageUsed < b.storageUsed; });
+    if (fullest != facts.metrics.end() && fullest->storageUsed > NodeHints::maxStorageUsed) {
+        //: %1: a number. --max-storage is an option of the node.
+        const QString text = tr("%1 % of --max-storage are used. Writes that exceed it are refused.");
+        list << HealthIssue{Severity::Warning, text.arg(QLocale().toString(fullest->storageUsed * 100, 'f', 0)),
+                            Page::Members, fullest.key()};
+    }
     addMembers(
         list, Severity::Warning,
         liveWith([](const NodeMetrics &node) { return node.backupAgeS > 2 * node.backupIntervalS; }),
