@@ -10,6 +10,7 @@
 #include "models/membermodel.h"
 #include "pages/members/memberdetail.h"
 #include "pages/members/memberspage.h"
+#include "signin.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -36,6 +37,7 @@ private Q_SLOTS:
     void connectsToTheSelectedNode();
     void historyContainsTheSelection();
     void plotsTheLoadOfTheSelectedNode();
+    void saysThatTheTokenMayNotReadTheLoad();
     void showsDeadMembers();
     void showsTheAgeOfTheData();
 };
@@ -197,6 +199,27 @@ void MembersPageTest::plotsTheLoadOfTheSelectedNode()
     QVERIFY(ConsoleFixture::waitUntil([&] { return samples().size() >= 2; }));
     QVERIFY(samples().last().value > 0); // At least those of the console.
     shown.fixture().picture(u"members-load"_s);
+}
+
+void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
+{
+    KeyFile key;
+    NodeProcess node;
+    ConsoleFixture fixture;
+    QVERIFY(key.create() && node.start(key.options()));
+    MainWindow &window = fixture.console().window();
+    window.connectTo({{}, {u"127.0.0.1:%1"_s.arg(node.port())}});
+    QVERIFY(enterToken(window, createToken(node.port(), key, "shop", R"({"/app/shop": "read"})")));
+    QVERIFY(waitFor([&] { return window.connectionState().token == u"shop"_s; }));
+    window.open(placeOfMember(fixture.console().client().status().self));
+    auto &page = *window.findChild<MembersPage *>();
+    page.findChild<QTabWidget *>()->setCurrentIndex(1);
+    const auto *state = page.findChild<QLabel *>(u"loadState"_s);
+    QVERIFY(waitFor([&] { return state->text().contains(u"/metrics"_s); }));
+    QVERIFY(!state->isVisible()); // The text of the node is meant for programs.
+    QVERIFY(showsText(page, u"Your token may not read /metrics."_s));
+    QVERIFY(click(page, u"useAnotherToken"_s));
+    QVERIFY(openDialog<SignInDialog>(window));
 }
 
 void MembersPageTest::showsDeadMembers()

@@ -10,6 +10,7 @@
 #include "charts/plots/timeplots.h"
 #include "client/transport/clusterclient.h"
 #include "editing/places.h"
+#include "editing/rightsnotice.h"
 #include "models/membermodel.h"
 #include "pages/cluster/clusterrecorder.h"
 #include "pages/members/memberdetail.h"
@@ -119,7 +120,9 @@ void MembersPage::createLayout()
     below->resize(940, 640); // The approximate final size. Otherwise, setSizes() would start from the minimum sizes.
     below->setSizes({330, 310});
 
-    boxColumn(12, {boxColumn(4, {m_title, m_hint}), {below, 1}}, this)->setContentsMargins(20, 16, 20, 16);
+    auto *notice = new RightsNotice(m_context.client, "/metrics", this);
+    boxColumn(12, {boxRow(12, {{boxColumn(4, {m_title, m_hint}), 2}, {notice, 1}}), {below, 1}}, this)
+        ->setContentsMargins(20, 16, 20, 16);
     forwardFocus(*this, *m_map);
 }
 
@@ -189,7 +192,8 @@ void MembersPage::showLoad()
     m_detail->setHints(load.metrics ? NodeHints::of(*load.metrics, samples) : QStringList());
     m_loadState->setText(selectedMember() == nullptr ? tr("Choose a member on the map or in the table.")
                                                      : load.failure);
-    m_loadState->setVisible(!m_loadState->text().isEmpty());
+    // Without the right, the notice says why there are no plots.
+    m_loadState->setVisible(!m_loadState->text().isEmpty() && m_context.client.readable("/metrics") == Readable::All);
 }
 
 void MembersPage::setSelected(const QByteArray &id, SelectedBy selectedBy)
