@@ -32,6 +32,7 @@ private Q_SLOTS:
     void replacesABannerWithTheSameKey();
     void limitsTheNumberOfBanners();
     void actionRunsAndDismisses();
+    void threeButtonsLeaveRoomForTheText();
     void closeButtonDismisses();
     void permanentBannersCannotBeDismissed();
     void removesBannersAfterTheirLifetime();
@@ -113,6 +114,23 @@ void BannersTest::actionRunsAndDismisses()
     QTest::keyClick(button, Qt::Key_Space);
     QCOMPARE(retries, 1);
     QCOMPARE(stack.count(), 0);
+}
+
+void BannersTest::threeButtonsLeaveRoomForTheText()
+{
+    const Banner::Action action{u"Änderungen zeigen"_s, {}};
+    BannerView view({.text = u"Anderswo geändert"_s, .actions = {action, action, action}});
+    view.show();
+    const QWidget &text = *view.findChild<QLabel *>(u"text"_s);
+    QCOMPARE(view.findChildren<QPushButton *>().size(), 3);
+    for (const QPushButton *button : view.findChildren<QPushButton *>()) {
+        QVERIFY(button->y() > text.geometry().bottom());
+        QVERIFY(button->width() >= button->sizeHint().width());
+    }
+
+    view.setBanner({.text = u"Gespeichert"_s, .actions = {action}});
+    QTRY_COMPARE(view.findChildren<QPushButton *>().size(), 1);
+    QTRY_VERIFY(view.findChild<QPushButton *>()->x() > text.geometry().right());
 }
 
 void BannersTest::closeButtonDismisses()

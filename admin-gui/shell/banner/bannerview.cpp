@@ -60,7 +60,8 @@ BannerView::BannerView(const Banner &banner, QWidget *parent)
     , m_icon(new QLabel(this))
     , m_text(named("text", new Label(Label::Rank::Body, this)))
     , m_reason(named("reason", new Label(Label::Rank::Body, this)))
-    , m_buttons(new QHBoxLayout)
+    , m_texts(boxColumn(2, {m_text, m_reason}))
+    , m_buttons(boxRow(12, {}))
     , m_dismiss(named("dismiss", new QToolButton(this)))
 {
     m_dismiss->setIcon(symbol(u"close"_s));
@@ -71,8 +72,7 @@ BannerView::BannerView(const Banner &banner, QWidget *parent)
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_reason->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
-    boxRow(12, {m_icon, {boxColumn(2, {m_text, m_reason}), 1}, m_buttons, m_dismiss}, this)
-        ->setContentsMargins(14, 10, 10, 10);
+    boxRow(12, {m_icon, {m_texts, 1}, m_buttons, m_dismiss}, this)->setContentsMargins(14, 10, 10, 10);
     onEvents(*this, {QEvent::PaletteChange}, [this] { showIcon(); });
     keepTranslated(*this, [this] { retranslate(); });
     setBanner(banner);
@@ -107,6 +107,12 @@ void BannerView::makeButtons()
         item->widget()->deleteLater();
         delete item;
     }
+    // Beside the text, three buttons would leave it no room.
+    const bool isBelow = m_banner.actions.size() > 2;
+    static_cast<QLayout *>(m_buttons->parent())->removeItem(m_buttons);
+    (isBelow ? m_texts : static_cast<QBoxLayout *>(layout()))->insertLayout(2, m_buttons);
+    m_buttons->setContentsMargins(0, isBelow ? 6 : 0, 0, 0);
+    m_buttons->setAlignment(Qt::AlignLeft);
     for (qsizetype i = 0; i < m_banner.actions.size(); ++i) {
         auto *button = new QPushButton(m_banner.actions[i].text, this);
         button->setAutoDefault(false);

@@ -46,6 +46,7 @@ private:
     QLabel *m_icon;
     QLabel *m_text;
     QLabel *m_reason;
+    QBoxLayout *m_texts;
     QBoxLayout *m_buttons;
     QToolButton *m_dismiss;
 };
