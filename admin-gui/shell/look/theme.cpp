@@ -53,6 +53,7 @@ QLineEdit[invalid="true"], QPlainTextEdit[invalid="true"] { border-color: %bad; 
 QComboBox::drop-down, QDateTimeEdit::drop-down { border: none; width: 22px; }
 QComboBox::down-arrow, QDateTimeEdit::down-arrow { image: url(:/shell/icons/chevron-%scheme.svg); width: 12px;
     height: 12px; }
+QSpinBox::up-button, QSpinBox::down-button { border: none; width: 0; }
 QDateTimeEdit { min-width: 10em; }
 QCheckBox::indicator, QAbstractItemView::indicator { background: %surface; border: 1px solid %outline;
     border-radius: 4px; width: 14px; height: 14px; }
