@@ -117,6 +117,7 @@ private Q_SLOTS:
     void keepsDraftsWhileAnotherResourceIsShown();
     void discardingCanBeUndone();
     void keepsTheTextWhileOffline();
+    void saysThatSavingHasFailedUntilTheTextIsStored();
     void hostsAndHooks();
     void copiesPathAndCurlCommands();
     void closingTheWindowAsksForConfirmation();
@@ -423,6 +424,31 @@ void ResourceEditorTest::keepsTheTextWhileOffline()
     QVERIFY(f.waitUntilClean());
     RestClient rest(f.node.port());
     QVERIFY(rest.get("/app/shop").body.contains("green"));
+}
+
+void ResourceEditorTest::saysThatSavingHasFailedUntilTheTextIsStored()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.replaceWord("blue", u"green"_s);
+    const quint16 port = f.node.port();
+    f.editor->save();
+    QVERIFY(PlanReview(f.window).canSend());
+    f.node.kill();
+    const ReservedPort reserved(port);
+    QVERIFY(sendReviewed(f.window));
+    const auto showsFailure = [&f] { return !f.bannerTexts().filter(u" saved"_s).isEmpty(); };
+    QVERIFY(waitFor([&] { return showsFailure() && !f.client.isOnline(); }));
+
+    // In a cluster, the console is back within milliseconds. The user must still learn what has happened.
+    const QSignalSpy reloads(&f.client, &ClusterClient::reloadNeeded);
+    QVERIFY(f.node.start({u"--port"_s, QString::number(port)}));
+    QVERIFY(waitFor([&] { return !reloads.isEmpty(); }));
+    QVERIFY(showsFailure());
+
+    QCOMPARE(RestClient(port).put("/app/shop", f.editor->document()).status, 200); // The write arrives late.
+    QVERIFY(f.waitUntilClean());
+    QVERIFY(waitFor([&] { return !showsFailure(); }));
 }
 
 void ResourceEditorTest::hostsAndHooks()

@@ -66,13 +66,6 @@ EditSession::EditSession(PageContext &context, DocumentEditor &document, Propose
         if (!m_state.isEdited)
             textEdited(); // The first key counts at once, so that no new version replaces it.
     });
-    connect(&context.client, &ClusterClient::reloadNeeded, this, [this] {
-        // An earlier text could not be sent because no node answered. This has changed, but the user decides whether to
-        // send it.
-        if (m_state.failure && m_state.failure->kind == WriteOutcome::Kind::Unreached)
-            m_state.failure.reset();
-        update();
-    });
     connect(&context.client, &ClusterClient::rightsChanged, this, &EditSession::update);
     document.json().setCheck([this](const QByteArray &text) { return check(text, m_state.base); });
     update();
@@ -123,6 +116,8 @@ void EditSession::processVersion(const ResourceSnapshot &theirs)
         setBase(theirs, theirs.text);
     else
         m_state.theirs = theirs;
+    if (!m_state.isEdited)
+        m_state.failure.reset(); // Nothing is left to send. The write may have happened without a response.
     update();
     Q_EMIT read(theirs);
 }
