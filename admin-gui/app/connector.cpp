@@ -151,6 +151,12 @@ void Connector::signOut(const Connection &connection)
         m_credentials.removeToken(m_recognised.value_or(connection));
     }
     m_credentials.removeToken(connection);
+    // Other addresses of the cluster that the user has only typed. Marked connections have their own identity.
+    for (const Connection &other : savedConnections(m_settings)) {
+        if (!other.isMarked()
+            && std::ranges::find_first_of(other.memberIds, connection.memberIds) != other.memberIds.end())
+            m_credentials.removeToken(other);
+    }
 }
 
 /// Connects again, so that all pages drop what they have read with the previous token.

@@ -104,6 +104,7 @@ private Q_SLOTS:
     void initTestCase() { qputenv("DBUS_SESSION_BUS_ADDRESS", "disabled:"); } // Keeps tokens out of your keyring.
     void aMistypedTokenDoesNotReplaceAWorkingOne();
     void aRememberedTokenIsUsedUntilTheUserSignsOut();
+    void signingOutDeletesTheTokensOfTypedAddresses();
     void removingAConnectionDeletesItsToken();
     void anAnonymousUserCanSignInAndKeepsDrafts();
     void nothingThatThePreviousTokenReadStays();
@@ -148,6 +149,17 @@ void IdentityTest::aRememberedTokenIsUsedUntilTheUserSignsOut()
     QVERIFY(waitFor([&] { return fixture.window().connectionState().needsToken; }));
     QVERIFY(!fixture.tokenFile().contains(fixture.key.adminToken()));
     QVERIFY(fixture.settings().value(u"withToken"_s).toStringList().isEmpty());
+}
+
+void IdentityTest::signingOutDeletesTheTokensOfTypedAddresses()
+{
+    Fixture fixture;
+    QVERIFY(fixture.beginAsAdministrator(true));
+    fixture.window().connectTo(production(u"localhost:%1"_s.arg(fixture.keyed.port())));
+    QVERIFY(enterToken(fixture.window(), fixture.key.adminToken(), true) && fixture.waitForToken(u"admin"_s));
+    QVERIFY(waitFor([&] { return fixture.tokenFile().count(fixture.key.adminToken()) == 2; }));
+    fixture.choose("signOut");
+    QVERIFY(waitFor([&] { return !fixture.tokenFile().contains(fixture.key.adminToken()); }));
 }
 
 void IdentityTest::removingAConnectionDeletesItsToken()
