@@ -136,6 +136,7 @@ ChangeView::ChangeView(QWidget *parent)
     : QWidget(parent)
     , m_model(new ChangeListModel(this))
     , m_list(named("changes", new FittingList(this)))
+    , m_count(named("changeCount", new Label(Label::Rank::Hint, this)))
     , m_problem(named("choiceProblem", new Label(Label::Rank::Problem, this)))
     , m_diff(new DiffView(this))
 {
@@ -154,7 +155,7 @@ ChangeView::ChangeView(QWidget *parent)
     QAction *none = m_list->addAction({}, this, [this] { m_model->setAllChosen(false); });
     m_problem->hide();
     m_diff->findChild<QWidget *>(u"counter"_s)->hide(); // It counts runs of lines, and would contradict the list.
-    boxColumn(4, {m_list, m_problem, {m_diff, 1}}, this);
+    boxColumn(4, {m_list, m_count, m_problem, {m_diff, 1}}, this);
     setFocusProxy(m_list);
 
     connect(m_model, &QAbstractItemModel::dataChanged, this, [this] {
@@ -189,6 +190,8 @@ const ChangeSet &ChangeView::changes() const
 void ChangeView::showResult()
 {
     const ChangeSet::Preview preview = changes().preview();
+    m_count->setText(tr("%L1 of %L2 changes are chosen.").arg(changes().chosenCount()).arg(changes().changes().size()));
+    m_count->setVisible(changes().changes().size() > 1); // The list may show only the first ones.
     m_problem->setText(preview.problem);
     m_problem->setVisible(!preview.problem.isEmpty());
     m_diff->setDocuments(changes().path(), changes().before(), preview.text, changes().schemaText());

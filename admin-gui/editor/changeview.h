@@ -39,6 +39,7 @@ private:
 
     ChangeListModel *m_model;
     QTreeView *m_list;
+    Label *m_count;
     Label *m_problem;
     DiffView *m_diff;
 };

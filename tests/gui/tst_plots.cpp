@@ -614,6 +614,8 @@ void PlotsTest::findsIssues_data()
     facts.cluster->members[1].version = u"0.1.0"_s;
     facts.cluster->members[2].version = u"0.2.0"_s;
     QTest::newRow("versions") << facts << u"versions: 0.1.0, 0.2.0."_s << Warning << Members << QByteArray();
+    facts = {.needsToken = true};
+    QTest::newRow("revoked") << facts << u"valid token"_s << Critical << SignIn << QByteArray();
     facts = wellFacts();
     facts.failingHooks = 2;
     QTest::newRow("hooks") << facts << u"2 web-hook"_s << Warning << WebHooks << QByteArray();

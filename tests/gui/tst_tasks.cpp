@@ -265,6 +265,7 @@ void TasksTest::copyTwoOfSevenChangesToProductionAndUndoThat()
     // The password, the key and `for` are left out already.
     QVERIFY(review.toggleChange(u"database.host"_s) && review.toggleChange(u"log"_s));
     review.setReason(u"new checkout"_s);
+    QVERIFY(review.text().contains(u"2 of 7 changes are chosen"_s));
     takePictureOfDialog(u"task-copy-two"_s);
     QVERIFY(review.send());
     QCOMPARE(stored(), shop("30", "new"));

@@ -133,6 +133,8 @@ void HealthSummary::addVersions(QList<HealthIssue> &list, const ClusterStatus &c
 
 QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
 {
+    if (!facts.connected && facts.needsToken)
+        return {{Severity::Critical, tr("The cluster needs a valid token. Sign in."), Page::SignIn}};
     if (!facts.connected)
         return {{Severity::Critical, tr("No node answers. The console goes on trying."), Page::Connection}};
 

@@ -37,6 +37,7 @@ struct HealthFacts {
     int expiredHosts = 0; ///< Number of expired hosts.
     bool isOpenToOthers = false; ///< Other machines can reach the nodes and need no token.
     bool isIncomplete = false; ///< The token may not read all resources and the metrics.
+    bool needsToken = false; ///< This is why there is no connection.
 };
 
 /// Lists the problems of the cluster in the user's language.

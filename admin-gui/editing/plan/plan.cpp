@@ -23,7 +23,7 @@ Banner resultBanner(const PlanTarget &target, const QString &text)
 {
     return {.severity = Banner::Severity::Good,
             .text = text,
-            .reason = target.shown.title,
+            .reason = text.endsWith(u' ' + target.shown.title) ? QString() : target.shown.title,
             .key = u"plan:%1"_s.arg(quintptr(&target.client))};
 }
 

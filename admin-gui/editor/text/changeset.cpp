@@ -152,7 +152,7 @@ private:
 
     [[nodiscard]] QString labelOf(const std::string &member, const ValueChange &change) const
     {
-        const QString key = QString::fromStdString(change.key.empty() ? member : change.key);
+        QString key = QString::fromStdString(change.key.empty() ? member : change.key);
         if (change.isOrder)
             return key.isEmpty() ? ChangeSet::tr("Order of the members") : ChangeSet::tr("Order in %1").arg(key);
         if (key.isEmpty())

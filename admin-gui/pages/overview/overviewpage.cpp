@@ -163,6 +163,7 @@ HealthFacts OverviewPage::facts() const
     HealthFacts facts;
     // While the client changes to another node, there is no problem yet.
     facts.connected = client.state().phase != ConnectionState::Phase::Offline;
+    facts.needsToken = client.state().needsToken;
     if (!client.status().members.isEmpty())
         facts.cluster = client.status();
     for (const MemberStatus &member : client.status().members)
