@@ -673,6 +673,10 @@
         <source>Line %L1</source>
         <translation>Line %L1</translation>
     </message>
+    <message>
+        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <translation>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -697,6 +701,10 @@
     <message>
         <source>Choose &amp;No Change</source>
         <translation>Choose &amp;No Change</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes are chosen.</source>
+        <translation>%L1 of %L2 changes are chosen.</translation>
     </message>
 </context>
 <context>
@@ -2286,6 +2294,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
         <translation>Your token may not read everything, so problems can be missing here. Use another token.</translation>
     </message>
+    <message>
+        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
+        <translation>%1 % of --max-storage are used. Writes that exceed it are refused.</translation>
+    </message>
+    <message>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>The cluster needs a valid token. Sign in.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HitModel</name>
@@ -2865,6 +2882,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 and %Ln more</numerusform>
             <numerusform>%1 and %Ln more</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</translation>
     </message>
 </context>
 <context>
@@ -4859,6 +4881,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Save or discard your edits first.</source>
         <translation>Save or discard your edits first.</translation>
+    </message>
+    <message>
+        <source>This rollout has ended.</source>
+        <translation>This rollout has ended.</translation>
     </message>
 </context>
 <context>

@@ -673,6 +673,10 @@
         <source>Line %L1</source>
         <translation>Línea %L1</translation>
     </message>
+    <message>
+        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <translation>Con esta selección, la línea %L1 del archivo pasa a otra sección. Elija juntos los cambios que la rodean.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -697,6 +701,10 @@
     <message>
         <source>Choose &amp;No Change</source>
         <translation>No elegir &amp;ningún cambio</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes are chosen.</source>
+        <translation>Cambios elegidos: %L1 de %L2.</translation>
     </message>
 </context>
 <context>
@@ -2286,6 +2294,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
         <translation>Su token no permite leerlo todo, así que aquí pueden faltar problemas. Use otro token.</translation>
     </message>
+    <message>
+        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
+        <translation>Se usa el %1 % de --max-storage. Se rechazan las escrituras que lo superen.</translation>
+    </message>
+    <message>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>El clúster necesita un token válido. Inicie sesión.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HitModel</name>
@@ -2865,6 +2882,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 y %Ln más</numerusform>
             <numerusform>%1 y %Ln más</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>«config» no coincide con el archivo, así que los programas no recibirán el archivo. En una exportación, edite su «text» y quite «config».</translation>
     </message>
 </context>
 <context>
@@ -4859,6 +4881,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Save or discard your edits first.</source>
         <translation>Guarde o descarte primero sus cambios.</translation>
+    </message>
+    <message>
+        <source>This rollout has ended.</source>
+        <translation>Este despliegue ha terminado.</translation>
     </message>
 </context>
 <context>

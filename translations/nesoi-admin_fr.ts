@@ -673,6 +673,10 @@
         <source>Line %L1</source>
         <translation>Ligne %L1</translation>
     </message>
+    <message>
+        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <translation>Avec ce choix, la ligne %L1 du fichier passe dans une autre section. Choisissez ensemble les modifications qui l’entourent.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -697,6 +701,10 @@
     <message>
         <source>Choose &amp;No Change</source>
         <translation>Ne choisir &amp;aucune modification</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes are chosen.</source>
+        <translation>Modifications choisies : %L1 sur %L2.</translation>
     </message>
 </context>
 <context>
@@ -2286,6 +2294,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
         <translation>Votre jeton ne permet pas de tout lire, certains problèmes peuvent donc ne pas apparaître ici. Utilisez un autre jeton.</translation>
     </message>
+    <message>
+        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
+        <translation>%1 % de --max-storage sont utilisés. Les écritures qui le dépassent sont refusées.</translation>
+    </message>
+    <message>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>Le cluster exige un jeton valide. Ouvrez une session.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HitModel</name>
@@ -2865,6 +2882,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 et %Ln autre</numerusform>
             <numerusform>%1 et %Ln autres</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>« config » ne correspond pas au fichier, les programmes ne recevront donc pas le fichier. Dans un export, modifiez son « text » et supprimez « config ».</translation>
     </message>
 </context>
 <context>
@@ -4859,6 +4881,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Save or discard your edits first.</source>
         <translation>Enregistrez ou abandonnez d’abord vos modifications.</translation>
+    </message>
+    <message>
+        <source>This rollout has ended.</source>
+        <translation>Ce déploiement est terminé.</translation>
     </message>
 </context>
 <context>

@@ -665,6 +665,10 @@
         <source>Line %L1</source>
         <translation>%L1 行目</translation>
     </message>
+    <message>
+        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <translation>この選択では、ファイルの %L1 行目が別のセクションに入ります。前後の変更をまとめて選んでください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -689,6 +693,10 @@
     <message>
         <source>Choose &amp;No Change</source>
         <translation>すべての選択を解除(&amp;N)</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes are chosen.</source>
+        <translation>%L2 件中 %L1 件の変更を選択しています。</translation>
     </message>
 </context>
 <context>
@@ -2256,6 +2264,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
         <translation>お使いのトークンでは読み取れないものがあるため、表示されない問題があるかもしれません。別のトークンを使ってください。</translation>
     </message>
+    <message>
+        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
+        <translation>--max-storage の %1 % を使用しています。上限を超える書き込みは拒否されます。</translation>
+    </message>
+    <message>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>このクラスターには有効なトークンが必要です。サインインしてください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HitModel</name>
@@ -2829,6 +2846,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%1 ほか %Ln 件</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>「config」がファイルと一致しないため、プログラムはファイルを受け取れません。エクスポートでは「text」を編集し、「config」を削除してください。</translation>
     </message>
 </context>
 <context>
@@ -4781,6 +4803,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Save or discard your edits first.</source>
         <translation>先に編集内容を保存するか破棄してください。</translation>
+    </message>
+    <message>
+        <source>This rollout has ended.</source>
+        <translation>このロールアウトは終了しています。</translation>
     </message>
 </context>
 <context>

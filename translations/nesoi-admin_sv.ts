@@ -673,6 +673,10 @@
         <source>Line %L1</source>
         <translation>Rad %L1</translation>
     </message>
+    <message>
+        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <translation>Med det här valet hamnar rad %L1 i filen i ett annat avsnitt. Välj ändringarna runt den tillsammans.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -697,6 +701,10 @@
     <message>
         <source>Choose &amp;No Change</source>
         <translation>Välj &amp;ingen ändring</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes are chosen.</source>
+        <translation>%L1 av %L2 ändringar är valda.</translation>
     </message>
 </context>
 <context>
@@ -2286,6 +2294,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
         <translation>Din token får inte läsa allt, så alla problem kanske inte visas här. Använd en annan token.</translation>
     </message>
+    <message>
+        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
+        <translation>%1 % av --max-storage används. Skrivningar över gränsen nekas.</translation>
+    </message>
+    <message>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>Klustret kräver en giltig token. Logga in.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HitModel</name>
@@ -2865,6 +2882,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 och %Ln till</numerusform>
             <numerusform>%1 och %Ln till</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>”config” stämmer inte med filen, så programmen får inte filen. I en export: redigera dess ”text” och ta bort ”config”.</translation>
     </message>
 </context>
 <context>
@@ -4859,6 +4881,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Save or discard your edits first.</source>
         <translation>Spara eller förkasta dina ändringar först.</translation>
+    </message>
+    <message>
+        <source>This rollout has ended.</source>
+        <translation>Den här utrullningen är avslutad.</translation>
     </message>
 </context>
 <context>

@@ -665,6 +665,10 @@
         <source>Line %L1</source>
         <translation>第 %L1 行</translation>
     </message>
+    <message>
+        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <translation>按此选择，文件的第 %L1 行会进入另一个节。请一并选择它前后的更改。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -689,6 +693,10 @@
     <message>
         <source>Choose &amp;No Change</source>
         <translation>不选任何更改(&amp;N)</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 changes are chosen.</source>
+        <translation>已选择 %L1 项更改，共 %L2 项。</translation>
     </message>
 </context>
 <context>
@@ -2256,6 +2264,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
         <translation>您的令牌无权读取全部内容，因此这里可能遗漏问题。请使用其他令牌。</translation>
     </message>
+    <message>
+        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
+        <translation>已使用 --max-storage 的 %1 %。超出上限的写入会被拒绝。</translation>
+    </message>
+    <message>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>集群需要有效的令牌。请登录。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HitModel</name>
@@ -2829,6 +2846,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%1 以及另外 %Ln 个</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>“config”与文件不一致，因此程序不会收到该文件。在导出文件中，请编辑其“text”并删除“config”。</translation>
     </message>
 </context>
 <context>
@@ -4781,6 +4803,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Save or discard your edits first.</source>
         <translation>请先保存或放弃您的编辑。</translation>
+    </message>
+    <message>
+        <source>This rollout has ended.</source>
+        <translation>此灰度发布已结束。</translation>
     </message>
 </context>
 <context>
