@@ -2301,7 +2301,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>The cluster needs a valid token. Sign in.</source>
-        <translation>Le cluster exige un jeton valide. Ouvrez une session.</translation>
+        <translation>La grappe exige un jeton valide. Ouvrez une session.</translation>
     </message>
 </context>
 <context>
