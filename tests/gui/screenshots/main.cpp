@@ -169,11 +169,11 @@ bool Photographer::takeFile()
 {
     const QByteArray file
         = "# Stockholm\npickers: 14\nzones: [a, b, c]\n\npool:\n  min: 2\n  max: 20 # for each node\n";
-    if (!m_fixture.put("/app/warehouse/config?format=yaml", file)
-        || !m_fixture.put("/app/warehouse/schema",
+    if (!m_fixture.put("/app/depot/config?format=yaml", file)
+        || !m_fixture.put("/app/depot/schema",
                           R"({"properties": {"pool": {"properties": {"max": {"maximum": 100}}}}})"))
         return false;
-    show({pageId::applications, u"/app/warehouse"_s});
+    show({pageId::applications, u"/app/depot"_s});
     const bool isGood = ConsoleFixture::waitUntil([this] { return editor().document().contains("Stockholm"); })
         && edit("20", u"2000"_s) && take(u"configuration"_s);
     editor().discard();
