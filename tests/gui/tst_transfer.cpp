@@ -94,7 +94,7 @@ struct Fixture : PageWindow {
 
     QTemporaryDir folder;
     QString file = folder.filePath(u"export.json"_s);
-    QWidget *page = new QWidget;
+    QWidget *page = new QWidget(&window);
     FileExchange *files = new FileExchange(context, *page);
 };
 
