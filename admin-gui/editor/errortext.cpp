@@ -155,7 +155,7 @@ QString formatTitle(ConfigFormat format)
 
 QString problemText(const Problem &problem)
 {
-    if (const QString text = memberProblemText(problem); !text.isEmpty())
+    if (QString text = memberProblemText(problem); !text.isEmpty())
         return text;
     if (problem.type == "not-an-object")
         return ErrorText::tr("An object belongs here, in braces: { }.");

@@ -49,15 +49,14 @@ void RolloutWatch::processResponse(const ApiResponse &response)
         const RecordPointer record(Record::create(*m_path, {}, {}, Record::Kind::Value, response.body));
         rollout = Rollout::parse(*record);
     }
-    if (rollout) {
+    if (rollout)
         setRollout(*std::move(rollout), response.etag);
-    } else if (response.status == 404) { // An old node does not know the path.
+    else if (response.status == 404) // An old node does not know the path.
         m_reading = {response.reason().contains(u"has no rollout") ? Status::Read : Status::Unsupported};
-    } else if (response.status == 401 || response.status == 403) {
+    else if (response.status == 401 || response.status == 403)
         m_reading = {Status::Forbidden};
-    } else {
+    else
         m_reading = {Status::Failed, response.ok() ? tr("It needs a newer console.") : response.reason()};
-    }
     Q_EMIT changed();
 }
 
