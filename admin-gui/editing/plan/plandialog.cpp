@@ -204,7 +204,8 @@ void PlanDialog::setPhase(Phase phase)
         updateTexts();
     else
         showChanges();
-    (m_send->isEnabled() && !m_run.plan().isDeletion ? m_send : &cancelButton())->setFocus();
+    // Never a button: a space in what the user types would press it.
+    (m_reason->isEnabled() && !m_reason->isHidden() ? static_cast<QWidget *>(m_reason) : this)->setFocus();
 }
 
 // ---- Texts
