@@ -4,6 +4,7 @@
 #include "commands.h"
 #include "apipath.h"
 #include "config/configfile.h"
+#include "config/encoding.h"
 #include "consulexport.h"
 #include "copies.h"
 #include "hosts.h"
@@ -31,7 +32,7 @@ constexpr std::size_t heldBytes = 1U << 20U; ///< Of a large response, this much
 /// Returns the offset of the UTF-8 character that contains this byte.
 std::size_t characterBegin(std::string_view text, std::size_t offset)
 {
-    for (int step = 0; step < 3 && offset > 0 && (static_cast<unsigned char>(text[offset]) & 0xc0U) == 0x80; ++step)
+    for (int step = 0; step < 3 && offset > 0 && isUtf8Continuation(text[offset]); ++step)
         --offset;
     return offset;
 }

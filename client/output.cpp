@@ -17,12 +17,6 @@ namespace nesoi
 namespace
 {
 
-/// Returns the number of characters of a text in UTF-8.
-std::size_t width(std::string_view text)
-{
-    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xc0) != 0x80; }));
-}
-
 /// Escapes all control characters but tabs and line ends. text: valid UTF-8.
 std::string escapeControls(std::string_view text)
 {
@@ -87,13 +81,13 @@ void printTable(const std::vector<std::vector<std::string>> &rows)
     for (const std::vector<std::string> &row : rows) {
         widths.resize(std::max(widths.size(), row.size()));
         for (std::size_t column = 0; column < row.size(); ++column)
-            widths[column] = std::max(widths[column], width(printable(row[column])));
+            widths[column] = std::max(widths[column], countCharacters(printable(row[column])));
     }
     for (const std::vector<std::string> &row : rows) {
         std::string line;
         std::size_t end = 0; // Where the next column begins
         for (std::size_t column = 0; column < row.size(); ++column) {
-            line.append(end - std::min(end, width(line)), ' ');
+            line.append(end - std::min(end, countCharacters(line)), ' ');
             line += printable(row[column]);
             end += widths[column] + 2;
         }

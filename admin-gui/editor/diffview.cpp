@@ -3,6 +3,7 @@
 
 #include "editor/diffview.h"
 
+#include "config/encoding.h"
 #include "editor/pane/actionbutton.h"
 #include "editor/pane/panecolumn.h"
 #include "shell/language/keeptranslated.h"
@@ -261,7 +262,7 @@ std::array<QByteArray, 2> DiffView::shownLines(const LinePair &pair) const
     for (QByteArray &line : lines) {
         const auto fold = [&line](qsizetype begin, qsizetype end) {
             const auto boundary = [&line](qsizetype at) {
-                while (at > 0 && (line[at] & 0xC0) == 0x80) // Within a character
+                while (at > 0 && isUtf8Continuation(line[at]))
                     --at;
                 return at;
             };

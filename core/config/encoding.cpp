@@ -143,8 +143,23 @@ size_t utf8CharacterSize(std::string_view bytes)
     const int most = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
     bool isValid = lead >= 0xC2 && lead <= 0xF4 && byte(1) >= least && byte(1) <= most;
     for (size_t i = 2; i < size; ++i)
-        isValid = isValid && (byte(i) & 0xC0) == 0x80;
+        isValid = isValid && isUtf8Continuation(static_cast<char>(byte(i)));
     return isValid ? size : 0;
+}
+
+std::size_t countCharacters(std::string_view text)
+{
+    return text.size() - static_cast<std::size_t>(std::ranges::count_if(text, isUtf8Continuation));
+}
+
+std::string abbreviate(std::string_view text)
+{
+    std::size_t end = 200;
+    if (text.size() <= end)
+        return std::string(text);
+    while (end > 0 && isUtf8Continuation(text[end]))
+        --end;
+    return std::string(text.substr(0, end)) + "…";
 }
 
 bool isUtf8(std::string_view bytes)

@@ -40,6 +40,17 @@ struct DecodedText {
 [[nodiscard]] std::size_t utf8CharacterSize(std::string_view bytes);
 [[nodiscard]] bool isUtf8(std::string_view bytes);
 
+/// Returns whether a byte of UTF-8 continues a character. A text must not be cut before such a byte.
+[[nodiscard]] constexpr bool isUtf8Continuation(char byte)
+{
+    return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
+}
+
+/// Returns the number of characters of UTF-8.
+[[nodiscard]] std::size_t countCharacters(std::string_view text);
+/// Cuts UTF-8 to a length that suits a message.
+[[nodiscard]] std::string abbreviate(std::string_view text);
+
 /// Appends the UTF-8 of a code point.
 void appendUtf8(std::string &out, char32_t character);
 

@@ -3,6 +3,7 @@
 
 #include "config/format.h"
 
+#include "config/encoding.h"
 #include "config/jsonsyntax.h"
 #include "config/parsers.h"
 
@@ -123,7 +124,7 @@ SyntaxError SyntaxError::at(std::string_view text, size_t offset, std::string ca
         if (text[i] == '\n' || (text[i] == '\r' && text.substr(i, 2) != "\r\n")) {
             ++error.line;
             error.column = 1;
-        } else if ((text[i] & 0xC0) != 0x80) {
+        } else if (!isUtf8Continuation(text[i])) {
             ++error.column;
         }
     }

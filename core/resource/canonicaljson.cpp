@@ -3,6 +3,7 @@
 
 #include "resource/canonicaljson.h"
 
+#include "config/encoding.h"
 #include "config/jsonscanner.h"
 #include "config/jsonsyntax.h"
 
@@ -22,17 +23,12 @@ using Type = JsonMember::Type;
 
 // ---- Faults
 
-bool beginsCharacter(char byte)
-{
-    return (static_cast<uchar>(byte) & 0xC0) != 0x80;
-}
-
 /// bytes: the fault is in the last of this many.
 Problem badJson(QByteArrayView json, TextPosition place, qsizetype bytes, QByteArrayView reason, QByteArray pointer)
 {
     const QByteArrayView upTo = json.first(std::clamp<qsizetype>(bytes, 1, json.size()));
     place.advance(upTo.chopped(1));
-    place.column -= beginsCharacter(upTo.back()) ? 0 : 1;
+    place.column -= isUtf8Continuation(upTo.back()) ? 1 : 0;
     return {400, "bad-json", "Correct the JSON at " + place.toText() + ": " + reason.toByteArray() + ".",
             std::move(pointer)};
 }
@@ -434,7 +430,7 @@ void TextPosition::advance(QByteArrayView text)
         line += std::count(text.begin(), text.end(), '\n');
         column = 1;
     }
-    column += std::count_if(text.begin() + lineBreak + 1, text.end(), beginsCharacter);
+    column += qsizetype(countCharacters(asStd(text.sliced(lineBreak + 1))));
 }
 
 QByteArray TextPosition::toText() const

@@ -4,6 +4,7 @@
 #include "resource/schemaviolations.h"
 
 #include "config/configfile.h"
+#include "config/encoding.h"
 #include "resource/canonicaljson.h"
 
 #include <QByteArrayList>
@@ -15,17 +16,6 @@ namespace nesoi
 
 namespace
 {
-
-/// Returns the beginning of a text, without cutting a character of UTF-8.
-QByteArray abbreviated(std::string_view text)
-{
-    size_t size = 200;
-    if (text.size() <= size)
-        return toByteArray(text);
-    while (size > 0 && (uchar(text[size]) & 0xC0) == 0x80)
-        --size;
-    return toByteArray(text.substr(0, size)) + "…";
-}
 
 /// Collects findings for the members `detail` and `errors` of a Problem.
 class FindingList
@@ -52,8 +42,9 @@ public:
         m_errors += ",\n      \"keyword\": " + jsonString(finding.keyword)
             + ",\n      \"pointer\": " + jsonString(pointer) + "\n    }";
         if (++m_count <= maxInDetail)
-            m_first.append((pointer.empty() ? "the top level" : abbreviated(pointer))
-                           + (patch ? " (for " + abbreviated(patch->key) + ") " : " ") + abbreviated(finding.reason));
+            m_first.append(toByteArray((pointer.empty() ? "the top level" : abbreviate(pointer))
+                                       + (patch ? " (for " + abbreviate(patch->key) + ") " : " ")
+                                       + abbreviate(finding.reason)));
     }
     void noteMore(bool hasMore) { m_hasMore = m_hasMore || hasMore; }
     [[nodiscard]] bool isEmpty() const { return m_count == 0; }

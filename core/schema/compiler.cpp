@@ -3,6 +3,7 @@
 
 #include "schema/compiler.h"
 
+#include "config/encoding.h"
 #include "schema/compiledschema.h"
 #include "schema/equalitykey.h"
 #include "schema/evaluator.h"

@@ -3,6 +3,7 @@
 
 #include "schema/evaluator.h"
 
+#include "config/encoding.h"
 #include "schema/compiledschema.h"
 #include "schema/equalitykey.h"
 #include "schema/place.h"
@@ -188,8 +189,7 @@ private:
             return true;
         if (!spend(text.size() / 8, place))
             return false;
-        const auto length = std::ranges::count_if(text, [](char byte) { return (byte & 0xC0) != 0x80; });
-        return checkSize(static_cast<std::size_t>(length), range, "minLength", "maxLength", "character", place);
+        return checkSize(countCharacters(text), range, "minLength", "maxLength", "character", place);
     }
 
     bool checkString(const StringRule *rule, const char *keyword, const Place &place)

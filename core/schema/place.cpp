@@ -3,6 +3,7 @@
 
 #include "schema/place.h"
 
+#include "config/encoding.h"
 #include "config/jsonsyntax.h"
 
 namespace nesoi::draft7
@@ -25,16 +26,6 @@ std::string Place::pointer() const
             text += character;
     }
     return text;
-}
-
-std::string abbreviate(std::string_view text)
-{
-    std::size_t end = 200;
-    if (text.size() <= end)
-        return std::string(text);
-    while (end > 0 && (text[end] & 0xC0) == 0x80)
-        --end;
-    return std::string(text.substr(0, end)) + "…";
 }
 
 std::string quote(std::string_view text)

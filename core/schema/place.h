@@ -20,8 +20,6 @@ struct Place {
     [[nodiscard]] std::string pointer() const;
 };
 
-/// Cuts UTF-8 to a length that suits a message.
-[[nodiscard]] std::string abbreviate(std::string_view text);
 /// Returns an abbreviated text as a JSON string.
 [[nodiscard]] std::string quote(std::string_view text);
 

@@ -3,6 +3,7 @@
 
 #include "editor/text/jsontext.h"
 
+#include "config/encoding.h"
 #include "config/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
@@ -99,7 +100,8 @@ TextEdit shortened(QByteArrayView json, const TextEdit &edit)
     const QByteArrayView after = edit.text;
     const qsizetype common = std::min(before.size(), after.size());
     // The edit must not begin or end within a character of several bytes.
-    const auto splitsCharacter = [before](qsizetype at) { return at < before.size() && (before[at] & 0xC0) == 0x80; };
+    const auto splitsCharacter
+        = [before](qsizetype at) { return at < before.size() && isUtf8Continuation(before[at]); };
     qsizetype same = 0;
     while (same < common && before[same] == after[same])
         ++same;

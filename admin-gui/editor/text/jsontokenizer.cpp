@@ -3,6 +3,7 @@
 
 #include "editor/text/jsontokenizer.h"
 
+#include "config/encoding.h"
 #include "config/jsonscanner.h"
 
 #include <algorithm>
@@ -33,7 +34,7 @@ bool isNumber(QByteArrayView letters)
 qsizetype characterSize(QByteArrayView json, qsizetype at)
 {
     qsizetype end = at + 1;
-    while (end < json.size() && (static_cast<uchar>(json[end]) & 0xC0) == 0x80)
+    while (end < json.size() && isUtf8Continuation(json[end]))
         ++end;
     return end - at;
 }

@@ -3,6 +3,7 @@
 
 #include "rest/handlers/textsearch.h"
 
+#include "config/encoding.h"
 #include "resource/canonicaljson.h"
 
 #include <QJsonObject>
@@ -24,7 +25,7 @@ constexpr qsizetype shownAround = 100; ///< Bytes before and after a match in a 
 QString partOf(QByteArrayView line, qsizetype begin, qsizetype end)
 {
     const auto nextCharacter = [line](qsizetype at) {
-        while (at < line.size() && (static_cast<quint8>(line[at]) & 0xc0) == 0x80)
+        while (at < line.size() && isUtf8Continuation(line[at]))
             ++at;
         return at;
     };
