@@ -44,10 +44,10 @@ std::string exportWith(const std::string &resources)
 std::string exportedResource(const MappedApplication &application, ConfigValue document)
 {
     document.type = ConfigValue::Type::Object;
-    std::erase_if(document.children, [](const ConfigValue &member) {
-        return member.key == "config" || member.key == "updated_at"
-            || (member.key == "config_file" && hasFileMarker(member));
-    });
+    document.remove("config");
+    document.remove("updated_at");
+    if (hasFileMarker(memberOf(document, "config_file")))
+        document.remove("config_file");
     document.set("name", ConfigValue::string(application.name));
     // Without `config`, the node parses the file and checks that it fits the other members.
     const ConfigValue *file = application.members.find("config_file");

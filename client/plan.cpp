@@ -286,7 +286,7 @@ private:
     HttpResponse checkBoth(const ComparedApplication &application, const ConfigValue &schema)
     {
         ConfigValue document = application.document;
-        std::erase_if(document.children, [](const ConfigValue &member) { return member.key == "config"; });
+        document.remove("config");
         return check(application.name, "part=both",
                      R"({"schema":)" + printCompact(schema) + R"(,"application":)" + printCompact(document) + '}');
     }

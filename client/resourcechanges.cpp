@@ -68,7 +68,8 @@ ConfigValue withoutAddedMembers(const std::string &path, ConfigValue document)
         added.insert({"failing", "failures", "last_delivery", "last_status", "next_try"});
     else if (matchesPath(path, {"/tokens/*"}))
         added.insert({"revoked", "token"});
-    std::erase_if(document.children, [&](const ConfigValue &member) { return added.contains(member.key); });
+    for (const std::string &name : added)
+        document.remove(name);
     return document;
 }
 

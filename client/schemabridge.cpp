@@ -36,8 +36,8 @@ void moveReferences(ConfigValue &schema, const std::string &id, const std::strin
 ConfigValue branchOfBridge(ConfigValue schema, const std::string &place)
 {
     const std::string id = memberOf(schema, "$id").text;
-    std::erase_if(schema.children,
-                  [](const ConfigValue &member) { return member.key == "$id" || member.key == "$schema"; });
+    schema.remove("$id");
+    schema.remove("$schema");
     schema.key.clear();
     moveReferences(schema, id.substr(0, id.find('#')), place);
     return schema;

@@ -34,9 +34,7 @@ std::string comparableText(const std::string &path, const std::string &body)
         = matchesPath(path, {"/app/*", "/srv/*/*", "/tokens/*"}) && !matchesPath(path, {"/srv/*/web-hooks"});
     if (!isCollection && !isResource)
         return body;
-    const auto removeTime = [](ConfigValue &resource) {
-        std::erase_if(resource.children, [](const ConfigValue &value) { return value.key == "updated_at"; });
-    };
+    const auto removeTime = [](ConfigValue &resource) { resource.remove("updated_at"); };
     ConfigValue json = parseResponse(body);
     if (isCollection)
         std::ranges::for_each(json.children, removeTime);

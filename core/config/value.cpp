@@ -73,6 +73,12 @@ void ConfigValue::set(std::string name, ConfigValue value)
     (member == children.end() ? children.emplace_back() : *member) = std::move(value);
 }
 
+void ConfigValue::remove(std::string_view name)
+{
+    if (type == Type::Object)
+        std::erase_if(children, [name](const ConfigValue &member) { return member.key == name; });
+}
+
 void ObjectBuilder::set(std::string key, ConfigValue value)
 {
     const auto [place, isNew] = m_places.try_emplace(key, m_object.children.size());

@@ -31,6 +31,8 @@ struct ConfigValue {
     [[nodiscard]] const ConfigValue *find(std::string_view name) const;
     /// Replaces a member of an object in its place, or appends it. Takes linear time.
     void set(std::string name, ConfigValue value);
+    /// Removes the member with this key, if this is an object that has one. Takes linear time.
+    void remove(std::string_view name);
 };
 
 /// Builds an object of any size. It finds a member in logarithmic time.

@@ -21,11 +21,6 @@ bool hasMarkedFile(const ResourcePath &path, const ConfigValue &document)
     return path.kind() == ResourceKind::Application && file && hasFileMarker(*file);
 }
 
-void removeTopLevelMember(ConfigValue &document, std::string_view key)
-{
-    std::erase_if(document.children, [key](const ConfigValue &member) { return member.key == key; });
-}
-
 Problem configIsFile(const ResourcePath &path)
 {
     return {409, "config-is-file",
@@ -51,14 +46,14 @@ Result<Document, Problem> patchDocument(const ResourcePath &path, QByteArrayView
     if (!changes || !document)
         return Problem{409, "conflict", "The text of " + path.text() + " cannot be patched: replace it with PUT."};
     applyMergePatch(*document, *changes);
-    removeTopLevelMember(*document, "updated_at");
+    document->remove("updated_at");
     DocumentLimits ofResult = limits;
     if (hasMarkedFile(path, *document)) {
         const bool changesFile = changes->find("config_file") != nullptr;
         if (changes->find("config") && !changesFile)
             return configIsFile(path);
         if (changesFile && !changes->find("config"))
-            removeTopLevelMember(*document, "config"); // It gets the values of the new file.
+            document->remove("config"); // It gets the values of the new file.
         // Otherwise the file is not parsed again, and stays as it is. `for` depends on its format.
         ofResult.acceptsMismatch = !changesFile && !changes->find("for");
     }

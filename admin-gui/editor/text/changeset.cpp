@@ -174,11 +174,6 @@ private:
     std::unordered_map<const ConfigValue *, LineRange> m_lines;
 };
 
-void removeMemberOf(ConfigValue &object, std::string_view name)
-{
-    std::erase_if(object.children, [name](const ConfigValue &member) { return member.key == name; });
-}
-
 /// Gives a document the file of a version. Returns why this is not possible, or nothing.
 QString setWholeFile(ConfigValue &document, const ParsedVersion &source)
 {
@@ -188,7 +183,7 @@ QString setWholeFile(ConfigValue &document, const ParsedVersion &source)
         document.set("config_file", source.file->toMember(*values));
         return {};
     }
-    removeMemberOf(document, "config_file");
+    document.remove("config_file");
     return ChangeSet::tr("A file and its values must agree. Choose all of their changes, or none.");
 }
 
@@ -240,7 +235,7 @@ QString setChosenLines(ConfigValue &document, const VersionPair &versions, std::
         document.set("config", *values);
         return findStrayKey(*values, versions);
     }
-    removeMemberOf(document, "config"); // The cause is not shown, because it may quote a secret.
+    document.remove("config"); // The cause is not shown, because it may quote a secret.
     return ChangeSet::tr("With this choice, line %L1 of the file is invalid. Choose the changes around it together.")
         .arg(values.error().line);
 }

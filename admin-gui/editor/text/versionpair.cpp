@@ -24,9 +24,8 @@ bool hasOnlyCrLf(const QByteArray &text)
 ParsedVersion parseForComparing(const ResourcePath &path, const QByteArray &text)
 {
     ParsedVersion version(path, canonicalJson(text, path.text()));
-    std::erase_if(version.document.children, [&path](const ConfigValue &member) {
-        return std::ranges::count(path.traits().addedMembers, QByteArrayView(member.key)) > 0;
-    });
+    for (const QByteArrayView member : path.traits().addedMembers)
+        version.document.remove(asStd(member));
     if (const std::optional<ConfigFile> &file = version.file) {
         const bool hasLastEnd = file->text.empty() || file->text.ends_with('\n');
         ConfigValue description{ConfigValue::Type::Object};
@@ -64,7 +63,7 @@ std::array<MaskedText, 2> VersionPair::shownTexts() const
 {
     const auto print = [this](Side side, ConfigValue document) {
         if (hasFile())
-            std::erase_if(document.children, [](const ConfigValue &member) { return member.key == "config"; });
+            document.remove("config");
         return toByteArray(m_versions[side].isValid ? printIndented(document) : document.text);
     };
     const std::array rests{print(Before, m_versions[Before].document), print(After, m_versions[After].document)};
