@@ -4,6 +4,7 @@
 #include "apply.h"
 #include "apipath.h"
 #include "commands.h"
+#include "config/names.h"
 #include "copies.h"
 #include "folder.h"
 #include "hosts.h"
@@ -86,17 +87,16 @@ void printChangesAsJson(const Plan &plan, std::size_t count)
     printBody(printIndented(std::move(changes).finish()));
 }
 
-/// Returns whether the rules of a token allow a write. As on a node, the longest one that covers the path decides.
+/// Returns whether the rules of a token allow a write.
 bool rulesAllowWrite(const ConfigValue &rules, const std::string &path)
 {
-    std::pair<std::size_t, bool> best;
+    std::size_t best = 0;
     bool allows = false;
     for (const ConfigValue &rule : rules.children) {
         const bool isPrefix = rule.key.ends_with('*');
         const std::string start = rule.key.substr(0, rule.key.size() - (isPrefix ? 1 : 0));
-        const std::pair rank(start.size(), !isPrefix);
-        if (rank > best
-            && (isPrefix || start == "/" ? path.starts_with(start) : (path + '/').starts_with(start + '/'))) {
+        const std::size_t rank = ruleRank(start, isPrefix);
+        if (rank > best && ruleCovers(start, isPrefix, path)) {
             best = rank;
             allows = rule.text == "write";
         }

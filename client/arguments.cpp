@@ -4,6 +4,7 @@
 #include "arguments.h"
 #include "apipath.h"
 #include "config/encoding.h"
+#include "config/names.h"
 #include "output.h"
 #include "proxy.h"
 

@@ -3,7 +3,7 @@
 
 #include "configuration.h"
 
-#include <algorithm>
+#include "config/names.h"
 
 namespace nesoi
 {
@@ -17,11 +17,8 @@ std::vector<const ConfigValue *> patchesFor(const Instance &instance, const Conf
     const ConfigValue *all = document.find("for");
     if (all == nullptr)
         return {};
-    std::vector<std::string> keys = instance.labels;
-    if (!instance.host.empty() && std::find(keys.begin(), keys.end(), instance.host) == keys.end())
-        keys.push_back(instance.host);
     std::vector<const ConfigValue *> patches;
-    for (const std::string &key : keys) {
+    for (const std::string &key : patchNames(instance.labels, instance.host)) {
         if (const ConfigValue *patch = all->find(key))
             patches.push_back(patch);
     }

@@ -4,6 +4,7 @@
 #include "consulmapping.h"
 #include "config/configfile.h"
 #include "config/guessformat.h"
+#include "config/names.h"
 
 #include <algorithm>
 #include <functional>

@@ -4,6 +4,7 @@
 #include "credentials.h"
 
 #include "config/encoding.h"
+#include "config/names.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -24,12 +24,6 @@ namespace
 
 constexpr int maxDepth = 100; ///< `nesoid` accepts documents with 64 levels.
 
-// As in C, whatever the language of the system is.
-bool isLetterOrDigit(char c)
-{
-    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
 } // namespace
 
 std::optional<Json> parseJson(std::string_view text)
@@ -71,14 +65,6 @@ const ConfigValue &memberOf(const ConfigValue &object, std::string_view name)
     static const ConfigValue null;
     const ConfigValue *member = object.find(name);
     return member != nullptr ? *member : null;
-}
-
-bool isName(std::string_view text)
-{
-    constexpr std::string_view punctuation = "._-";
-    return !text.empty() && text.size() <= 128 && text != "." && text != ".."
-        && std::all_of(text.begin(), text.end(),
-                       [&](char c) { return isLetterOrDigit(c) || punctuation.find(c) != std::string_view::npos; });
 }
 
 Result<std::string, Problem> readFile(const std::string &path, std::size_t maxSize)

@@ -40,9 +40,6 @@ ConfigValue parseResponse(std::string_view body);
 /// Returns the member of an object, or null if there is none.
 const ConfigValue &memberOf(const ConfigValue &object, std::string_view name);
 
-/// Returns whether a text can be the name of an application, a service, a host or a label.
-bool isName(std::string_view text);
-
 /// Returns the text of a file. "-" is the standard input.
 Result<std::string, Problem> readFile(const std::string &path, std::size_t maxSize);
 

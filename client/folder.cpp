@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "folder.h"
+#include "config/names.h"
 #include "differences.h"
 #include "progress.h"
 

@@ -4,6 +4,7 @@
 #include "plan.h"
 #include "apipath.h"
 #include "config/configfile.h"
+#include "config/names.h"
 #include "differences.h"
 #include "output.h"
 #include "progress.h"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "runarguments.h"
+#include "config/names.h"
 #include "proxy.h"
 #include "verifycommand.h"
 

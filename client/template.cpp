@@ -3,6 +3,8 @@
 
 #include "template.h"
 
+#include "config/names.h"
+
 #include <kainjow/mustache.hpp>
 
 #include <algorithm>

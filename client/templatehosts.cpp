@@ -3,6 +3,8 @@
 
 #include "templatehosts.h"
 
+#include "config/names.h"
+
 #include <arpa/inet.h>
 #include <strings.h>
 

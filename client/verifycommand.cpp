@@ -3,6 +3,8 @@
 
 #include "verifycommand.h"
 
+#include "config/names.h"
+
 #include <algorithm>
 #include <utility>
 

@@ -3,6 +3,7 @@
 
 #include "watchposition.h"
 #include "apipath.h"
+#include "config/names.h"
 #include "document.h"
 
 #include <algorithm>

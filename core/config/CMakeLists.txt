@@ -1,24 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The formats of configuration files. This library has no Qt, because the client uses it, too.
-add_library(nesoi-config STATIC
-    configfile.cpp
-    difference.cpp
-    encoding.cpp
-    format.cpp
-    guessformat.cpp
-    jsonparser.cpp
-    jsonscanner.cpp
-    jsonsyntax.cpp
-    keyvalueparsers.cpp
-    secrets.cpp
-    tomlparser.cpp
-    value.cpp
-    writeonly.cpp
-    yamlparser.cpp
-    yamlsource.cpp
-)
+# The formats of configuration files, and the rules that the client shares with the nodes. So this library has no Qt.
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+add_library(nesoi-config STATIC ${sources})
 set_target_properties(nesoi-config PROPERTIES AUTOMOC OFF)
 nesoi_options(nesoi-config)
 target_include_directories(nesoi-config PUBLIC ${PROJECT_SOURCE_DIR}/core)

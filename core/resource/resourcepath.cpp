@@ -3,6 +3,8 @@
 
 #include "resource/resourcepath.h"
 
+#include "config/names.h"
+
 #include <algorithm>
 
 namespace nesoi
@@ -13,7 +15,6 @@ namespace
 
 constexpr QByteArrayView hooksSegment("web-hooks");
 constexpr QByteArrayView revocationPrefix("/tokens/_revoked.");
-constexpr qsizetype maxNameSize = 128;
 constexpr int maxUnknownSegments = 8;
 
 Problem badName()
@@ -168,12 +169,7 @@ std::optional<ResourcePath> ResourcePath::revocation(QByteArrayView hash)
 
 bool ResourcePath::isName(QByteArrayView name)
 {
-    const auto isAllowed = [](char c) {
-        return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || c == '.' || c == '_'
-            || c == '-';
-    };
-    return !name.isEmpty() && name.size() <= maxNameSize && name != "." && name != ".."
-        && std::all_of(name.begin(), name.end(), isAllowed);
+    return nesoi::isName({name.begin(), name.end()});
 }
 
 Result<ResourcePath, Problem> ResourcePath::member(QByteArrayView name) const

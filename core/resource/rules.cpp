@@ -3,11 +3,12 @@
 
 #include "resource/rules.h"
 
+#include "config/names.h"
 #include "resource/resourcepath.h"
 
 #include <algorithm>
+#include <functional>
 #include <optional>
-#include <tuple>
 
 namespace nesoi
 {
@@ -104,23 +105,14 @@ QByteArray AccessRules::print() const
 
 void AccessRules::add(Rule rule)
 {
-    // At the same length, the path without "*" is more specific.
-    const auto rank = [](const Rule &one) { return std::tuple(-one.path.size(), one.isPrefix); };
-    m_rules.insert(std::ranges::upper_bound(m_rules, rank(rule), {}, rank), std::move(rule));
-}
-
-bool AccessRules::Rule::covers(QByteArrayView other) const
-{
-    if (isPrefix)
-        return other.startsWith(path);
-    if (path == everythingElse)
-        return other != tokens && !other.startsWith("/tokens/");
-    return other.startsWith(path) && (other.size() == path.size() || other[path.size()] == '/');
+    const auto rank = [](const Rule &one) { return ruleRank(asStd(one.path), one.isPrefix); };
+    m_rules.insert(std::ranges::upper_bound(m_rules, rank(rule), std::greater(), rank), std::move(rule));
 }
 
 Right AccessRules::rightAt(QByteArrayView path) const
 {
-    const auto decisive = std::ranges::find_if(m_rules, [path](const Rule &rule) { return rule.covers(path); });
+    const auto decisive = std::ranges::find_if(
+        m_rules, [path](const Rule &rule) { return ruleCovers(asStd(rule.path), rule.isPrefix, asStd(path)); });
     return decisive == m_rules.end() ? Right::None : decisive->right;
 }
 

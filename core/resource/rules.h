@@ -51,7 +51,6 @@ private:
         bool isPrefix = false; ///< It had a "*".
         Right right = Right::None;
 
-        [[nodiscard]] bool covers(QByteArrayView other) const;
         bool operator==(const Rule &) const = default;
     };
 

@@ -4,6 +4,7 @@
 #include "rollout/rolloutplan.h"
 
 #include "config/format.h"
+#include "config/names.h"
 
 #include <algorithm>
 #include <map>
@@ -32,15 +33,16 @@ public:
         m_before = *before->find("config");
         m_after = *after->find("config");
         for (const ConfigValue &patch : after->find("for")->children)
-            m_patches.emplace(toByteArray(patch.key), patch);
+            m_patches.emplace(patch.key, patch);
     }
 
     /// Returns true if the instance gets other values, or if it would take too long to find out.
-    bool reaches(std::vector<QByteArray> keys, const QByteArray &host)
+    bool reaches(const std::vector<QByteArray> &labels, const QByteArray &host)
     {
-        if (std::ranges::count(keys, host) == 0)
-            keys.push_back(host);
-        std::erase_if(keys, [this](const QByteArray &key) { return !m_patches.contains(key); });
+        std::vector<std::string> keys;
+        std::ranges::transform(labels, std::back_inserter(keys), &QByteArray::toStdString);
+        keys = patchNames(std::move(keys), asStd(host));
+        std::erase_if(keys, [this](const std::string &key) { return !m_patches.contains(key); });
         if (const auto known = m_results.find(keys); known != m_results.end())
             return known->second;
         m_budget -= m_cost * std::ssize(keys);
@@ -50,9 +52,9 @@ public:
     }
 
 private:
-    [[nodiscard]] std::string patched(ConfigValue values, const std::vector<QByteArray> &keys) const
+    [[nodiscard]] std::string patched(ConfigValue values, const std::vector<std::string> &keys) const
     {
-        for (const QByteArray &key : keys)
+        for (const std::string &key : keys)
             applyMergePatch(values, m_patches.at(key));
         return printCompact(values);
     }
@@ -61,8 +63,8 @@ private:
     qint64 m_budget = qint64(64) << 20;
     ConfigValue m_before;
     ConfigValue m_after;
-    std::map<QByteArray, ConfigValue> m_patches;
-    std::map<std::vector<QByteArray>, bool> m_results;
+    std::map<std::string, ConfigValue> m_patches;
+    std::map<std::vector<std::string>, bool> m_results;
 };
 
 struct PlannedHost {

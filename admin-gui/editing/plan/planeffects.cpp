@@ -7,6 +7,7 @@
 #include "client/jobs/resourcetexts.h"
 #include "config/configfile.h"
 #include "config/format.h"
+#include "config/names.h"
 #include "resource/application.h"
 #include "resource/document.h"
 
@@ -44,8 +45,10 @@ struct Delivered {
     [[nodiscard]] QList<const ConfigValue *> patchesOf(const HostRow &host) const
     {
         QList<const ConfigValue *> found;
-        for (const QByteArray &name : host.labels + QList{host.name}) {
-            if (const ConfigValue *patch = patches.find(asStd(name)))
+        std::vector<std::string> labels;
+        std::ranges::transform(host.labels, std::back_inserter(labels), &QByteArray::toStdString);
+        for (const std::string &name : patchNames(std::move(labels), asStd(host.name))) {
+            if (const ConfigValue *patch = patches.find(name))
                 found << patch;
         }
         return found;
