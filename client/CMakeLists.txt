@@ -42,7 +42,7 @@ add_executable(nesoi
     rollout.cpp
     rolloutfollower.cpp
     rolloutreport.cpp
-    rolloutstate.cpp
+    rolloutrecord.cpp
 
     # nesoi import and restore
     consulexport.cpp

@@ -54,12 +54,12 @@ bool hasCandidate(const ConfigValue &application, const Candidate &candidate)
 
 /// Returns the rollout that a request has started whose response was lost. earlier: the version of the last rollout
 /// before that request.
-std::optional<RolloutState> findLostStart(RolloutFollower &follower, const Candidate &candidate,
-                                          const std::string &earlier)
+std::optional<RolloutRecord> findLostStart(RolloutFollower &follower, const Candidate &candidate,
+                                           const std::string &earlier)
 {
     for (int lookup = 0; lookup < maxStartLookups && follower.interruption() == 0; ++lookup) {
         follower.waitUntil(Clock::now() + (lookup == 0 ? 0s : 1s));
-        std::optional<RolloutState> state = RolloutState::parse(fetchRollout(follower, candidate.application).body);
+        std::optional<RolloutRecord> state = RolloutRecord::parse(fetchRollout(follower, candidate.application).body);
         if (state && state->version > earlier
             && hasCandidate(memberOf(parseResponse(state->text), "application"), candidate))
             return state;
@@ -115,7 +115,7 @@ int reportMissingRollout(const RolloutFollower &follower, const HttpResponse &re
 }
 
 /// Prints who has started a rollout, and what it changes if the history has the version before it.
-void printOrigin(RolloutFollower &follower, const std::string &path, const RolloutState &state,
+void printOrigin(RolloutFollower &follower, const std::string &path, const RolloutRecord &state,
                  const ResourceChanges &changes)
 {
     const ConfigValue rollout = parseResponse(state.text);
@@ -142,7 +142,7 @@ RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const Rollo
         return {reportMissingRollout(follower, earlier, options)};
 
     const HttpResponse response = follower.send(startRequest(candidate, options));
-    std::optional<RolloutState> state = RolloutState::parse(response.body);
+    std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
     const bool isUnclear = response.isRepeated || response.status == 500 || follower.interruption() != 0;
     if (!state && isUnclear)
         state = findLostStart(follower, candidate, memberOf(parseResponse(earlier.body), "version").text);
@@ -199,7 +199,7 @@ int followRollout(Nodes &nodes, const std::string &application, const RolloutOpt
     const HttpResponse response = fetchRollout(follower, application);
     if (reportNoRollout(response, path, options))
         return Failure;
-    const std::optional<RolloutState> state = RolloutState::parse(response.body);
+    const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
     if (!state)
         return reportMissingRollout(follower, response, options);
     if (!options.printsJson)
@@ -215,13 +215,13 @@ int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, con
         = follower.send(commandRequest("POST", "/app/" + application + "/rollout/" + (aborts ? "abort" : "promote")));
     if (reportNoRollout(response, "/app/" + application, options))
         return Failure;
-    const std::optional<RolloutState> state = RolloutState::parse(response.body);
+    const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
     if (!state)
         return reportMissingRollout(follower, response, options);
     const int code = options.returnsAtOnce ? follower.show(*state) : follower.follow(*state);
     if (!aborts || follower.interruption() != 0)
         return code;
-    return follower.state().phase == RolloutState::Phase::Promoted ? Failure : Success;
+    return follower.state().phase == RolloutState::Promoted ? Failure : Success;
 }
 
 } // namespace nesoi

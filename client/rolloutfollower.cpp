@@ -91,12 +91,12 @@ HttpResponse RolloutFollower::poll()
     return response;
 }
 
-int RolloutFollower::show(RolloutState state)
+int RolloutFollower::show(RolloutRecord state)
 {
     m_state = std::move(state);
     printPassedSteps();
     Recovery recovery; // The present health of the hosts says nothing about an old rollout.
-    if (m_state.phase == RolloutState::Phase::TakenBack)
+    if (m_state.phase == RolloutState::TakenBack)
         recovery.refusal = inspectHosts().refusal;
     const int code = finish(recovery);
     if (!m_state.hasEnded())
@@ -104,7 +104,7 @@ int RolloutFollower::show(RolloutState state)
     return code;
 }
 
-int RolloutFollower::follow(RolloutState state)
+int RolloutFollower::follow(RolloutRecord state)
 {
     m_state = std::move(state);
     m_waitingSince = Clock::now();
@@ -128,7 +128,7 @@ std::optional<int> RolloutFollower::awaitEnd()
         waitUntil(sentAt + rolloutRequestInterval);
         sentAt = Clock::now();
         const HttpResponse response = poll();
-        const std::optional<RolloutState> state = RolloutState::parse(response.body);
+        const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
         if (response.status != 304)
             isKnown = state && state->version == m_state.version;
         if (isKnown)
@@ -163,13 +163,14 @@ int RolloutFollower::giveUp(const HttpResponse &response, bool isReplaced)
 }
 
 /// Returns the last state of this rollout that the history has.
-std::optional<RolloutState> RolloutFollower::findInHistory()
+std::optional<RolloutRecord> RolloutFollower::findInHistory()
 {
     const std::string history = m_application + "/rollout/history";
     const ConfigValue versions = parseResponse(get(history + "?limit=50").body);
     for (const ConfigValue &version : versions.children) {
         const std::optional<std::string> name = versionName(memberOf(version, "etag").text);
-        std::optional<RolloutState> state = name ? RolloutState::parse(get(history + '/' + *name).body) : std::nullopt;
+        std::optional<RolloutRecord> state
+            = name ? RolloutRecord::parse(get(history + '/' + *name).body) : std::nullopt;
         if (state && state->version <= m_state.version)
             return state;
     }
@@ -177,7 +178,7 @@ std::optional<RolloutState> RolloutFollower::findInHistory()
 }
 
 /// Ignores other rollouts, and the earlier states that a lagging node sends.
-void RolloutFollower::advanceTo(const std::optional<RolloutState> &state)
+void RolloutFollower::advanceTo(const std::optional<RolloutRecord> &state)
 {
     if (!state || !state->isAheadOf(m_state))
         return;
@@ -187,7 +188,7 @@ void RolloutFollower::advanceTo(const std::optional<RolloutState> &state)
 
 Recovery RolloutFollower::awaitRecovery()
 {
-    using enum RolloutState::Phase;
+    using enum RolloutState;
     m_waitingSince = Clock::now();
     Recovery recovery;
     while (m_state.phase == TakenBack || m_state.phase == Aborted) {
@@ -196,7 +197,7 @@ Recovery RolloutFollower::awaitRecovery()
             break;
         recovery = std::move(latest);
         // Another node may have promoted it at the same time, and that wins.
-        advanceTo(RolloutState::parse(get(m_application + "/rollout").body));
+        advanceTo(RolloutRecord::parse(get(m_application + "/rollout").body));
         const bool isSettled = recovery.missing.empty() && (recovery.unknown.empty() || m_lacksRights);
         if (isSettled || Clock::now() > m_waitingSince + m_state.timeout)
             break;
@@ -279,7 +280,7 @@ int RolloutFollower::finish(const Recovery &recovery)
         printLine(report.endLine(recovery));
     if (m_printsJson)
         printBody(m_state.text);
-    return m_state.hasEnded() && m_state.phase != RolloutState::Phase::Promoted ? Failure : Success;
+    return m_state.hasEnded() && m_state.phase != RolloutState::Promoted ? Failure : Success;
 }
 
 void RolloutFollower::logHowToGoOn() const

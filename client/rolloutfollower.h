@@ -6,8 +6,8 @@
 #include "config/value.h"
 #include "nodes.h"
 #include "progress.h"
+#include "rolloutrecord.h"
 #include "rolloutreport.h"
-#include "rolloutstate.h"
 
 #include <csignal>
 #include <cstddef>
@@ -38,18 +38,18 @@ public:
     [[nodiscard]] int interruption() const { return m_signal == 0 ? 0 : 128 + m_signal; }
 
     /// Prints the rollout as it is. The exit code is 0 if it runs or was promoted.
-    int show(RolloutState state);
+    int show(RolloutRecord state);
     /// Waits for the end, and then until the instances have left a candidate that was not promoted.
-    int follow(RolloutState state);
-    [[nodiscard]] const RolloutState &state() const { return m_state; }
+    int follow(RolloutRecord state);
+    [[nodiscard]] const RolloutRecord &state() const { return m_state; }
 
 private:
     HttpResponse get(const std::string &path);
     HttpResponse poll();
     std::optional<int> awaitEnd();
     int giveUp(const HttpResponse &response, bool isReplaced);
-    std::optional<RolloutState> findInHistory();
-    void advanceTo(const std::optional<RolloutState> &state);
+    std::optional<RolloutRecord> findInHistory();
+    void advanceTo(const std::optional<RolloutRecord> &state);
     Recovery awaitRecovery();
     Recovery inspectHosts();
     ConfigValue fetchLiveHosts(const std::string &service);
@@ -65,7 +65,7 @@ private:
     EventLoop m_loop;
     Timer m_ticker{m_loop, [this] { showProgress(); }};
     Progress m_progress;
-    RolloutState m_state; ///< The furthest one that a node has sent
+    RolloutRecord m_state; ///< The furthest one that a node has sent
     std::string m_etag; ///< Of the last response, which may have had an older state
     std::size_t m_step = 1; ///< All steps before this one are printed.
     std::size_t m_skipped = 0; ///< The number of skipped hosts that are printed

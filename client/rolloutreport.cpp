@@ -14,7 +14,7 @@ namespace nesoi
 namespace
 {
 
-std::string describeFailure(const RolloutState::HostCause &failure)
+std::string describeFailure(const RolloutRecord::HostCause &failure)
 {
     static const std::map<std::string, std::string> phrases{
         {"verify", "its --verify command refuses the change"}, {"exit", "its program has ended since the change"},
@@ -44,7 +44,7 @@ std::string describeSkipping(const std::string &cause)
 
 } // namespace
 
-RolloutReport::RolloutReport(const RolloutState &state)
+RolloutReport::RolloutReport(const RolloutRecord &state)
     : m_state(state)
 {
     std::set<std::string> services;
@@ -53,7 +53,7 @@ RolloutReport::RolloutReport(const RolloutState &state)
         for (const std::string &host : hosts)
             services.insert(nameInPath(host));
     }
-    for (const RolloutState::HostCause &skipped : state.skipped) {
+    for (const RolloutRecord::HostCause &skipped : state.skipped) {
         m_instances += skipped.cause == "dead" ? 0U : 1U;
         services.insert(nameInPath(skipped.host));
     }
@@ -93,13 +93,13 @@ std::string RolloutReport::stepLine(std::size_t step, const Recovery &recovery) 
 
 std::string RolloutReport::outcomeOfLastStep(const Recovery &recovery) const
 {
-    using enum RolloutState::Phase;
+    using enum RolloutState;
     if (!m_state.hasEnded())
         return m_state.phase == Promoting ? "being promoted." : "running.";
     if (m_state.phase != TakenBack)
         return m_state.phase == Promoted && m_state.step == m_state.steps.size() ? "done." : "not finished.";
     // The leader may have seen only that the host was gone. The host knows why.
-    const RolloutState::HostCause &failure = recovery.refusal.cause.empty() ? m_state.failure : recovery.refusal;
+    const RolloutRecord::HostCause &failure = recovery.refusal.cause.empty() ? m_state.failure : recovery.refusal;
     const bool isOnlyHost = m_state.steps[m_state.step - 1] == std::vector{m_state.failure.host};
     return (isOnlyHost ? "" : nameOf(m_state.failure.host) + ": ") + describeFailure(failure);
 }
@@ -121,7 +121,7 @@ std::string RolloutReport::healthOf(const Recovery &recovery) const
 
 std::string RolloutReport::endLine(const Recovery &recovery) const
 {
-    using enum RolloutState::Phase;
+    using enum RolloutState;
     const std::size_t others = m_instances - m_state.reachedHosts().size();
     const std::string share = ' ' + std::to_string(others) + " of " + std::to_string(m_instances) + " instances ";
     if (m_state.phase == Promoted)

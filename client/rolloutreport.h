@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rolloutstate.h"
+#include "rolloutrecord.h"
 
 #include <cstddef>
 #include <string>
@@ -17,7 +17,7 @@ struct Recovery {
     std::vector<std::string> healthy; ///< Alive with another version than the candidate
     std::vector<std::string> missing; ///< Have not reported that, or are gone
     std::vector<std::string> unknown; ///< Their service cannot be read.
-    RolloutState::HostCause refusal; ///< What the host that has failed says itself; may be empty
+    RolloutRecord::HostCause refusal; ///< What the host that has failed says itself; may be empty
 };
 
 /// Makes the lines that describe a rollout. They contain texts from nodes, so they need printable().
@@ -25,7 +25,7 @@ class RolloutReport
 {
 public:
     /// The state must outlive the report.
-    explicit RolloutReport(const RolloutState &state);
+    explicit RolloutReport(const RolloutRecord &state);
 
     /// Returns a line for each cause for which hosts are skipped. first: the index of the first host to name.
     [[nodiscard]] std::vector<std::string> skippedLines(std::size_t first) const;
@@ -40,7 +40,7 @@ private:
     [[nodiscard]] std::string outcomeOfLastStep(const Recovery &recovery) const;
     [[nodiscard]] std::string healthOf(const Recovery &recovery) const;
 
-    const RolloutState &m_state;
+    const RolloutRecord &m_state;
     std::size_t m_instances = 0; ///< Also the skipped ones that are alive
     bool m_hasOneService = true;
 };

@@ -294,4 +294,11 @@ bool isMaster(QByteArrayView hostText)
     return topLevelMember(hostText, "master") == "true";
 }
 
+std::optional<RolloutState> rolloutStateOf(QByteArrayView text)
+{
+    const std::string_view quoted = asStd(topLevelMember(text, "state"));
+    return quoted.size() > 2 && quoted.starts_with('"') ? parseRolloutState(quoted.substr(1, quoted.size() - 2))
+                                                        : std::nullopt;
+}
+
 } // namespace nesoi

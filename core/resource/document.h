@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/rolloutstate.h"
 #include "resource/canonicaljson.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"
@@ -74,5 +75,8 @@ KindTraits::Parse parseMaintenanceDocument;
 
 /// Returns whether the host with this canonical text has `"master": true`.
 [[nodiscard]] bool isMaster(QByteArrayView hostText);
+
+/// Returns the state in the text of a rollout without parsing all of it, or nothing if it is unknown.
+[[nodiscard]] std::optional<RolloutState> rolloutStateOf(QByteArrayView text);
 
 } // namespace nesoi

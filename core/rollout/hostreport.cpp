@@ -57,13 +57,14 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
     if (!host.body().contains(QByteArray('"' + application.text() + "\": ")))
         return std::nullopt;
     const auto document = parseStrictJson(asStd(host.body()));
-    const ConfigValue *used = document ? attributeFor(*document, "using", application) : nullptr;
-    const ConfigValue *refused = document ? attributeFor(*document, "refused", application) : nullptr;
+    const ConfigValue *used = document ? attributeFor(*document, host_attribute::used, application) : nullptr;
+    const ConfigValue *refused = document ? attributeFor(*document, host_attribute::refused, application) : nullptr;
     if (!used && !refused)
         return std::nullopt;
 
-    HostReport report{.usedVersion = reportedText(used), .trialId = reportedText(document->find("nesoi_trial"))};
-    report.support = parseRolloutSupport(document->find("nesoi_rollout"), application);
+    HostReport report{.usedVersion = reportedText(used),
+                      .trialId = reportedText(document->find(host_attribute::trial))};
+    report.support = parseRolloutSupport(document->find(host_attribute::rolloutSupport), application);
     if (const ConfigValue *names = document->find("labels")) {
         for (const ConfigValue &label : names->children)
             report.labels.push_back(reportedText(&label));

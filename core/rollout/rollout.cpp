@@ -24,8 +24,6 @@ namespace
 using JsonType = JsonMember::Type;
 using ValueType = ConfigValue::Type;
 
-constexpr std::array<QByteArrayView, 6> rolloutStateNames{"running", "promoting",  "superseded",
-                                                          "aborted", "taken-back", "promoted"};
 constexpr std::array<QByteArrayView, 15> rolloutMembers{"application", "bake",    "base",    "base_tag",   "client",
                                                         "ended_at",    "failure", "reason",  "skipped",    "state",
                                                         "step",        "steps",   "timeout", "updated_at", "version"};
@@ -163,17 +161,8 @@ QByteArray printCandidate(const Document &candidate)
 
 QByteArrayView rolloutStateName(RolloutState state)
 {
-    return rolloutStateNames.at(size_t(state));
-}
-
-std::optional<RolloutState> rolloutStateOf(QByteArrayView text)
-{
-    const QByteArrayView state = topLevelMember(text, "state");
-    for (size_t i = 0; i < rolloutStateNames.size(); ++i) {
-        if (state == jsonString(rolloutStateNames.at(i)))
-            return RolloutState(i);
-    }
-    return std::nullopt;
+    const std::string_view name = rolloutStateNames.at(size_t(state));
+    return {name.data(), qsizetype(name.size())};
 }
 
 std::optional<RecordVersion> rolloutBaseOf(QByteArrayView text)

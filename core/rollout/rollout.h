@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/rolloutstate.h"
 #include "resource/document.h"
 #include "store/record.h"
 
@@ -14,13 +15,8 @@
 namespace nesoi
 {
 
-/// In the order of their ranks: of two records of a rollout, all nodes keep the one with the later state.
-enum class RolloutState : quint8 { Running, Promoting, Superseded, Aborted, TakenBack, Promoted };
-
 [[nodiscard]] QByteArrayView rolloutStateName(RolloutState state); ///< Such as "taken-back".
-/// Returns the state in the text of a rollout without parsing all of it, or nothing if it is unknown.
-[[nodiscard]] std::optional<RolloutState> rolloutStateOf(QByteArrayView text);
-/// The same for Rollout::base.
+/// Returns Rollout::base in the text of a rollout without parsing all of it, or nothing if it is unknown.
 [[nodiscard]] std::optional<RecordVersion> rolloutBaseOf(QByteArrayView text);
 
 /// A host that a rollout does not wait for, or the host that has ended it.

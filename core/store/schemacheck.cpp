@@ -14,8 +14,8 @@ namespace
 /// Returns whether the candidate of a rollout can still become the application.
 bool mayBePromoted(const Record &rollout, const Record &application)
 {
-    const QByteArrayView state = topLevelMember(rollout.body(), "state");
-    return (state == R"("running")" || state == R"("promoting")")
+    const std::optional<RolloutState> state = rolloutStateOf(rollout.body());
+    return (state == RolloutState::Running || state == RolloutState::Promoting)
         && topLevelMember(rollout.body(), "base") == topLevelMember(application.body(), "updated_at");
 }
 
@@ -30,7 +30,7 @@ bool SchemaCheck::appliesTo(const ResourcePath &path)
 SchemaCheck SchemaCheck::of(const Document &document, const Find &find)
 {
     const ResourcePath &path = document.path;
-    if (path.kind() == ResourceKind::Rollout && topLevelMember(document.text, "state") != R"("running")")
+    if (path.kind() == ResourceKind::Rollout && rolloutStateOf(document.text) != RolloutState::Running)
         return {path, {}}; // No schema keeps a client from ending a rollout.
     if (path.kind() != ResourceKind::Schema) {
         const RecordPointer schema = find(path.part(ResourceKind::Schema));

@@ -1,13 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rolloutstate.h"
+#include "rolloutrecord.h"
 #include "apipath.h"
 #include "config/names.h"
 #include "document.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <cstdlib>
 #include <tuple>
@@ -18,7 +17,7 @@ namespace nesoi
 namespace
 {
 
-RolloutState::HostCause parseHostCause(const ConfigValue &object)
+RolloutRecord::HostCause parseHostCause(const ConfigValue &object)
 {
     return {memberOf(object, "host").text, memberOf(object, "cause").text, memberOf(object, "detail").text};
 }
@@ -30,13 +29,11 @@ bool isHostPath(const std::string &path)
 
 } // namespace
 
-std::optional<RolloutState> RolloutState::parse(std::string_view text)
+std::optional<RolloutRecord> RolloutRecord::parse(std::string_view text)
 {
-    static constexpr std::array<std::string_view, 6> phases{"running", "promoting",  "superseded",
-                                                            "aborted", "taken-back", "promoted"};
     const ConfigValue json = parseResponse(text);
-    const auto *phase = std::ranges::find(phases, memberOf(json, "state").text);
-    RolloutState state;
+    const std::optional<RolloutState> phase = parseRolloutState(memberOf(json, "state").text);
+    RolloutRecord state;
     state.version = memberOf(json, "version").text;
     state.step = std::strtoul(memberOf(json, "step").text.c_str(), nullptr, 10);
     for (const ConfigValue &step : memberOf(json, "steps").children) {
@@ -46,9 +43,9 @@ std::optional<RolloutState> RolloutState::parse(std::string_view text)
         if (hosts.empty() || !std::ranges::all_of(hosts, isHostPath))
             return std::nullopt;
     }
-    if (phase == phases.end() || state.version.empty() || state.step < 1 || state.step > state.steps.size())
+    if (!phase || state.version.empty() || state.step < 1 || state.step > state.steps.size())
         return std::nullopt;
-    state.phase = static_cast<Phase>(phase - phases.begin());
+    state.phase = *phase;
     for (const ConfigValue &host : memberOf(json, "skipped").children)
         state.skipped.push_back(parseHostCause(host));
     state.failure = parseHostCause(memberOf(json, "failure"));
@@ -60,12 +57,12 @@ std::optional<RolloutState> RolloutState::parse(std::string_view text)
     return state;
 }
 
-bool RolloutState::isAheadOf(const RolloutState &other) const
+bool RolloutRecord::isAheadOf(const RolloutRecord &other) const
 {
     return version == other.version && std::tie(phase, step) > std::tie(other.phase, other.step);
 }
 
-std::vector<std::string> RolloutState::reachedHosts() const
+std::vector<std::string> RolloutRecord::reachedHosts() const
 {
     std::vector<std::string> hosts;
     for (std::size_t index = 0; index < step; ++index)

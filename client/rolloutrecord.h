@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "config/rolloutstate.h"
+
 #include <chrono>
 #include <cstddef>
 #include <optional>
@@ -14,10 +16,7 @@ namespace nesoi
 {
 
 /// What /app/NAME/rollout says, apart from the candidate.
-struct RolloutState {
-    /// A rollout moves through these only in this order.
-    enum class Phase { Running, Promoting, Superseded, Aborted, TakenBack, Promoted };
-
+struct RolloutRecord {
     /// A host that has failed or is skipped.
     struct HostCause {
         std::string host; ///< Such as "/srv/shop/web1"
@@ -26,7 +25,7 @@ struct RolloutState {
     };
 
     std::string version; ///< The time of the start
-    Phase phase = Phase::Running;
+    RolloutState phase = RolloutState::Running;
     std::size_t step = 1; ///< From 1 to the number of steps
     std::vector<std::vector<std::string>> steps; ///< The paths of the hosts that each step adds
     std::vector<HostCause> skipped;
@@ -37,11 +36,11 @@ struct RolloutState {
     std::string text; ///< The whole response
 
     /// Returns nothing if the text is no rollout.
-    static std::optional<RolloutState> parse(std::string_view text);
+    static std::optional<RolloutRecord> parse(std::string_view text);
 
-    [[nodiscard]] bool hasEnded() const { return phase > Phase::Promoting; }
+    [[nodiscard]] bool hasEnded() const { return phase > RolloutState::Promoting; }
     /// Returns whether this is the same rollout as the other one, and has come further.
-    [[nodiscard]] bool isAheadOf(const RolloutState &other) const;
+    [[nodiscard]] bool isAheadOf(const RolloutRecord &other) const;
     /// Returns the hosts of all steps that have begun.
     [[nodiscard]] std::vector<std::string> reachedHosts() const;
 };
