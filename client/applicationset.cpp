@@ -46,7 +46,7 @@ ApplicationSet::Applied ApplicationSet::apply(bool isStart)
     Applied applied;
     for (ApplicationWatch &watch : m_watches) {
         const SharedOffer before = watch.current();
-        if (const std::optional<Problem> problem = watch.apply(isStart)) {
+        if (const std::optional<Error> problem = watch.apply(isStart)) {
             log(problem->text);
             applied.isWritten = false;
         } else {
@@ -55,7 +55,7 @@ ApplicationSet::Applied ApplicationSet::apply(bool isStart)
     }
     for (TemplateFile &file : m_templates) {
         const bool hasChanged = file.hasChanged();
-        if (const std::optional<Problem> problem = file.apply(isStart)) {
+        if (const std::optional<Error> problem = file.apply(isStart)) {
             log(problem->text);
             applied.isWritten = false;
         } else {

@@ -69,7 +69,7 @@ void ApplicationWatch::receive(const HttpResponse &response)
 
 void ApplicationWatch::receiveDocument(const std::string &text)
 {
-    Result<Configuration, Problem> configuration = configurationFor(m_options.instance, text);
+    Result<Configuration, Error> configuration = configurationFor(m_options.instance, text);
     if (!configuration) {
         log(m_path + " is ignored: " + configuration.error().text);
         return;
@@ -210,11 +210,11 @@ bool ApplicationWatch::refuseTriedCandidate(RefusedVersion refusal)
     return true;
 }
 
-std::optional<Problem> ApplicationWatch::apply(bool isStart)
+std::optional<Error> ApplicationWatch::apply(bool isStart)
 {
     if (isStart) // If the good version cannot be written now, the next end of the program is final.
         m_trialEnd = {};
-    std::optional<Problem> problem = write(isStart);
+    std::optional<Error> problem = write(isStart);
     const RefusedVersion failure{"write", "The file cannot be written.", m_chosen->version()};
     if (problem && m_chosen->isCandidate()) {
         log(problem->text);
@@ -232,7 +232,7 @@ std::optional<Problem> ApplicationWatch::apply(bool isStart)
     return std::nullopt;
 }
 
-std::optional<Problem> ApplicationWatch::write(bool isStart)
+std::optional<Error> ApplicationWatch::write(bool isStart)
 {
     if (m_chosen->source == Offer::Source::File && (!m_current || m_current == m_chosen))
         return std::nullopt;

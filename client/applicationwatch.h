@@ -45,7 +45,7 @@ public:
 
     /// Makes the chosen version the current one, and writes the file. Returns why this failed.
     /// isStart: the program starts next, so it also needs a configuration that has not changed.
-    std::optional<Problem> apply(bool isStart);
+    std::optional<Error> apply(bool isStart);
 
     /// Refuses the candidate that the program may still be running, so that apply() goes back to the good version.
     /// Returns false if there is none.
@@ -74,7 +74,7 @@ private:
     void accept(SharedOffer offer);
     void refuseApplication(RefusedVersion refusal);
     void refuseCandidate(RefusedVersion refusal);
-    [[nodiscard]] std::optional<Problem> write(bool isStart);
+    [[nodiscard]] std::optional<Error> write(bool isStart);
     void noteTrial(bool isStart);
 
     std::string m_path; ///< "/app/NAME"

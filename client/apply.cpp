@@ -51,8 +51,8 @@ Plan planFolder(Nodes &nodes, const ApplyOptions &options)
     if (isWrongFolder && !folder.applications.empty())
         folder.unusable.push_back({options.folder + " has no file for /app/" + *prefix
                                    + "*, so --prune would delete all of them. If you want that, use nesoi delete."});
-    for (const std::vector<Problem> *problems : {&folder.unusable, &folder.invalid}) {
-        for (const Problem &problem : *problems)
+    for (const std::vector<Error> *problems : {&folder.unusable, &folder.invalid}) {
+        for (const Error &problem : *problems)
             log(problem.text);
     }
     Plan plan = isWrongFolder ? Plan() : makePlan(nodes, folder, options.plan);

@@ -18,7 +18,7 @@ namespace nesoi
 namespace
 {
 
-std::optional<Problem> readNodes(Arguments &arguments)
+std::optional<Error> readNodes(Arguments &arguments)
 {
     Nodes &nodes = arguments.nodes;
     if (nodes.urls.empty())
@@ -27,18 +27,18 @@ std::optional<Problem> readNodes(Arguments &arguments)
         const std::size_t scheme = url.starts_with("https://") ? 8 : 7;
         if ((!url.starts_with("http://") && scheme == 7) || url.size() == scheme
             || url.find_first_of("?# ") != std::string::npos)
-            return Problem{"--node must be a URL such as http://127.0.0.1:6553, not \"" + withoutPassword(url) + "\"."};
+            return Error{"--node must be a URL such as http://127.0.0.1:6553, not \"" + withoutPassword(url) + "\"."};
         url.erase(url.find_last_not_of('/') + 1);
     }
     for (const auto &[option, path, file] : {std::tuple("--token-file", arguments.tokenFile, &nodes.tokenFile),
                                              std::tuple("--ca", arguments.certificates, &nodes.certificates)}) {
-        if (const std::optional<Problem> problem = path.empty() ? std::nullopt : file->open(path))
-            return Problem{std::string(option) + ": " + problem->text};
+        if (const std::optional<Error> problem = path.empty() ? std::nullopt : file->open(path))
+            return Error{std::string(option) + ": " + problem->text};
     }
     return std::nullopt;
 }
 
-std::optional<Problem> readPaths(const Arguments &arguments)
+std::optional<Error> readPaths(const Arguments &arguments)
 {
     std::vector<std::string> paths = arguments.paths;
     if (!arguments.path.empty())
@@ -46,54 +46,54 @@ std::optional<Problem> readPaths(const Arguments &arguments)
     for (const std::string &path : paths) {
         const bool isPrintable = std::all_of(path.begin(), path.end(), [](char c) { return c > ' ' && c < 0x7f; });
         if (!path.starts_with('/') || !isPrintable)
-            return Problem{"The path must begin with a slash, such as /app/shop, not \"" + path + "\"."};
+            return Error{"The path must begin with a slash, such as /app/shop, not \"" + path + "\"."};
     }
     return std::nullopt;
 }
 
 /// Checks the arguments of put, edit, restore and rollout.
-std::optional<Problem> checkFileArguments(const std::string &command, const Arguments &arguments)
+std::optional<Error> checkFileArguments(const std::string &command, const Arguments &arguments)
 {
     const std::string &path = arguments.path;
     const bool isApplication
         = matchesPath(path, {"/app/*", "/app/*/config", "/app/*/schema"}) && isName(nameInPath(path));
     if (command == "edit" && (!isApplication || path.find('?') != std::string::npos))
-        return Problem{"edit needs an application, such as /app/shop, not \"" + path + "\"."};
+        return Error{"edit needs an application, such as /app/shop, not \"" + path + "\"."};
     if (!arguments.nodes.copies.empty() && hasParameter(path, "copies"))
-        return Problem{"Use either --copies or ?copies= in the path, not both."};
+        return Error{"Use either --copies or ?copies= in the path, not both."};
     const bool readsInput = (command == "put" && arguments.file == "-") || arguments.rolloutFile == "-";
     if (readsInput && (arguments.tokenFile == "-" || arguments.certificates == "-"))
-        return Problem{"The standard input can be read only once: name a FILE."};
+        return Error{"The standard input can be read only once: name a FILE."};
     if (command == "restore" && arguments.file == "-" && (arguments.tokenFile == "-" || arguments.certificates == "-"))
-        return Problem{"The standard input can be read only once: name a BACKUP."};
+        return Error{"The standard input can be read only once: name a BACKUP."};
     if (arguments.format.empty())
         return std::nullopt;
     if (!parseFormat(arguments.format))
-        return Problem{"--format must be " + formatNames() + ", not \"" + arguments.format + "\"."};
+        return Error{"--format must be " + formatNames() + ", not \"" + arguments.format + "\"."};
     if (isSchemaPath(path) || (command == "put" && (!isConfigPath(path) || hasParameter(path, "format"))))
-        return Problem{"--format needs a path such as /app/shop/config, not \"" + path + "\"."};
+        return Error{"--format needs a path such as /app/shop/config, not \"" + path + "\"."};
     return std::nullopt;
 }
 
 /// Removes the blanks at the ends, as HTTP does. A line end would begin another field of the request.
-std::optional<Problem> readReason(std::string &reason)
+std::optional<Error> readReason(std::string &reason)
 {
     constexpr std::size_t maxReasonBytes = 1000;
     reason.erase(reason.find_last_not_of(" \t\r\n") + 1);
     reason.erase(0, reason.find_first_not_of(" \t\r\n"));
     if (!isUtf8(reason) || printable(reason) != reason || reason.size() > maxReasonBytes)
-        return Problem{"--reason must be one line of UTF-8 without control characters, with at most 1000 bytes."};
+        return Error{"--reason must be one line of UTF-8 without control characters, with at most 1000 bytes."};
     return std::nullopt;
 }
 
 /// Checks the path of the commands that need a certain kind of resource. A file stands for its application.
-std::optional<Problem> readResourcePath(const std::string &command, std::string &path)
+std::optional<Error> readResourcePath(const std::string &command, std::string &path)
 {
     const bool needsHost = command == "disable" || command == "enable";
     if (!needsHost && command != "set" && command != "rollout" && command != "history" && command != "undo")
         return std::nullopt;
     if (path.find_first_of("?#") != std::string::npos)
-        return Problem{command + " needs a path without parameters, such as /app/shop."};
+        return Error{command + " needs a path without parameters, such as /app/shop."};
     if (path.size() > 1 && path.ends_with('/'))
         path.pop_back();
     if (matchesPath(path, {"/app/*/config"}) || (command == "rollout" && matchesPath(path, {"/app/*/rollout"})))
@@ -101,22 +101,22 @@ std::optional<Problem> readResourcePath(const std::string &command, std::string 
     const bool isApplication = matchesPath(path, {"/app/*"}) && isName(nameInPath(path));
     const std::string given = ", not \"" + path + "\".";
     if (command == "rollout" && !isApplication)
-        return Problem{"rollout needs an application, such as /app/shop" + given};
+        return Error{"rollout needs an application, such as /app/shop" + given};
     const bool isHost = matchesPath(path, {"/srv/*/*"}) && hasOwnHistory(path);
     if (needsHost && !isHost)
-        return Problem{command + " needs a host, such as /srv/shop/web1" + given};
+        return Error{command + " needs a host, such as /srv/shop/web1" + given};
     if (command == "set" && !isApplication && !isHost)
-        return Problem{"set needs an application or a host, such as /app/shop or /srv/shop/web1" + given};
+        return Error{"set needs an application or a host, such as /app/shop or /srv/shop/web1" + given};
     if (command == "undo" && !hasOwnHistory(path))
-        return Problem{"undo needs one application, schema, host, web-hook or token, such as /app/shop" + given};
+        return Error{"undo needs one application, schema, host, web-hook or token, such as /app/shop" + given};
     return std::nullopt;
 }
 
 /// Checks the other arguments of set, rollout and undo.
-std::optional<Problem> readChangeArguments(Arguments &arguments)
+std::optional<Error> readChangeArguments(Arguments &arguments)
 {
     for (const std::string &text : arguments.assignmentTexts) {
-        Result<Assignment, Problem> assignment = Assignment::parse(text);
+        Result<Assignment, Error> assignment = Assignment::parse(text);
         if (!assignment)
             return assignment.error();
         arguments.assignments.push_back(*std::move(assignment));
@@ -124,7 +124,7 @@ std::optional<Problem> readChangeArguments(Arguments &arguments)
     if (!arguments.version.empty()) {
         const std::optional<std::string> name = versionName(arguments.version);
         if (!name)
-            return Problem{"VERSION must be one that `nesoi history` shows, not \"" + arguments.version + "\"."};
+            return Error{"VERSION must be one that `nesoi history` shows, not \"" + arguments.version + "\"."};
         arguments.version = *name;
     }
     arguments.rollout.showsSecrets = arguments.showsSecrets;
@@ -133,7 +133,7 @@ std::optional<Problem> readChangeArguments(Arguments &arguments)
 }
 
 /// Checks the arguments of diff and apply.
-std::optional<Problem> readFolderArguments(Arguments &arguments)
+std::optional<Error> readFolderArguments(Arguments &arguments)
 {
     ApplyOptions &apply = arguments.apply;
     apply.printsJson = arguments.printsJson;
@@ -144,20 +144,20 @@ std::optional<Problem> readFolderArguments(Arguments &arguments)
         return std::nullopt;
     apply.plan.prunedPrefix = parsePrunedPrefix(*arguments.prunedPrefix);
     if (!apply.plan.prunedPrefix)
-        return Problem{"--prune needs the beginning of paths, such as /app/shop-, or /app/ for all applications, not \""
-                       + *arguments.prunedPrefix + "\"."};
+        return Error{"--prune needs the beginning of paths, such as /app/shop-, or /app/ for all applications, not \""
+                     + *arguments.prunedPrefix + "\"."};
     return std::nullopt;
 }
 
 } // namespace
 
-std::optional<Problem> readArguments(const std::string &command, Arguments &arguments)
+std::optional<Error> readArguments(const std::string &command, Arguments &arguments)
 {
-    if (std::optional<Problem> problem = checkLabels(arguments.labels))
+    if (std::optional<Error> problem = checkLabels(arguments.labels))
         return problem;
     if (!arguments.command.empty() && command != "run" && command != "watch")
-        return Problem{"Only run and watch have a \"--\" and a command after it."};
-    std::optional<Problem> problem = readNodes(arguments);
+        return Error{"Only run and watch have a \"--\" and a command after it."};
+    std::optional<Error> problem = readNodes(arguments);
     if (!problem)
         problem = readPaths(arguments);
     if (!problem)

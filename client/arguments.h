@@ -58,6 +58,6 @@ struct Arguments {
 };
 
 /// Checks the arguments, opens the files that they name, and completes the members that follow from others.
-std::optional<Problem> readArguments(const std::string &command, Arguments &arguments);
+std::optional<Error> readArguments(const std::string &command, Arguments &arguments);
 
 } // namespace nesoi

@@ -67,10 +67,10 @@ std::string takeMemberName(std::span<const std::string> &keys, const ConfigValue
 
 } // namespace
 
-Result<Assignment, Problem> Assignment::parse(const std::string &argument)
+Result<Assignment, Error> Assignment::parse(const std::string &argument)
 {
     if (!isUtf8(argument))
-        return Problem{"KEY=VALUE must be UTF-8."};
+        return Error{"KEY=VALUE must be UTF-8."};
     Assignment assignment{.keys = {""}, .value = {}};
     std::size_t end = 0;
     for (; end < argument.size() && argument[end] != '=' && argument.compare(end, 2, ":=") != 0; ++end) {
@@ -82,16 +82,15 @@ Result<Assignment, Problem> Assignment::parse(const std::string &argument)
     }
     const std::string key = argument.substr(0, end);
     if (end == argument.size() || std::ranges::any_of(assignment.keys, &std::string::empty))
-        return Problem{"Write KEY=VALUE, such as pool.max=30, not \"" + key
-                       + (end < argument.size() ? "=…\"." : "\".")};
+        return Error{"Write KEY=VALUE, such as pool.max=30, not \"" + key + (end < argument.size() ? "=…\"." : "\".")};
     assignment.isJson = argument[end] == ':';
     assignment.value = argument.substr(argument.find('=', end) + 1);
     if (assignment.isJson && !parseStrictJson(assignment.value))
-        return Problem{"The value after " + key + ":= must be JSON. For a text, use " + key + "=VALUE."};
+        return Error{"The value after " + key + ":= must be JSON. For a text, use " + key + "=VALUE."};
     return assignment;
 }
 
-std::optional<Problem> Assignment::addTo(ConfigValue &patch, const ConfigValue &current) const
+std::optional<Error> Assignment::addTo(ConfigValue &patch, const ConfigValue &current) const
 {
     std::vector<std::string> names;
     std::string place;
@@ -100,16 +99,16 @@ std::optional<Problem> Assignment::addTo(ConfigValue &patch, const ConfigValue &
     for (std::span<const std::string> rest = keys; !rest.empty();) {
         hasParent = old->type == ValueType::Object;
         if (!hasParent && old->type != ValueType::Null)
-            return Problem{place.empty() ? "The configuration is no object, so it has no keys. Use nesoi edit."
-                                         : place + " is no object, so it has no keys. Set it as a whole."};
+            return Error{place.empty() ? "The configuration is no object, so it has no keys. Use nesoi edit."
+                                       : place + " is no object, so it has no keys. Set it as a whole."};
         names.push_back(takeMemberName(rest, *old));
         place += (place.empty() ? "" : ".") + names.back();
         old = &memberOf(*old, names.back());
     }
     const ConfigValue parsed = isJson ? *parseStrictJson(value) : valueOfText(value, *old);
     if (hasNullMember(parsed))
-        return Problem{"The value of " + place
-                       + " has a member that is null, which a patch cannot store. Use nesoi edit."};
+        return Error{"The value of " + place
+                     + " has a member that is null, which a patch cannot store. Use nesoi edit."};
     if (parsed.type == ValueType::Null && !hasParent)
         return std::nullopt; // The patch would create the parents.
 
@@ -118,7 +117,7 @@ std::optional<Problem> Assignment::addTo(ConfigValue &patch, const ConfigValue &
         const bool isLast = &name == &names.back();
         const ConfigValue *earlier = target->find(name);
         if (earlier != nullptr && (isLast || earlier->type != ValueType::Object))
-            return Problem{place + " is set twice. Leave one out."};
+            return Error{place + " is set twice. Leave one out."};
         if (earlier == nullptr)
             target->set(name, isLast ? replacingPatch(parsed, *old) : ConfigValue{ValueType::Object});
         target = &*std::ranges::find(target->children, name, &ConfigValue::key);

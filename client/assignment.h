@@ -18,10 +18,10 @@ struct Assignment {
     std::string value;
     bool isJson = false;
 
-    static Result<Assignment, Problem> parse(const std::string &argument);
+    static Result<Assignment, Error> parse(const std::string &argument);
 
     /// Adds the assignment to a JSON merge patch (RFC 7396) of `current`. Returns why a patch cannot express it.
-    [[nodiscard]] std::optional<Problem> addTo(ConfigValue &patch, const ConfigValue &current) const;
+    [[nodiscard]] std::optional<Error> addTo(ConfigValue &patch, const ConfigValue &current) const;
 };
 
 } // namespace nesoi

@@ -91,7 +91,7 @@ void CandidateWatch::receiveRollout(const ConfigValue &rollout)
 
 SharedOffer CandidateWatch::parseCandidate(const ConfigValue &rollout) const
 {
-    Result<Configuration, Problem> configuration
+    Result<Configuration, Error> configuration
         = configurationFor(m_instance, printCompact(memberOf(rollout, "application")));
     if (!configuration) {
         log(m_path + " is ignored: " + configuration.error().text);

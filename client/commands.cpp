@@ -310,7 +310,7 @@ int Commands::getConfiguration(const std::string &path, const Instance &instance
     const std::optional<std::string> text = read(document);
     if (!text)
         return failure();
-    const Result<Configuration, Problem> configuration = configurationFor(instance, *text);
+    const Result<Configuration, Error> configuration = configurationFor(instance, *text);
     if (!configuration) {
         log(configuration.error().text);
         return Failure;
@@ -323,7 +323,7 @@ int Commands::getConfiguration(const std::string &path, const Instance &instance
 
 int Commands::put(const std::string &path, const std::string &file, std::optional<ConfigFormat> format)
 {
-    Result<std::string, Problem> body = readFile(file, maxBodyBytes);
+    Result<std::string, Error> body = readFile(file, maxBodyBytes);
     if (!body) {
         log(body.error().text);
         return WrongUsage;
@@ -436,7 +436,7 @@ int Commands::exportResources(const std::vector<std::string> &paths)
 int Commands::importResources(const std::string &path, const ImportOptions &options)
 {
     UploadFile file;
-    std::optional<Problem> problem = file.open(path);
+    std::optional<Error> problem = file.open(path);
     if (!problem && file.isDataFile())
         problem = {(path == "-" ? "The input" : path) + " is a backup, not an export. Use: nesoi restore " + path};
     if (!problem && isConsulExport(file))

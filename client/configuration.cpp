@@ -43,15 +43,15 @@ void applyPatches(Configuration &configuration, const std::vector<const ConfigVa
 
 } // namespace
 
-Result<Configuration, Problem> configurationFor(const Instance &instance, std::string_view documentText)
+Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText)
 {
     const Result<ConfigValue, SyntaxError> document = parseStrictJson(documentText);
     if (!document)
-        return Problem{"The node has not responded with JSON."};
+        return Error{"The node has not responded with JSON."};
     const std::optional<EffectiveFile> effective = effectiveFile(*document);
     const ConfigValue *values = document->find("config");
     if (!effective || values == nullptr)
-        return Problem{"The document has no member `config`."};
+        return Error{"The document has no member `config`."};
 
     Configuration configuration{.bytes = effective->file.bytes(),
                                 .format = effective->file.format,

@@ -31,6 +31,6 @@ struct Configuration {
 
 /// Returns the configuration of an application for one instance. This is the application's file, unless the patches
 /// (RFC 7396) in the member `for` change it for the labels or the host. documentText: the response of a node.
-Result<Configuration, Problem> configurationFor(const Instance &instance, std::string_view documentText);
+Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText);
 
 } // namespace nesoi

@@ -70,19 +70,19 @@ bool differsFromDefault(const ConfigValue *member, std::string_view standard)
     return member != nullptr && !member->text.empty() && member->text != standard;
 }
 
-Result<ConsulKey, Problem> parseConsulEntry(const ConfigValue &entry)
+Result<ConsulKey, Error> parseConsulEntry(const ConfigValue &entry)
 {
     using Type = ConfigValue::Type;
     const ConfigValue *key = findEntryMember(entry, "key", "Key");
     const ConfigValue *value = findEntryMember(entry, "value", "Value");
     if (key == nullptr || key->type != Type::String || value == nullptr
         || (value->type != Type::String && value->type != Type::Null))
-        return Problem{"The entry in line " + std::to_string(entry.line)
-                       + " needs the strings `key` and `value`. Name a file of `nesoi export` or `consul kv export`."};
+        return Error{"The entry in line " + std::to_string(entry.line)
+                     + " needs the strings `key` and `value`. Name a file of `nesoi export` or `consul kv export`."};
     std::optional<std::string> bytes = decodeBase64(value->text);
     if (!bytes)
-        return Problem{"The value of " + key->text.substr(0, 200) + " in line " + std::to_string(value->line)
-                       + " is not Base64. Encode it with `base64 -w0`, or export the keys again."};
+        return Error{"The value of " + key->text.substr(0, 200) + " in line " + std::to_string(value->line)
+                     + " is not Base64. Encode it with `base64 -w0`, or export the keys again."};
     const ConfigValue *flags = findEntryMember(entry, "flags", "Flags");
     return ConsulKey{.name = key->text,
                      .value = *std::move(bytes),
@@ -100,21 +100,21 @@ bool isConsulExport(const UploadFile &file)
     return first != std::string::npos && text[first] == '[';
 }
 
-Result<std::vector<ConsulKey>, Problem> readConsulExport(const UploadFile &file)
+Result<std::vector<ConsulKey>, Error> readConsulExport(const UploadFile &file)
 {
     if (file.size() > maxBodyBytes)
-        return Problem{"An export of Consul may have at most 256 MiB. Export it in parts: consul kv export PREFIX"};
+        return Error{"An export of Consul may have at most 256 MiB. Export it in parts: consul kv export PREFIX"};
     const std::optional<std::string> text = readWithoutComments(file, file.size());
     if (!text)
-        return Problem{"The file cannot be read to its end."};
+        return Error{"The file cannot be read to its end."};
     if (!isUtf8(*text))
-        return Problem{"The file is neither UTF-8 nor UTF-16. Save it as UTF-8, or export the keys again."};
+        return Error{"The file is neither UTF-8 nor UTF-16. Save it as UTF-8, or export the keys again."};
     const Result<ConfigValue, SyntaxError> entries = parseConfig(ConfigFormat::Json, *text);
     if (!entries)
-        return Problem{"The file is not valid JSON at " + entries.error().message() + ". Export the keys again."};
+        return Error{"The file is not valid JSON at " + entries.error().message() + ". Export the keys again."};
     std::vector<ConsulKey> keys;
     for (const ConfigValue &entry : entries->children) {
-        Result<ConsulKey, Problem> key = parseConsulEntry(entry);
+        Result<ConsulKey, Error> key = parseConsulEntry(entry);
         if (!key)
             return key.error();
         keys.push_back(*std::move(key));
@@ -124,7 +124,7 @@ Result<std::vector<ConsulKey>, Problem> readConsulExport(const UploadFile &file)
     std::ranges::sort(keys, {}, members);
     keys.erase(std::ranges::unique(keys, {}, members).begin(), keys.end());
     if (const auto twice = std::ranges::adjacent_find(keys, {}, &ConsulKey::name); twice != keys.end())
-        return Problem{"The file has two different entries for " + twice->name.substr(0, 200) + ". Remove one."};
+        return Error{"The file has two different entries for " + twice->name.substr(0, 200) + ". Remove one."};
     return keys;
 }
 

@@ -24,6 +24,6 @@ struct ConsulKey {
 [[nodiscard]] bool isConsulExport(const UploadFile &file);
 
 /// Returns the keys of such a file, sorted by name. A key that is repeated with the same value counts once.
-[[nodiscard]] Result<std::vector<ConsulKey>, Problem> readConsulExport(const UploadFile &file);
+[[nodiscard]] Result<std::vector<ConsulKey>, Error> readConsulExport(const UploadFile &file);
 
 } // namespace nesoi

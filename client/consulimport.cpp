@@ -251,7 +251,7 @@ std::size_t logRefusedKeys(const RefusedKeys &refused)
 
 int importConsulExport(Nodes &nodes, const UploadFile &file, const ImportOptions &options, bool printsJson)
 {
-    Result<std::vector<ConsulKey>, Problem> keys = readConsulExport(file);
+    Result<std::vector<ConsulKey>, Error> keys = readConsulExport(file);
     if (!keys) {
         log(keys.error().text);
         return Failure;

@@ -31,7 +31,7 @@ std::string_view trimInvisible(std::string_view line)
 
 } // namespace
 
-std::optional<Problem> CredentialFile::open(std::string path)
+std::optional<Error> CredentialFile::open(std::string path)
 {
     m_path = std::move(path);
     return read();
@@ -43,13 +43,13 @@ void CredentialFile::refresh()
         read();
 }
 
-std::optional<Problem> CredentialFile::read()
+std::optional<Error> CredentialFile::read()
 {
-    const Result<std::string, Problem> bytes = readFile(m_path, 16U << 20U);
+    const Result<std::string, Error> bytes = readFile(m_path, 16U << 20U);
     if (!bytes)
         return bytes.error();
     if (bytes->empty())
-        return Problem{m_path + " is empty."};
+        return Error{m_path + " is empty."};
     const std::string content = normalizeUnicode(*bytes);
     m_lines.clear();
     for (std::size_t begin = 0; begin < content.size();) {

@@ -13,7 +13,7 @@ class CredentialFile
 {
 public:
     /// Reads a file for the first time. Returns why this failed.
-    std::optional<Problem> open(std::string path);
+    std::optional<Error> open(std::string path);
     /// Reads a regular file again. Keeps the text if that fails, or if it came from a pipe.
     void refresh();
     [[nodiscard]] bool isOpen() const { return !m_path.empty(); }
@@ -26,7 +26,7 @@ public:
     [[nodiscard]] std::string tokenHint() const;
 
 private:
-    std::optional<Problem> read();
+    std::optional<Error> read();
 
     std::string m_path;
     std::vector<std::string> m_lines; ///< Trimmed. Comments are empty lines.

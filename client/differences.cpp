@@ -160,7 +160,7 @@ std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, co
     return lines;
 }
 
-Result<ConfigValue, Problem> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format)
+Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format)
 {
     DecodedText decoded = decodeText(bytes);
     Result<ConfigValue, SyntaxError> config = parseConfig(format, decoded.text);
@@ -168,7 +168,7 @@ Result<ConfigValue, Problem> withConfigFile(ConfigValue document, std::string_vi
         SyntaxError error = config.error();
         if (format == ConfigFormat::Toml)
             error.cause = withoutQuotedText(error.cause);
-        return Problem{error.message() + '.'};
+        return Error{error.message() + '.'};
     }
     ConfigValue file = ConfigFile{format, decoded.encoding, std::move(decoded.text)}.toMember(*config);
     document.type = ConfigValue::Type::Object;

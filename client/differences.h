@@ -33,6 +33,6 @@ std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, co
 
 /// Returns the document of an application after a write of this file. document: null for a new application.
 /// A problem is "line 3, column 7: a colon is missing." It quotes nothing of the file, which may have secrets.
-Result<ConfigValue, Problem> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format);
+Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format);
 
 } // namespace nesoi

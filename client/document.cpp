@@ -67,7 +67,7 @@ const ConfigValue &memberOf(const ConfigValue &object, std::string_view name)
     return member != nullptr ? *member : null;
 }
 
-Result<std::string, Problem> readFile(const std::string &path, std::size_t maxSize)
+Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize)
 {
     const int file = path == "-" ? dup(STDIN_FILENO) : open(path.c_str(), O_RDONLY | O_CLOEXEC);
     std::string text;
@@ -81,9 +81,9 @@ Result<std::string, Problem> readFile(const std::string &path, std::size_t maxSi
     if (file >= 0)
         close(file);
     if (count < 0)
-        return Problem{path + " cannot be read: " + std::strerror(error) + '.'};
+        return Error{path + " cannot be read: " + std::strerror(error) + '.'};
     if (text.size() > maxSize)
-        return Problem{path + " is larger than " + std::to_string(maxSize) + " bytes."};
+        return Error{path + " is larger than " + std::to_string(maxSize) + " bytes."};
     return text;
 }
 

@@ -21,7 +21,7 @@ namespace nesoi
 using Json = nlohmann::json;
 
 /// Why something failed.
-struct Problem {
+struct Error {
     std::string text; ///< A sentence
 };
 
@@ -41,6 +41,6 @@ ConfigValue parseResponse(std::string_view body);
 const ConfigValue &memberOf(const ConfigValue &object, std::string_view name);
 
 /// Returns the text of a file. "-" is the standard input.
-Result<std::string, Problem> readFile(const std::string &path, std::size_t maxSize);
+Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize);
 
 } // namespace nesoi

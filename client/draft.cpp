@@ -21,13 +21,13 @@ namespace fs = std::filesystem;
 constexpr std::string_view draftFolderPrefix = "nesoi-edit-";
 constexpr std::string_view draftStateName = ".state";
 
-std::optional<Problem> writeDraftFile(const fs::path &path, std::string_view text)
+std::optional<Error> writeDraftFile(const fs::path &path, std::string_view text)
 {
     std::ofstream file(path, std::ios::binary);
     file << text;
     file.close();
     if (!file)
-        return Problem{path.string() + " cannot be written: " + std::strerror(errno) + '.'};
+        return Error{path.string() + " cannot be written: " + std::strerror(errno) + '.'};
     std::error_code ignored; // The folder protects it, too.
     fs::permissions(path, fs::perms::owner_read | fs::perms::owner_write, ignored);
     return std::nullopt;
@@ -35,16 +35,16 @@ std::optional<Problem> writeDraftFile(const fs::path &path, std::string_view tex
 
 } // namespace
 
-std::optional<Problem> Draft::create(std::string_view text)
+std::optional<Error> Draft::create(std::string_view text)
 {
     const char *variable = std::getenv("TMPDIR");
     const fs::path parent = variable != nullptr && *variable != '\0' ? variable : "/tmp";
     std::string folder = (parent / draftFolderPrefix).string() + "XXXXXX";
     if (mkdtemp(folder.data()) == nullptr)
-        return Problem{parent.string() + " cannot be written: " + std::strerror(errno)
-                       + ". Set TMPDIR to another folder."};
+        return Error{parent.string() + " cannot be written: " + std::strerror(errno)
+                     + ". Set TMPDIR to another folder."};
     file = fs::path(folder) / (application + std::string(fileExtension(format)));
-    std::optional<Problem> problem = writeDraftFile(file, text);
+    std::optional<Error> problem = writeDraftFile(file, text);
     if (!problem)
         problem = saveState();
     if (problem)
@@ -52,7 +52,7 @@ std::optional<Problem> Draft::create(std::string_view text)
     return problem;
 }
 
-Result<Draft, Problem> Draft::open(const std::string &file)
+Result<Draft, Error> Draft::open(const std::string &file)
 {
     Draft draft;
     std::error_code error;
@@ -64,22 +64,22 @@ Result<Draft, Problem> Draft::open(const std::string &file)
     const std::optional<ConfigFormat> format = parseFormat(name);
     if (!folder.filename().string().starts_with(draftFolderPrefix) || !state || !format
         || draft.file.stem() != draft.application)
-        return Problem{file + " is no text that `nesoi edit` has kept. Send other files with `nesoi put`."};
+        return Error{file + " is no text that `nesoi edit` has kept. Send other files with `nesoi put`."};
     draft.format = *format;
     return draft;
 }
 
-std::optional<Problem> Draft::saveState() const
+std::optional<Error> Draft::saveState() const
 {
     std::ostringstream state;
     state << application << ' ' << std::quoted(etag) << ' ' << formatName(format) << ' ' << isFile << '\n';
     return writeDraftFile(file.parent_path() / draftStateName, state.str());
 }
 
-Result<std::string, Problem> Draft::saveOtherVersion(std::string_view text) const
+Result<std::string, Error> Draft::saveOtherVersion(std::string_view text) const
 {
     const fs::path path = file.parent_path() / ("current-" + file.filename().string());
-    if (const std::optional<Problem> problem = writeDraftFile(path, text))
+    if (const std::optional<Error> problem = writeDraftFile(path, text))
         return *problem;
     return path.string();
 }

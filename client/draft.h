@@ -20,14 +20,14 @@ struct Draft {
     std::filesystem::path file{};
 
     /// Makes the folder and the file, and sets `file`. Returns why this failed.
-    std::optional<Problem> create(std::string_view text);
+    std::optional<Error> create(std::string_view text);
     /// Returns the draft that an earlier `nesoi edit` has left.
-    static Result<Draft, Problem> open(const std::string &file);
+    static Result<Draft, Error> open(const std::string &file);
 
     /// Stores the members for open(). Returns why this failed.
-    [[nodiscard]] std::optional<Problem> saveState() const;
+    [[nodiscard]] std::optional<Error> saveState() const;
     /// Stores the text of another version in the folder. Returns its path.
-    [[nodiscard]] Result<std::string, Problem> saveOtherVersion(std::string_view text) const;
+    [[nodiscard]] Result<std::string, Error> saveOtherVersion(std::string_view text) const;
     /// Returns whether the folder has more files than create() has made, such as a swap file.
     [[nodiscard]] bool hasEditorFiles() const;
     /// Removes the folder, with the backups that the editor has made there.

@@ -66,7 +66,7 @@ private:
     HttpResponse send(HttpRequest request);
     [[nodiscard]] int fail(const HttpResponse &response) const;
     int fetch();
-    std::optional<Problem> prepareDraft();
+    std::optional<Error> prepareDraft();
     int runEditor();
     [[nodiscard]] HttpRequest writeRequest(const std::string &text, const ConfigValue *config) const;
     [[nodiscard]] bool isCurrent(const std::string &text, const ConfigValue *config) const;
@@ -92,12 +92,12 @@ int EditCommand::run()
     catchSignals();
     if (const int code = fetch(); code != Success)
         return code;
-    if (const std::optional<Problem> problem = prepareDraft()) {
+    if (const std::optional<Error> problem = prepareDraft()) {
         log(problem->text);
         return m_options.keptFile.empty() ? Failure : WrongUsage;
     }
     int code = runEditor();
-    const Result<std::string, Problem> text = readFile(m_draft.file, maxBodyBytes);
+    const Result<std::string, Error> text = readFile(m_draft.file, maxBodyBytes);
     const bool isEdited = !text || *text != m_current.file.bytes();
     const bool hasNewFormat
         = !m_etag.empty() && (m_draft.format != m_current.file.format || (m_draft.isFile && !hasFile()));
@@ -188,15 +188,15 @@ int EditCommand::fetch()
     return Success;
 }
 
-std::optional<Problem> EditCommand::prepareDraft()
+std::optional<Error> EditCommand::prepareDraft()
 {
     const bool isResumed = !m_options.keptFile.empty();
-    const Result<Draft, Problem> draft = isResumed ? Draft::open(m_options.keptFile)
-                                                   : Draft{m_draftName, m_etag, m_current.file.format, m_etag.empty()};
+    const Result<Draft, Error> draft = isResumed ? Draft::open(m_options.keptFile)
+                                                 : Draft{m_draftName, m_etag, m_current.file.format, m_etag.empty()};
     if (!draft)
         return draft.error();
     if (draft->application != m_draftName)
-        return Problem{m_options.keptFile + " does not belong to " + m_path + ": name the path that you have edited."};
+        return Error{m_options.keptFile + " does not belong to " + m_path + ": name the path that you have edited."};
     m_draft = *draft;
     m_draft.format = m_options.format.value_or(m_draft.format);
     m_draft.isFile = m_draft.isFile || hasFile() || m_options.format.has_value();
@@ -296,14 +296,14 @@ void EditCommand::explainConflict()
 {
     if (m_etag.empty()) {
         log("It was deleted. If you go on, it is created again.");
-    } else if (const Result<std::string, Problem> other = m_draft.saveOtherVersion(m_current.file.bytes())) {
+    } else if (const Result<std::string, Error> other = m_draft.saveOtherVersion(m_current.file.bytes())) {
         log("Its current text is in " + *other + ". Copy the changes into your text, which will replace it.");
     } else {
         log(other.error().text);
         return;
     }
     m_draft.etag = m_etag;
-    if (const std::optional<Problem> problem = m_draft.saveState())
+    if (const std::optional<Error> problem = m_draft.saveState())
         log(problem->text);
 }
 

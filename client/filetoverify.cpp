@@ -62,7 +62,7 @@ FileToVerify::FileToVerify(std::string original)
     }
 }
 
-std::optional<Problem> FileToVerify::create(std::string_view bytes)
+std::optional<Error> FileToVerify::create(std::string_view bytes)
 {
     remove();
     const std::string name = std::filesystem::path(m_original).filename();

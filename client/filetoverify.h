@@ -25,7 +25,7 @@ public:
     FileToVerify &operator=(const FileToVerify &) = delete;
 
     /// Returns why this failed.
-    std::optional<Problem> create(std::string_view bytes);
+    std::optional<Error> create(std::string_view bytes);
     void remove();
 
     /// Returns an absolute path, or an empty string if the file does not exist.

@@ -80,7 +80,7 @@ bool isUnsafeForRoot(const LinkTarget &target)
 FileWriter::FileWriter(EventLoop &loop, std::string path)
     : m_path(std::move(path))
     , m_retry(loop, [this] {
-        if (const std::optional<Problem> problem = continueStream())
+        if (const std::optional<Error> problem = continueStream())
             log(problem->text);
     })
 {
@@ -98,7 +98,7 @@ bool FileWriter::isStream() const
     return fs::is_other(m_path, error) || followLinks(m_path).isDescriptor;
 }
 
-std::optional<Problem> FileWriter::write(const std::string &bytes)
+std::optional<Error> FileWriter::write(const std::string &bytes)
 {
     std::error_code error;
     const fs::file_status status = fs::status(m_path, error);
@@ -106,8 +106,8 @@ std::optional<Problem> FileWriter::write(const std::string &bytes)
         return writeProblem(m_path, error.value());
     const LinkTarget target = followLinks(m_path);
     if (isUnsafeForRoot(target))
-        return Problem{m_path + " cannot be written: the owner of the link does not own " + target.path.string()
-                       + ". Name that file, or give the link to root."};
+        return Error{m_path + " cannot be written: the owner of the link does not own " + target.path.string()
+                     + ". Name that file, or give the link to root."};
 
     if (target.isDescriptor && fs::equivalent(target.path.parent_path(), "/proc/self/fd", error)) {
         const int descriptor = std::atoi(target.path.filename().c_str());
@@ -117,14 +117,14 @@ std::optional<Problem> FileWriter::write(const std::string &bytes)
     }
     if (fs::is_directory(status) || fs::is_socket(status) || fs::is_block_file(status)) {
         const char *special = fs::is_socket(status) ? "socket" : "block device";
-        return Problem{m_path + " cannot be written: it is a " + (fs::is_directory(status) ? "folder" : special)
-                       + ". Name a file."};
+        return Error{m_path + " cannot be written: it is a " + (fs::is_directory(status) ? "folder" : special)
+                     + ". Name a file."};
     }
     if (fs::is_other(status) || target.isDescriptor) {
         m_pending = bytes;
         return continueStream();
     }
-    const Result<std::string, Problem> warning = writeRegularFile(target.path, bytes);
+    const Result<std::string, Error> warning = writeRegularFile(target.path, bytes);
     if (!warning)
         return warning.error();
     if (!warning->empty() && *warning != std::exchange(m_warning, *warning))
@@ -133,7 +133,7 @@ std::optional<Problem> FileWriter::write(const std::string &bytes)
 }
 
 /// Writes what the stream accepts now. It never waits, because the reader may be a program that has not started yet.
-std::optional<Problem> FileWriter::continueStream()
+std::optional<Error> FileWriter::continueStream()
 {
     m_retry.stop();
     int error = 0;

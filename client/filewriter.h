@@ -22,13 +22,13 @@ public:
     FileWriter &operator=(const FileWriter &) = delete;
 
     /// Returns why this failed. A FIFO gets the bytes later, when it has a reader.
-    std::optional<Problem> write(const std::string &bytes);
+    std::optional<Error> write(const std::string &bytes);
 
     /// Returns whether the path names something that does not store its content: a device, a FIFO or a descriptor.
     [[nodiscard]] bool isStream() const;
 
 private:
-    std::optional<Problem> continueStream();
+    std::optional<Error> continueStream();
 
     std::string m_path;
     std::string m_warning; ///< The last one that was logged

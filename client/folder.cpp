@@ -59,28 +59,28 @@ FilePath workingTreeOf(const FilePath &folder)
 }
 
 /// Refuses links out of the working tree. In a pull request, one could make a CI job upload or print its own secrets.
-Result<std::string, Problem> readFolderEntry(const FilePath &path, const FilePath &workingTree)
+Result<std::string, Error> readFolderEntry(const FilePath &path, const FilePath &workingTree)
 {
     std::error_code error;
     const FilePath target = std::filesystem::canonical(path, error);
     if (error)
-        return Problem{path.string() + " cannot be read: " + error.message() + '.'};
+        return Error{path.string() + " cannot be read: " + error.message() + '.'};
     const FilePath relative = target.lexically_relative(workingTree);
     if (std::ranges::any_of(relative, [](const FilePath &part) { return part == ".." || part == ".git"; }))
-        return Problem{path.string() + " is a link that leaves the files of " + workingTree.string()
-                       + ". Copy its target into the folder."};
+        return Error{path.string() + " is a link that leaves the files of " + workingTree.string()
+                     + ". Copy its target into the folder."};
     if (!std::filesystem::is_regular_file(target, error))
-        return Problem{path.string() + " is no regular file. Remove or rename it."};
+        return Error{path.string() + " is no regular file. Remove or rename it."};
     return readFile(path.string(), maxFileDocumentBytes);
 }
 
 /// Most formats would take the markers of git for keys or text.
-std::optional<Problem> findMergeConflict(std::string_view bytes)
+std::optional<Error> findMergeConflict(std::string_view bytes)
 {
     const std::size_t begin = bytes.starts_with("<<<<<<< ") ? 0 : bytes.find("\n<<<<<<< ");
     if (begin == std::string_view::npos || bytes.find("\n>>>>>>> ", begin) == std::string_view::npos)
         return std::nullopt;
-    return Problem{SyntaxError::at(bytes, bytes.find('<', begin), "resolve this merge conflict.").message()};
+    return Error{SyntaxError::at(bytes, bytes.find('<', begin), "resolve this merge conflict.").message()};
 }
 
 void addFolderFile(Folder &folder, const FilePath &path, ConfigFormat format, const FilePath &workingTree)
@@ -97,12 +97,12 @@ void addFolderFile(Folder &folder, const FilePath &path, ConfigFormat format, co
         return refuse(file.path + " is also /app/" + name + (isSchema ? "/schema" : "") + ". Remove or rename one.");
     file = {.path = path.string(), .format = format};
 
-    Result<std::string, Problem> bytes = readFolderEntry(path, workingTree);
+    Result<std::string, Error> bytes = readFolderEntry(path, workingTree);
     if (!bytes)
         return folder.unusable.push_back(bytes.error());
     file.bytes = *std::move(bytes);
-    const std::optional<Problem> conflict = findMergeConflict(file.bytes);
-    Result<ConfigValue, Problem> document = conflict ? *conflict : withConfigFile({}, file.bytes, format);
+    const std::optional<Error> conflict = findMergeConflict(file.bytes);
+    Result<ConfigValue, Error> document = conflict ? *conflict : withConfigFile({}, file.bytes, format);
     if (document)
         file.document = *std::move(document);
     else

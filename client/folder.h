@@ -34,8 +34,8 @@ struct FolderApplication {
 struct Folder {
     std::map<std::string, FolderApplication> applications; ///< By their names
     std::vector<std::string> ignored; ///< Names of the other entries. Those of folders end with a slash.
-    std::vector<Problem> unusable; ///< Files that cannot be read or have wrong names
-    std::vector<Problem> invalid; ///< Files with syntax errors
+    std::vector<Error> unusable; ///< Files that cannot be read or have wrong names
+    std::vector<Error> invalid; ///< Files with syntax errors
 };
 
 /// Reads and parses the files of a folder, but not those of its subfolders.

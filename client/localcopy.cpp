@@ -27,7 +27,7 @@ SharedOffer LocalCopy::read() const
         std::optional<Configuration> last = readGoodFile(m_file) ? std::nullopt : readLastFile(m_file);
         return last ? std::make_shared<const Offer>(Offer{*std::move(last), Offer::Source::File}) : nullptr;
     }
-    Result<Configuration, Problem> cached = configurationFor(m_instance, m_cache.read().value_or(""));
+    Result<Configuration, Error> cached = configurationFor(m_instance, m_cache.read().value_or(""));
     if (!cached)
         return nullptr;
     cached->version.clear(); // The attribute `using` names only versions that a node has sent.
@@ -53,11 +53,11 @@ void LocalCopy::cache(const Offer &application)
               "this user with free space, or use --app NAME=FILE.");
 }
 
-std::optional<Problem> LocalCopy::write(const Offer &offer, bool isNeeded)
+std::optional<Error> LocalCopy::write(const Offer &offer, bool isNeeded)
 {
     if (m_file.empty())
         return std::nullopt;
-    if (std::optional<Problem> problem = isNeeded ? writeGood(offer.configuration.bytes) : std::nullopt)
+    if (std::optional<Error> problem = isNeeded ? writeGood(offer.configuration.bytes) : std::nullopt)
         return problem;
     if (isStream())
         return std::nullopt;
@@ -69,9 +69,9 @@ std::optional<Problem> LocalCopy::write(const Offer &offer, bool isNeeded)
 }
 
 /// The candidate may have filled the disk. Then only the copy of the good version has the space for that version.
-std::optional<Problem> LocalCopy::writeGood(const std::string &bytes)
+std::optional<Error> LocalCopy::writeGood(const std::string &bytes)
 {
-    std::optional<Problem> problem = m_writer.write(bytes);
+    std::optional<Error> problem = m_writer.write(bytes);
     const std::optional<Configuration> good = problem && !isStream() ? readGoodFile(m_file) : std::nullopt;
     if (!good)
         return problem;
@@ -82,14 +82,14 @@ std::optional<Problem> LocalCopy::writeGood(const std::string &bytes)
     return problem;
 }
 
-std::optional<Problem> LocalCopy::writeCandidate(const Offer &candidate, const Offer &good, bool isNeeded)
+std::optional<Error> LocalCopy::writeCandidate(const Offer &candidate, const Offer &good, bool isNeeded)
 {
     if (m_file.empty() || !isNeeded)
         return std::nullopt;
     if (!isStream() && !keepGoodFile(m_file, good.configuration))
-        return Problem{"No copy of " + m_file
-                       + " can be kept during the rollout. Make its folder writable, or set XDG_CACHE_HOME to a folder "
-                         "of this user with free space."};
+        return Error{"No copy of " + m_file
+                     + " can be kept during the rollout. Make its folder writable, or set XDG_CACHE_HOME to a folder "
+                       "of this user with free space."};
     return m_writer.write(candidate.configuration.bytes);
 }
 
@@ -98,7 +98,7 @@ void LocalCopy::restoreGoodFile()
     std::optional<Configuration> good = needsCache() ? std::nullopt : readGoodFile(m_file);
     if (!good)
         return;
-    const std::optional<Problem> problem = write({*std::move(good), Offer::Source::File}, true);
+    const std::optional<Error> problem = write({*std::move(good), Offer::Source::File}, true);
     log(problem ? problem->text : m_file + " has the version from before the rollout again.");
 }
 

@@ -35,16 +35,16 @@ public:
     void cache(const Offer &application);
 
     /// Writes a version that is no candidate to the file. isNeeded: false if the program has these bytes.
-    std::optional<Problem> write(const Offer &offer, bool isNeeded);
+    std::optional<Error> write(const Offer &offer, bool isNeeded);
     /// Like write(), but keeps the good version first.
-    std::optional<Problem> writeCandidate(const Offer &candidate, const Offer &good, bool isNeeded);
+    std::optional<Error> writeCandidate(const Offer &candidate, const Offer &good, bool isNeeded);
     /// Puts the good version back if the file may have a candidate.
     void restoreGoodFile();
 
     [[nodiscard]] bool isStream() const { return m_writer.isStream(); }
 
 private:
-    [[nodiscard]] std::optional<Problem> writeGood(const std::string &bytes);
+    [[nodiscard]] std::optional<Error> writeGood(const std::string &bytes);
     [[nodiscard]] bool needsCache() const { return m_file.empty() || isStream(); }
 
     std::string m_name;

@@ -120,7 +120,7 @@ int main(int argc, char **argv)
     if (const std::optional<int> exitCode = parseCommandLine(argc, argv, arguments))
         return *exitCode;
     const std::string &command = arguments.commandName;
-    if (const std::optional<Problem> problem = readArguments(command, arguments)) {
+    if (const std::optional<Error> problem = readArguments(command, arguments)) {
         log(problem->text);
         return WrongUsage;
     }

@@ -72,7 +72,7 @@ MasterElection::MasterElection(EventLoop &loop, Nodes &nodes, Registration &regi
     });
 }
 
-std::optional<Problem> MasterElection::writeRole()
+std::optional<Error> MasterElection::writeRole()
 {
     if (m_roleFile.empty())
         return std::nullopt;
@@ -202,7 +202,7 @@ void MasterElection::update()
 
 void MasterElection::changeRole()
 {
-    const std::optional<Problem> problem = writeRole();
+    const std::optional<Error> problem = writeRole();
     if (problem && !m_isMaster) { // Another instance can do better.
         logStatus("This instance cannot become the master of " + m_service + ": " + problem->text);
         m_rule.resign(problem->text);

@@ -25,7 +25,7 @@ public:
                    std::string roleFile, std::function<void()> roleChanged);
 
     /// Writes the present role to the file, and returns why this failed.
-    std::optional<Problem> writeRole();
+    std::optional<Error> writeRole();
 
     /// The program has started.
     void start();

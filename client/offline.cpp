@@ -51,7 +51,7 @@ std::optional<std::string> readRegularFile(const std::string &path)
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error))
         return std::nullopt;
-    Result<std::string, Problem> bytes = readFile(std::filesystem::absolute(path, error), maxOfflineBytes);
+    Result<std::string, Error> bytes = readFile(std::filesystem::absolute(path, error), maxOfflineBytes);
     return bytes ? std::optional(*std::move(bytes)) : std::nullopt;
 }
 

@@ -130,7 +130,7 @@ bool writeToDescriptor(int file, std::string_view bytes)
     return true;
 }
 
-Problem writeProblem(const std::string &path, int error)
+Error writeProblem(const std::string &path, int error)
 {
     return {path + " cannot be written: " + std::strerror(error) + '.'
             + (error == ENOENT ? " Create its folder." : "")};
@@ -141,12 +141,12 @@ void imitatePermissions(const std::filesystem::path &from, int to)
     copyPermissions(from, to, Ownership::MayChange);
 }
 
-Result<std::string, Problem> writeRegularFile(const std::filesystem::path &path, std::string_view bytes)
+Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, std::string_view bytes)
 {
     FileStatus old{};
     const bool exists = lstat(path.c_str(), &old) == 0 && S_ISREG(old.st_mode);
     if (exists && old.st_size == std::ssize(bytes)) {
-        if (const Result<std::string, Problem> content = readFile(path, bytes.size()); content && *content == bytes)
+        if (const Result<std::string, Error> content = readFile(path, bytes.size()); content && *content == bytes)
             return std::string();
     }
     int error = exists && old.st_nlink > 1 ? EMLINK : replaceInOneStep(path, bytes, Ownership::MustStay);

@@ -19,7 +19,7 @@ inline constexpr const char *formatAttribute = "user.nesoi.format";
 bool writeToDescriptor(int file, std::string_view bytes);
 
 /// Returns the problem for a value of errno.
-Problem writeProblem(const std::string &path, int error);
+Error writeProblem(const std::string &path, int error);
 
 /// Gives a new file the owner and the permissions of a regular file as far as possible, and never wider ones.
 void imitatePermissions(const std::filesystem::path &from, int to);
@@ -29,6 +29,6 @@ void imitatePermissions(const std::filesystem::path &from, int to);
 ///
 /// If possible, the file is replaced in one step, so that readers see either the old content or the new one. Otherwise
 /// it is overwritten. Returns a warning for the user, which is usually empty.
-Result<std::string, Problem> writeRegularFile(const std::filesystem::path &path, std::string_view bytes);
+Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, std::string_view bytes);
 
 } // namespace nesoi

@@ -10,7 +10,7 @@ namespace nesoi
 
 int printRendered(Nodes nodes, const std::string &file, const Instance &instance)
 {
-    const Result<Template, Problem> source = loadTemplate(file);
+    const Result<Template, Error> source = loadTemplate(file);
     if (!source) {
         log(source.error().text);
         return WrongUsage;
@@ -23,7 +23,7 @@ int printRendered(Nodes nodes, const std::string &file, const Instance &instance
             return failure;
         loop.processEvents();
     }
-    const Result<std::string, Problem> bytes = sources.render(*source);
+    const Result<std::string, Error> bytes = sources.render(*source);
     if (!bytes) {
         log(bytes.error().text);
         return Failure;

@@ -130,7 +130,7 @@ void RestoreReport::printSection(const std::string &heading, const std::string &
 }
 
 /// Returns the path of the newest scheduled backup in a folder. Their names begin with the time.
-Result<std::string, Problem> findNewestBackup(const std::string &folder)
+Result<std::string, Error> findNewestBackup(const std::string &folder)
 {
     constexpr const char *pattern
         = "nesoi-[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9][0-9][0-9][0-9][0-9][0-9]Z-*.db";
@@ -142,41 +142,41 @@ Result<std::string, Problem> findNewestBackup(const std::string &folder)
             newest = std::max(newest, entry->path());
     }
     if (error)
-        return Problem{folder + " cannot be read: " + error.message() + '.'};
+        return Error{folder + " cannot be read: " + error.message() + '.'};
     if (newest.empty())
-        return Problem{folder + " has no backup with a name such as nesoi-20261124T211333Z-ID.db. Name a file."};
+        return Error{folder + " has no backup with a name such as nesoi-20261124T211333Z-ID.db. Name a file."};
     return newest.string();
 }
 
-/// Returns a Problem if a data file has changes in its write-ahead log, which a restore would miss.
-std::optional<Problem> checkWriteAheadLog(const std::string &path)
+/// Returns a Error if a data file has changes in its write-ahead log, which a restore would miss.
+std::optional<Error> checkWriteAheadLog(const std::string &path)
 {
     std::error_code error;
     const std::string file = std::filesystem::canonical(path == "-" ? "/proc/self/fd/0" : path, error).string();
     if (error || std::filesystem::file_size(file + "-wal", error) == 0 || error)
         return std::nullopt;
-    return Problem{file + " is not complete without " + file + "-wal: a node uses it, or was not stopped properly. "
-                   + "Make a complete copy with `sqlite3 " + file + " '.backup copy.db'`, and restore copy.db."};
+    return Error{file + " is not complete without " + file + "-wal: a node uses it, or was not stopped properly. "
+                 + "Make a complete copy with `sqlite3 " + file + " '.backup copy.db'`, and restore copy.db."};
 }
 
-std::optional<Problem> openBackup(std::string path, UploadFile &file)
+std::optional<Error> openBackup(std::string path, UploadFile &file)
 {
     if (std::error_code error; path != "-" && std::filesystem::is_directory(path, error)) {
-        const Result<std::string, Problem> newest = findNewestBackup(path);
+        const Result<std::string, Error> newest = findNewestBackup(path);
         if (!newest)
             return newest.error();
         path = *newest;
         log("The newest backup is " + path + '.');
     }
-    std::optional<Problem> problem = checkWriteAheadLog(path);
+    std::optional<Error> problem = checkWriteAheadLog(path);
     if (!problem)
         problem = file.open(path);
     if (problem || file.isDataFile() || file.isGzip())
         return problem;
     const std::string name = path == "-" ? "The input" : path;
     if (file.isExport())
-        return Problem{name + " is an export, not a backup. Use: nesoi import " + path};
-    return Problem{name + " is not a backup. Name a file from the --backup-dir of a node, or a copy of a data file."};
+        return Error{name + " is an export, not a backup. Use: nesoi import " + path};
+    return Error{name + " is not a backup. Name a file from the --backup-dir of a node, or a copy of a data file."};
 }
 
 std::string restoreTarget(const RestoreOptions &options)
@@ -224,7 +224,7 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options)
 {
     constexpr std::size_t maxListedOnTerminal = 20;
     UploadFile file;
-    if (const std::optional<Problem> problem = openBackup(options.backup, file)) {
+    if (const std::optional<Error> problem = openBackup(options.backup, file)) {
         log(problem->text);
         return WrongUsage;
     }

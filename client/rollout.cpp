@@ -158,7 +158,7 @@ RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const Rollo
 int rollOutFile(Nodes &nodes, const std::string &application, const std::string &file,
                 std::optional<ConfigFormat> format, const RolloutOptions &options)
 {
-    Result<std::string, Problem> bytes = readFile(file, maxBodyBytes);
+    Result<std::string, Error> bytes = readFile(file, maxBodyBytes);
     if (!bytes) {
         log(bytes.error().text);
         return WrongUsage;
@@ -181,7 +181,7 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     if (hasCandidate(before, candidate))
         return reportNoChange(options);
     // The message of a node about a syntax error may quote a secret.
-    const Result<ConfigValue, Problem> after = withConfigFile(before, candidate.bytes, *format);
+    const Result<ConfigValue, Error> after = withConfigFile(before, candidate.bytes, *format);
     if (!after) {
         log(file + " is no valid " + std::string(formatName(*format)) + ": " + after.error().text
             + " If it has another format, use --format.");

@@ -128,7 +128,7 @@ int Supervisor::exec()
     m_loop.handleSignals(signals, [this](const signalfd_siginfo &info) { handleSignal(info); });
     m_tree.collectEndedChildren(); // Those of a script that has become this process
 
-    if (const std::optional<Problem> problem = m_election ? m_election->writeRole() : std::nullopt) {
+    if (const std::optional<Error> problem = m_election ? m_election->writeRole() : std::nullopt) {
         log(problem->text);
         return 1;
     }

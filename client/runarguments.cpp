@@ -41,7 +41,7 @@ int parseSignal(const std::string &text)
     return signal == signals.end() ? 0 : signal->second;
 }
 
-std::optional<Problem> readOnChange(const std::string &text, RunOptions &run)
+std::optional<Error> readOnChange(const std::string &text, RunOptions &run)
 {
     if (text.empty())
         return std::nullopt;
@@ -51,20 +51,20 @@ std::optional<Problem> readOnChange(const std::string &text, RunOptions &run)
     }
     run.signal = parseSignal(text);
     if (run.signal == 0)
-        return Problem{"--on-change must be HUP, USR1, USR2 or restart, not \"" + text + "\"."};
+        return Error{"--on-change must be HUP, USR1, USR2 or restart, not \"" + text + "\"."};
     run.onChange = RunOptions::OnChange::Signal;
     return std::nullopt;
 }
 
-std::optional<Problem> readAttributes(const std::vector<std::string> &texts, ConfigValue &attributes)
+std::optional<Error> readAttributes(const std::vector<std::string> &texts, ConfigValue &attributes)
 {
     static constexpr std::array reserved{"endpoints", "labels", "name", "reap", "ttl", "updated_at", "using"};
     for (const std::string &text : texts) {
         const auto attribute = splitPair(text);
         if (!attribute)
-            return Problem{"--attribute must be KEY=VALUE, not \"" + text + "\"."};
+            return Error{"--attribute must be KEY=VALUE, not \"" + text + "\"."};
         if (std::find(reserved.begin(), reserved.end(), attribute->first) != reserved.end())
-            return Problem{"--attribute cannot set \"" + attribute->first + "\": nesoi sets it itself."};
+            return Error{"--attribute cannot set \"" + attribute->first + "\": nesoi sets it itself."};
         const std::optional<Json> value = parseJson(attribute->second);
         const bool isJson = value && !value->is_number_float(); // The version 1.10 must not become 1.1.
         Result<ConfigValue, SyntaxError> exact = parseStrictJson(attribute->second); // Keeps numbers as they are
@@ -76,12 +76,12 @@ std::optional<Problem> readAttributes(const std::vector<std::string> &texts, Con
     return std::nullopt;
 }
 
-std::optional<Problem> readEndpoints(const std::vector<std::string> &texts, Json &endpoints)
+std::optional<Error> readEndpoints(const std::vector<std::string> &texts, Json &endpoints)
 {
     for (const std::string &text : texts) {
         const auto endpoint = splitPair(text);
         if (!endpoint)
-            return Problem{"--endpoint must be NAME=URI, such as http=http://:8080/, not \"" + text + "\"."};
+            return Error{"--endpoint must be NAME=URI, such as http=http://:8080/, not \"" + text + "\"."};
         endpoints[endpoint->first] = endpoint->second;
     }
     return std::nullopt;
@@ -99,16 +99,16 @@ std::vector<RunOptions::Application *> outputsOf(RunOptions &run)
     return outputs;
 }
 
-std::optional<Problem> readTemplates(const std::vector<std::string> &texts, RunOptions &run)
+std::optional<Error> readTemplates(const std::vector<std::string> &texts, RunOptions &run)
 {
     for (const std::string &text : texts) {
         const auto files = splitPair(text);
         if (!files)
-            return Problem{"--template must be IN=OUT, such as nginx.conf.mustache=nginx.conf, not \"" + text + "\"."};
-        Result<Template, Problem> source = loadTemplate(files->first);
+            return Error{"--template must be IN=OUT, such as nginx.conf.mustache=nginx.conf, not \"" + text + "\"."};
+        Result<Template, Error> source = loadTemplate(files->first);
         if (std::error_code error;
             !source && files->second.find('=') != std::string::npos && !std::filesystem::exists(files->first, error))
-            return Problem{source.error().text + " In --template IN=OUT, only OUT can contain \"=\"."};
+            return Error{source.error().text + " In --template IN=OUT, only OUT can contain \"=\"."};
         if (!source)
             return source.error();
         run.renderings.push_back(
@@ -118,7 +118,7 @@ std::optional<Problem> readTemplates(const std::vector<std::string> &texts, RunO
 }
 
 /// Refuses templates that would overwrite another file of the command line, or restart the program without end.
-std::optional<Problem> checkTemplates(RunArguments &arguments)
+std::optional<Error> checkTemplates(RunArguments &arguments)
 {
     const auto resolve = [](const std::string &file) {
         std::error_code error;
@@ -138,60 +138,59 @@ std::optional<Problem> checkTemplates(RunArguments &arguments)
             return other == file || std::filesystem::equivalent(other, file, error); // A hard link or a bind mount
         };
         if (!file.empty() && std::ranges::count_if(files, isSameFile) > 1)
-            return Problem{"--template cannot write " + output.file + ": it is a template, or is written twice."};
+            return Error{"--template cannot write " + output.file + ": it is a template, or is written twice."};
         if (run.onChange == RunOptions::OnChange::Restart && std::ranges::any_of(source.selections, isOwnService))
-            return Problem{source.path
-                           + " lists the service of --srv, so each restart would cause the next one. Use a signal for "
-                             "--on-change."};
+            return Error{source.path
+                         + " lists the service of --srv, so each restart would cause the next one. Use a signal for "
+                           "--on-change."};
     }
     return std::nullopt;
 }
 
-std::optional<Problem> readApplications(const std::vector<std::string> &texts, RunOptions &run)
+std::optional<Error> readApplications(const std::vector<std::string> &texts, RunOptions &run)
 {
     for (const std::string &text : texts) {
         const auto application = isName(text) ? std::pair(text, std::string()) : splitPair(text);
         if (!application || !isName(application->first))
-            return Problem{"--app must be NAME or NAME=FILE, such as shop=/etc/shop.json, not \"" + text + "\"."};
+            return Error{"--app must be NAME or NAME=FILE, such as shop=/etc/shop.json, not \"" + text + "\"."};
         run.applications.push_back({application->first, application->second});
     }
     const std::string prefix = run.environmentPrefix.value_or("");
     const bool lacksSource = run.onChange != RunOptions::OnChange::Nothing && run.renderings.empty();
     if (run.applications.empty() && (!prefix.empty() || lacksSource))
-        return Problem{std::string("--env and --on-change need an application: add --app NAME=FILE.")
-                       + (run.elects ? " For a change of the role, use --on-role." : "")};
+        return Error{std::string("--env and --on-change need an application: add --app NAME=FILE.")
+                     + (run.elects ? " For a change of the role, use --on-role." : "")};
     if (!prefix.empty() && (!isName(prefix) || prefix.find_first_of(".-") != std::string::npos || prefix[0] <= '9'))
-        return Problem{"--env must be the beginning of a variable's name, such as SHOP_, not \"" + prefix + "\"."};
+        return Error{"--env must be the beginning of a variable's name, such as SHOP_, not \"" + prefix + "\"."};
     return std::nullopt;
 }
 
 /// Returns the command of --verify for each output that it names. One without a name has the empty key.
-Result<std::map<std::string, std::vector<std::string>>, Problem> parseVerifyCommands(RunArguments &arguments)
+Result<std::map<std::string, std::vector<std::string>>, Error> parseVerifyCommands(RunArguments &arguments)
 {
     std::map<std::string, std::vector<std::string>> commands;
     for (const std::string &text : arguments.verifyCommands) {
         const std::size_t sign = text.find('=');
         const std::string name = sign != std::string::npos && isName(text.substr(0, sign)) ? text.substr(0, sign) : "";
         if (!name.empty() && std::ranges::count(outputsOf(arguments.run), name, &RunOptions::Application::name) == 0)
-            return Problem{
-                "--verify names \"" + name
-                + "\", but no --app does, and no --template writes such a file. To set a variable, use env."};
-        Result<std::vector<std::string>, Problem> words = parseVerifyCommand(text.substr(name.empty() ? 0 : sign + 1));
+            return Error{"--verify names \"" + name
+                         + "\", but no --app does, and no --template writes such a file. To set a variable, use env."};
+        Result<std::vector<std::string>, Error> words = parseVerifyCommand(text.substr(name.empty() ? 0 : sign + 1));
         if (!words)
             return words.error();
         if (!commands.emplace(name, *std::move(words)).second)
-            return Problem{"An application can have only one --verify. Name each: --verify 'shop=COMMAND'."};
+            return Error{"An application can have only one --verify. Name each: --verify 'shop=COMMAND'."};
     }
     return commands;
 }
 
-std::optional<Problem> readVerifyCommands(RunArguments &arguments)
+std::optional<Error> readVerifyCommands(RunArguments &arguments)
 {
     const auto commands = parseVerifyCommands(arguments);
     if (!commands)
         return commands.error();
     if (!commands->empty() && outputsOf(arguments.run).empty())
-        return Problem{"--verify needs an application or a template: add --app NAME=FILE or --template IN=OUT."};
+        return Error{"--verify needs an application or a template: add --app NAME=FILE or --template IN=OUT."};
     for (RunOptions::Application *output : outputsOf(arguments.run)) {
         RunOptions::Application &application = *output;
         const auto command = commands->find(commands->contains(application.name) ? application.name : "");
@@ -200,8 +199,8 @@ std::optional<Problem> readVerifyCommands(RunArguments &arguments)
         const bool needsFile
             = !arguments.run.environmentPrefix || std::ranges::any_of(command->second, isPathPlaceholder);
         if (needsFile && application.file.empty())
-            return Problem{"--verify needs a file: use --app " + application.name
-                           + "=FILE, or name another application: --verify 'NAME=COMMAND'."};
+            return Error{"--verify needs a file: use --app " + application.name
+                         + "=FILE, or name another application: --verify 'NAME=COMMAND'."};
         application.verifyCommand = command->second;
     }
     return std::nullopt;
@@ -228,7 +227,7 @@ std::string machineName()
 }
 
 /// Sets the names of the service and of the host.
-std::optional<Problem> readService(RunArguments &arguments)
+std::optional<Error> readService(RunArguments &arguments)
 {
     const std::size_t slash = arguments.service.find('/');
     HostOptions &host = arguments.registration;
@@ -238,25 +237,25 @@ std::optional<Problem> readService(RunArguments &arguments)
     if (arguments.service.empty())
         return std::nullopt;
     if (!isName(host.service) || !isName(host.name))
-        return Problem{"--srv must be SERVICE or SERVICE/HOST, with letters, digits and \"._-\", not \"" + host.service
-                       + '/' + host.name + "\"."};
+        return Error{"--srv must be SERVICE or SERVICE/HOST, with letters, digits and \"._-\", not \"" + host.service
+                     + '/' + host.name + "\"."};
     const std::string &check = host.check;
     const bool isKnown = check.starts_with("http://") || check.starts_with("https://") || check.starts_with("tcp://");
     if (!check.empty() && !isKnown)
-        return Problem{"--check must be a URL with http, https or tcp, such as tcp://127.0.0.1:5432, not \""
-                       + withoutPassword(check) + "\"."};
+        return Error{"--check must be a URL with http, https or tcp, such as tcp://127.0.0.1:5432, not \""
+                     + withoutPassword(check) + "\"."};
     return std::nullopt;
 }
 
-std::optional<Problem> readElection(RunArguments &arguments)
+std::optional<Error> readElection(RunArguments &arguments)
 {
     RunOptions &run = arguments.run;
     run.roleSignal = parseSignal(arguments.onRole);
     if (run.roleSignal == 0 && !arguments.onRole.empty())
-        return Problem{"--on-role must be HUP, USR1 or USR2, not \"" + arguments.onRole + "\"."};
+        return Error{"--on-role must be HUP, USR1 or USR2, not \"" + arguments.onRole + "\"."};
     for (const std::string key : {"election", "master"}) {
         if (run.elects && arguments.registration.attributes.find(key) != nullptr)
-            return Problem{"--attribute cannot set \"" + key + "\": --elect sets it."};
+            return Error{"--attribute cannot set \"" + key + "\": --elect sets it."};
     }
     return std::nullopt;
 }
@@ -290,11 +289,11 @@ CLI::Option *addList(CLI::App *app, const std::string &name, std::vector<std::st
     return app->add_option(name, values, help)->allow_extra_args(false)->option_text(valueName);
 }
 
-std::optional<Problem> checkLabels(const std::vector<std::string> &labels)
+std::optional<Error> checkLabels(const std::vector<std::string> &labels)
 {
     const auto label = std::find_if_not(labels.begin(), labels.end(), isName);
     if (label != labels.end())
-        return Problem{"--label must have letters, digits and \"._-\" only, not \"" + *label + "\"."};
+        return Error{"--label must have letters, digits and \"._-\" only, not \"" + *label + "\"."};
     return std::nullopt;
 }
 
@@ -363,13 +362,13 @@ void addRunOptions(CLI::App *run, RunArguments &arguments)
         ->needs(roleFile);
 }
 
-std::optional<Problem> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command)
+std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command)
 {
-    if (std::optional<Problem> problem = checkLabels(arguments.labels))
+    if (std::optional<Error> problem = checkLabels(arguments.labels))
         return problem;
     if (command.empty())
-        return Problem{"Name the program after \"--\": nesoi run [OPTION]... -- PROGRAM [ARGUMENT]..."};
-    std::optional<Problem> problem = readOnChange(arguments.onChange, arguments.run);
+        return Error{"Name the program after \"--\": nesoi run [OPTION]... -- PROGRAM [ARGUMENT]..."};
+    std::optional<Error> problem = readOnChange(arguments.onChange, arguments.run);
     if (!problem)
         problem = readTemplates(arguments.templates, arguments.run);
     if (!problem)

@@ -38,11 +38,11 @@ CLI::Option *addList(CLI::App *app, const std::string &name, std::vector<std::st
                      const std::string &valueName, const std::string &help);
 
 /// Returns what is wrong with the values of --label.
-std::optional<Problem> checkLabels(const std::vector<std::string> &labels);
+std::optional<Error> checkLabels(const std::vector<std::string> &labels);
 
 void addRunOptions(CLI::App *run, RunArguments &arguments);
 
 /// Checks the arguments and completes their member `run`. command: the words after "--".
-std::optional<Problem> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command);
+std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command);
 
 } // namespace nesoi

@@ -17,7 +17,7 @@ namespace nesoi
 namespace
 {
 
-Result<ConfigValue, Problem> patchOf(const SetOptions &options, const ConfigValue &document)
+Result<ConfigValue, Error> patchOf(const SetOptions &options, const ConfigValue &document)
 {
     const bool isApplication = options.path.starts_with("/app/");
     const ConfigValue &values = isApplication ? memberOf(document, "config") : document;
@@ -26,7 +26,7 @@ Result<ConfigValue, Problem> patchOf(const SetOptions &options, const ConfigValu
     const ConfigValue empty{ConfigValue::Type::Object};
     ConfigValue patch = empty;
     for (const Assignment &assignment : options.assignments) {
-        if (std::optional<Problem> problem = assignment.addTo(patch, isFile ? empty : values))
+        if (std::optional<Error> problem = assignment.addTo(patch, isFile ? empty : values))
             return *std::move(problem);
     }
     if (isApplication)
@@ -43,7 +43,7 @@ int setValues(Nodes &nodes, const SetOptions &options)
     if (current.status != 200)
         return reportRefusal(current, options.printsJson);
     const ConfigValue before = parseResponse(current.body);
-    const Result<ConfigValue, Problem> patch = patchOf(options, before);
+    const Result<ConfigValue, Error> patch = patchOf(options, before);
     if (!patch) {
         log(patch.error().text);
         return Failure;

@@ -88,7 +88,7 @@ public:
     {
     }
 
-    std::optional<Problem> parse(const std::string &text);
+    std::optional<Error> parse(const std::string &text);
 
 private:
     /// What the enclosing sections offer.
@@ -100,22 +100,22 @@ private:
         bool hasConfiguration = false;
     };
 
-    std::optional<Problem> addChildren(const MustacheComponent &parent, const Scope &scope);
-    std::optional<Problem> addTag(const MustacheComponent &component, Scope scope);
-    Result<Scope, Problem> checkName(const std::string &name, Scope scope);
+    std::optional<Error> addChildren(const MustacheComponent &parent, const Scope &scope);
+    std::optional<Error> addTag(const MustacheComponent &component, Scope scope);
+    Result<Scope, Error> checkName(const std::string &name, Scope scope);
     [[nodiscard]] static bool isMemberOfHost(std::string_view name, const Scope &scope);
-    [[nodiscard]] Problem syntaxProblem(const std::string &message) const;
+    [[nodiscard]] Error syntaxProblem(const std::string &message) const;
     [[nodiscard]] std::size_t lineAt(std::size_t position) const;
 
     Template &m_result;
     std::vector<std::size_t> m_lineEnds;
 };
 
-std::optional<Problem> TemplateParser::parse(const std::string &text)
+std::optional<Error> TemplateParser::parse(const std::string &text)
 {
     if (countSectionSigns(text) > maxSectionSigns)
-        return Problem{m_result.path + " has more than " + std::to_string(maxSectionSigns)
-                       + " sections and comments with #. Split it."};
+        return Error{m_result.path + " has more than " + std::to_string(maxSectionSigns)
+                     + " sections and comments with #. Split it."};
     for (std::size_t index = 0; index < text.size(); ++index) {
         if (text[index] == '\n' || (text[index] == '\r' && text[index + 1] != '\n'))
             m_lineEnds.push_back(index);
@@ -127,14 +127,14 @@ std::optional<Problem> TemplateParser::parse(const std::string &text)
     const kainjow::mustache::parser<std::string> parser(text, context, root, error);
     if (!error.empty())
         return syntaxProblem(error);
-    if (std::optional<Problem> problem = addChildren(root, {}))
+    if (std::optional<Error> problem = addChildren(root, {}))
         return problem;
     m_result.tokens = removeStandaloneLines(m_result.tokens);
     linkSections(m_result.tokens);
     return std::nullopt;
 }
 
-std::optional<Problem> TemplateParser::addChildren(const MustacheComponent &parent, const Scope &scope)
+std::optional<Error> TemplateParser::addChildren(const MustacheComponent &parent, const Scope &scope)
 {
     using enum TemplateToken::Type;
     using kainjow::mustache::tag_type;
@@ -144,14 +144,14 @@ std::optional<Problem> TemplateParser::addChildren(const MustacheComponent &pare
             m_result.tokens.push_back({type, child.text, lineAt(child.position)});
         } else if (child.tag.type == tag_type::comment || child.tag.type == tag_type::set_delimiter) {
             m_result.tokens.push_back({Comment});
-        } else if (std::optional<Problem> problem = addTag(child, scope)) {
+        } else if (std::optional<Error> problem = addTag(child, scope)) {
             return problem;
         }
     }
     return std::nullopt;
 }
 
-std::optional<Problem> TemplateParser::addTag(const MustacheComponent &component, Scope scope)
+std::optional<Error> TemplateParser::addTag(const MustacheComponent &component, Scope scope)
 {
     using enum TemplateToken::Type;
     using kainjow::mustache::tag_type;
@@ -163,7 +163,7 @@ std::optional<Problem> TemplateParser::addTag(const MustacheComponent &component
         return m_result.problemAt(line, "The tag has no name, or is not closed.");
     if (component.tag.is_section_begin() && ++scope.depth > maxSectionDepth)
         return m_result.problemAt(line, "More than " + std::to_string(maxSectionDepth) + " sections are nested.");
-    const Result<Scope, Problem> inner = checkName(name, scope);
+    const Result<Scope, Error> inner = checkName(name, scope);
     if (!inner)
         return m_result.problemAt(line, '"' + name + "\" is unknown. " + inner.error().text);
     if (!component.tag.is_section_begin()) {
@@ -172,17 +172,17 @@ std::optional<Problem> TemplateParser::addTag(const MustacheComponent &component
     }
     const bool isInverted = component.tag.type == tag_type::section_begin_inverted;
     m_result.tokens.push_back({isInverted ? InvertedSection : Section, name, line});
-    std::optional<Problem> problem = addChildren(component, isInverted ? scope : *inner);
+    std::optional<Error> problem = addChildren(component, isInverted ? scope : *inner);
     m_result.tokens.push_back({End});
     return problem;
 }
 
 /// Returns the scope in a section with this name.
-Result<TemplateParser::Scope, Problem> TemplateParser::checkName(const std::string &name, Scope scope)
+Result<TemplateParser::Scope, Error> TemplateParser::checkName(const std::string &name, Scope scope)
 {
     const bool isInSection = std::exchange(scope.hasValue, true);
     if (name.starts_with("srv/")) {
-        const Result<HostSelection, Problem> selection = HostSelection::parse(name.substr(4));
+        const Result<HostSelection, Error> selection = HostSelection::parse(name.substr(4));
         if (!selection)
             return selection.error();
         m_result.selections.emplace(name, *selection);
@@ -191,16 +191,16 @@ Result<TemplateParser::Scope, Problem> TemplateParser::checkName(const std::stri
     } else if (name.starts_with("app/")) {
         const std::string application = name.substr(4, name.find('/', 4) - 4);
         if (!isName(application) || name.ends_with('/'))
-            return Problem{"Values are named app/NAME/KEY, such as app/shop/pool.max."};
+            return Error{"Values are named app/NAME/KEY, such as app/shop/pool.max."};
         m_result.applications.insert(application);
         scope.hasConfiguration = true;
     } else if (scope.hasHost && isMemberOfHost(name, scope)) {
         scope.hasEndpoint |= name.starts_with("endpoints.");
     } else if (!scope.hasConfiguration && (name != "." || !isInSection)) {
-        return Problem{scope.hasHost ? "A host has name, master, labels, attributes.KEY, endpoints.NAME, first, last "
-                                       "and index. In srv/SERVICE:ENDPOINT, it also has address, port, ip, scheme and "
-                                       "path."
-                                     : "Begin with srv/SERVICE or app/NAME."};
+        return Error{scope.hasHost ? "A host has name, master, labels, attributes.KEY, endpoints.NAME, first, last "
+                                     "and index. In srv/SERVICE:ENDPOINT, it also has address, port, ip, scheme and "
+                                     "path."
+                                   : "Begin with srv/SERVICE or app/NAME."};
     }
     return scope;
 }
@@ -214,7 +214,7 @@ bool TemplateParser::isMemberOfHost(std::string_view name, const Scope &scope)
 }
 
 /// message: that of the library, such as "Unclosed tag at 12".
-Problem TemplateParser::syntaxProblem(const std::string &message) const
+Error TemplateParser::syntaxProblem(const std::string &message) const
 {
     const std::size_t end = std::min(message.rfind(" at "), message.size());
     std::size_t position = 0;
@@ -230,19 +230,19 @@ std::size_t TemplateParser::lineAt(std::size_t position) const
 
 } // namespace
 
-Problem Template::problemAt(std::size_t line, const std::string &text) const
+Error Template::problemAt(std::size_t line, const std::string &text) const
 {
     return {path + ':' + std::to_string(line) + ": " + text};
 }
 
-Result<Template, Problem> loadTemplate(const std::string &path)
+Result<Template, Error> loadTemplate(const std::string &path)
 {
-    const Result<std::string, Problem> bytes = readFile(path, maxTemplateBytes);
+    const Result<std::string, Error> bytes = readFile(path, maxTemplateBytes);
     if (!bytes)
         return bytes.error();
     const DecodedText decoded = decodeText(*bytes);
     Template result{.path = path, .encoding = decoded.encoding};
-    if (std::optional<Problem> problem = TemplateParser(result).parse(decoded.text))
+    if (std::optional<Error> problem = TemplateParser(result).parse(decoded.text))
         return *std::move(problem);
     return result;
 }

@@ -37,9 +37,9 @@ struct Template {
     std::set<std::string> applications{};
 
     /// Returns a problem that begins with the file and the line.
-    [[nodiscard]] Problem problemAt(std::size_t line, const std::string &text) const;
+    [[nodiscard]] Error problemAt(std::size_t line, const std::string &text) const;
 };
 
-Result<Template, Problem> loadTemplate(const std::string &path);
+Result<Template, Error> loadTemplate(const std::string &path);
 
 } // namespace nesoi

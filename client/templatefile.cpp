@@ -47,7 +47,7 @@ void TemplateFile::update()
         return;
     }
     Json versions = m_sources.versionsFor(source);
-    Result<std::string, Problem> bytes = m_sources.render(source);
+    Result<std::string, Error> bytes = m_sources.render(source);
     if (!bytes)
         refuse({"template", "The template cannot be rendered."}, bytes.error().text, std::move(versions));
     else if (!m_verifier || (m_chosen && m_chosen->bytes == *bytes))
@@ -120,12 +120,12 @@ void TemplateFile::useLastFile()
     m_changed();
 }
 
-std::optional<Problem> TemplateFile::apply(bool isStart)
+std::optional<Error> TemplateFile::apply(bool isStart)
 {
     // A stream is read once, so it is not written for a program that is about to be stopped.
     const bool waitsForStart = m_writer.isStream() && m_options.onChange == RunOptions::OnChange::Restart;
     if (!m_chosen->isFromLastRun && (isStart || (hasChanged() && !waitsForStart))) {
-        if (std::optional<Problem> problem = m_writer.write(m_chosen->bytes)) {
+        if (std::optional<Error> problem = m_writer.write(m_chosen->bytes)) {
             m_refusal = {"write", "The file cannot be written."};
             m_refusedVersions = m_chosen->versions;
             return problem;

@@ -30,7 +30,7 @@ public:
     /// Renders the template with the present values of its sources, and has the result verified.
     void update();
     void collectVerification();
-    std::optional<Problem> apply(bool isStart);
+    std::optional<Error> apply(bool isStart);
 
     [[nodiscard]] bool isAvailable() const { return m_chosen.has_value(); }
     [[nodiscard]] bool hasChanged() const { return !m_current || m_chosen->bytes != m_current->bytes; }

@@ -187,13 +187,13 @@ std::string describeLeftOutHosts(const std::vector<std::string> &names, const Ho
 
 } // namespace
 
-Result<HostSelection, Problem> HostSelection::parse(std::string_view text)
+Result<HostSelection, Error> HostSelection::parse(std::string_view text)
 {
     const std::string_view list = text.substr(0, text.find('?'));
     HostSelection selection{.service = std::string(list.substr(0, list.find(':')))};
     selection.endpoint = list.substr(std::min(selection.service.size() + 1, list.size()));
     if (!isName(selection.service) || list.ends_with(':'))
-        return Problem{"Hosts are named srv/SERVICE or srv/SERVICE:ENDPOINT, such as srv/shop:http."};
+        return Error{"Hosts are named srv/SERVICE or srv/SERVICE:ENDPOINT, such as srv/shop:http."};
     for (std::string_view rest = text.substr(list.size()); !rest.empty();) {
         const std::string_view filter = rest.substr(1, rest.find('&', 1) - 1);
         rest.remove_prefix(filter.size() + 1);
@@ -204,7 +204,7 @@ Result<HostSelection, Problem> HostSelection::parse(std::string_view text)
         else if (filter.starts_with("label=") && isName(filter.substr(6)) && selection.label.empty())
             selection.label = filter.substr(6);
         else
-            return Problem{"The filters are master, one label=LABEL and, with an endpoint, ip."};
+            return Error{"The filters are master, one label=LABEL and, with an endpoint, ip."};
     }
     return selection;
 }

@@ -22,7 +22,7 @@ struct HostSelection {
     bool needsMaster = false;
 
     /// text: what follows "srv/".
-    static Result<HostSelection, Problem> parse(std::string_view text);
+    static Result<HostSelection, Error> parse(std::string_view text);
 };
 
 /// Turns the responses for one service into the hosts that templates see.

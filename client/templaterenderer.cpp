@@ -47,7 +47,7 @@ public:
     }
 
     /// Appends the tokens of this range to the text.
-    std::optional<Problem> render(std::size_t begin, std::size_t end);
+    std::optional<Error> render(std::size_t begin, std::size_t end);
     [[nodiscard]] const std::string &text() const { return m_text; }
 
 private:
@@ -58,9 +58,9 @@ private:
         std::size_t count = 0; ///< Of the elements of the list; 0 if the section is no list
     };
 
-    std::optional<Problem> print(const Template::Token &token);
-    std::optional<Problem> renderSection(std::size_t index);
-    std::optional<Problem> renderWith(const Frame &frame, std::size_t index);
+    std::optional<Error> print(const Template::Token &token);
+    std::optional<Error> renderSection(std::size_t index);
+    std::optional<Error> renderWith(const Frame &frame, std::size_t index);
     const ConfigValue *lookUp(const std::string &name);
     const ConfigValue *findMember(const ConfigValue &object, std::string_view name, bool &hasBeginning);
     const ConfigValue *findPosition(const Frame &frame, std::string_view name);
@@ -74,11 +74,11 @@ private:
     std::size_t m_steps = 0;
 };
 
-std::optional<Problem> TemplateRenderer::render(std::size_t begin, std::size_t end)
+std::optional<Error> TemplateRenderer::render(std::size_t begin, std::size_t end)
 {
     for (std::size_t index = begin; index < end; ++index) {
         const Template::Token &token = m_source.tokens[index];
-        if (std::optional<Problem> problem = token.end != 0 ? renderSection(index) : print(token))
+        if (std::optional<Error> problem = token.end != 0 ? renderSection(index) : print(token))
             return problem;
         if (m_text.size() > maxRenderedBytes)
             return m_source.problemAt(token.line, "The result is larger than 16 MiB.");
@@ -89,7 +89,7 @@ std::optional<Problem> TemplateRenderer::render(std::size_t begin, std::size_t e
     return std::nullopt;
 }
 
-std::optional<Problem> TemplateRenderer::print(const Template::Token &token)
+std::optional<Error> TemplateRenderer::print(const Template::Token &token)
 {
     if (token.type == Template::Token::Type::Text) {
         m_text += token.text;
@@ -107,7 +107,7 @@ std::optional<Problem> TemplateRenderer::print(const Template::Token &token)
     return std::nullopt;
 }
 
-std::optional<Problem> TemplateRenderer::renderSection(std::size_t index)
+std::optional<Error> TemplateRenderer::renderSection(std::size_t index)
 {
     const Template::Token &token = m_source.tokens[index];
     const ConfigValue *value = lookUp(token.text);
@@ -119,18 +119,18 @@ std::optional<Problem> TemplateRenderer::renderSection(std::size_t index)
         return render(index + 1, token.end);
     if (value->type != ConfigValue::Type::Array)
         return renderWith({value}, index);
-    std::optional<Problem> problem;
+    std::optional<Error> problem;
     const std::size_t count = value->children.size();
     for (std::size_t element = 0; element < count && !problem; ++element)
         problem = renderWith({&value->children[element], element, count}, index);
     return problem;
 }
 
-std::optional<Problem> TemplateRenderer::renderWith(const Frame &frame, std::size_t index)
+std::optional<Error> TemplateRenderer::renderWith(const Frame &frame, std::size_t index)
 {
     ++m_steps;
     m_frames.push_back(frame);
-    std::optional<Problem> problem = render(index + 1, m_source.tokens[index].end);
+    std::optional<Error> problem = render(index + 1, m_source.tokens[index].end);
     m_frames.pop_back();
     return problem;
 }
@@ -200,14 +200,14 @@ std::string TemplateRenderer::hostPhrase() const
 
 } // namespace
 
-Result<std::string, Problem> renderTemplate(const Template &source, const TemplateValues &values)
+Result<std::string, Error> renderTemplate(const Template &source, const TemplateValues &values)
 {
     TemplateRenderer renderer(source, values);
-    if (std::optional<Problem> problem = renderer.render(0, source.tokens.size()))
+    if (std::optional<Error> problem = renderer.render(0, source.tokens.size()))
         return *std::move(problem);
     if (std::optional<std::string> bytes = encodeText(renderer.text(), source.encoding))
         return *std::move(bytes);
-    return Problem{source.path + " is no UTF-8, and Latin-1 lacks a character of a value. Save the template as UTF-8."};
+    return Error{source.path + " is no UTF-8, and Latin-1 lacks a character of a value. Save the template as UTF-8."};
 }
 
 } // namespace nesoi

@@ -15,6 +15,6 @@ namespace nesoi
 using TemplateValues = std::map<std::string, ConfigValue>;
 
 /// Returns the file in the encoding of the template. Values are printed as they are, and a missing one is a problem.
-Result<std::string, Problem> renderTemplate(const Template &source, const TemplateValues &values);
+Result<std::string, Error> renderTemplate(const Template &source, const TemplateValues &values);
 
 } // namespace nesoi

@@ -78,7 +78,7 @@ void TemplateSource::receive(const HttpResponse &response)
 
 void TemplateSource::receiveApplication(const std::string &body)
 {
-    Result<Configuration, Problem> configuration = configurationFor(m_instance, body);
+    Result<Configuration, Error> configuration = configurationFor(m_instance, body);
     if (!configuration) {
         fail(Failure, configuration.error().text);
         return;
@@ -199,7 +199,7 @@ Json TemplateSources::versionsFor(const Template &source) const
     return versions;
 }
 
-Result<std::string, Problem> TemplateSources::render(const Template &source)
+Result<std::string, Error> TemplateSources::render(const Template &source)
 {
     TemplateValues values;
     for (const std::string &application : source.applications)

@@ -79,7 +79,7 @@ public:
     /// Returns the versions of the applications of this template by their paths.
     [[nodiscard]] Json versionsFor(const Template &source) const;
     /// Needs hasValuesFor(). Logs the hosts that are left out.
-    Result<std::string, Problem> render(const Template &source);
+    Result<std::string, Error> render(const Template &source);
 
 private:
     EventLoop &m_loop;

@@ -26,7 +26,7 @@ namespace
 constexpr std::size_t blockBytes = 65536;
 constexpr std::size_t maxPipeBytesInMemory = 16U << 20U; ///< Smaller pipes need no folder that is writable.
 
-Problem readProblem(const std::string &path)
+Error readProblem(const std::string &path)
 {
     return {path + " cannot be read: " + std::strerror(errno) + '.'};
 }
@@ -69,7 +69,7 @@ UploadFile::~UploadFile()
         close(m_rest);
 }
 
-std::optional<Problem> UploadFile::open(const std::string &path)
+std::optional<Error> UploadFile::open(const std::string &path)
 {
     m_rest = path == "-" ? dup(STDIN_FILENO) : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
     using Status = struct stat;
@@ -93,16 +93,16 @@ std::optional<Problem> UploadFile::open(const std::string &path)
     return std::nullopt;
 }
 
-std::optional<Problem> UploadFile::copyRestOfPipe(const std::string &path)
+std::optional<Error> UploadFile::copyRestOfPipe(const std::string &path)
 {
     const std::string folder = largeTemporaryFolder();
     const auto copyProblem = [&] {
-        return Problem{"The input cannot be copied to " + folder + ": " + std::strerror(errno)
-                       + ". Name a regular file, or set TMPDIR to a folder with enough space."};
+        return Error{"The input cannot be copied to " + folder + ": " + std::strerror(errno)
+                     + ". Name a regular file, or set TMPDIR to a folder with enough space."};
     };
     Progress progress;
     const int pipe = std::exchange(m_rest, createNamelessFile(folder));
-    std::optional<Problem> problem = m_rest < 0 ? std::optional(copyProblem()) : std::nullopt;
+    std::optional<Error> problem = m_rest < 0 ? std::optional(copyProblem()) : std::nullopt;
     std::array<char, blockBytes> block{};
     for (ssize_t count = 0; !problem && (count = ::read(pipe, block.data(), block.size())) != 0;) {
         if (count < 0)

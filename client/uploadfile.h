@@ -31,7 +31,7 @@ public:
     UploadFile &operator=(const UploadFile &) = delete;
 
     /// Opens a file; "-" is the standard input. Returns why this failed.
-    std::optional<Problem> open(const std::string &path);
+    std::optional<Error> open(const std::string &path);
     /// Takes bytes from memory. Use it instead of open().
     void assign(std::string bytes) { m_head = std::move(bytes); }
 
@@ -45,7 +45,7 @@ public:
     [[nodiscard]] std::optional<std::size_t> read(std::uint64_t offset, std::span<char> buffer) const;
 
 private:
-    std::optional<Problem> copyRestOfPipe(const std::string &path);
+    std::optional<Error> copyRestOfPipe(const std::string &path);
 
     std::string m_head; ///< The first bytes
     int m_rest = -1; ///< File descriptor of a regular file with all other bytes

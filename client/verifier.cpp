@@ -35,7 +35,7 @@ Verifier::~Verifier()
 void Verifier::start(std::string_view bytes, std::vector<std::string> variables)
 {
     cancel();
-    if (const std::optional<Problem> problem = m_file ? m_file->create(bytes) : std::nullopt) {
+    if (const std::optional<Error> problem = m_file ? m_file->create(bytes) : std::nullopt) {
         log(problem->text);
         failAfter({}, {"write", "The file for --verify cannot be written."});
         return;

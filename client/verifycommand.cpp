@@ -19,12 +19,12 @@ bool isOneOf(char c, std::string_view characters)
     return characters.find(c) != std::string_view::npos;
 }
 
-Problem shellProblem(const std::string &subject)
+Error shellProblem(const std::string &subject)
 {
     return {"--verify uses no shell, so " + subject + R"( has no effect. Use a script: sh -c '… "$1"' sh {})"};
 }
 
-Result<std::vector<std::string>, Problem> splitCommandWords(std::string_view text)
+Result<std::vector<std::string>, Error> splitCommandWords(std::string_view text)
 {
     std::vector<std::string> words;
     bool isInWord = false;
@@ -46,19 +46,19 @@ Result<std::vector<std::string>, Problem> splitCommandWords(std::string_view tex
             words.back() += c;
     }
     if (quote != '\0')
-        return Problem{std::string("The command of --verify lacks a closing ") + quote + '.'};
+        return Error{std::string("The command of --verify lacks a closing ") + quote + '.'};
     return words;
 }
 
 } // namespace
 
-Result<std::vector<std::string>, Problem> parseVerifyCommand(std::string_view text)
+Result<std::vector<std::string>, Error> parseVerifyCommand(std::string_view text)
 {
-    Result<std::vector<std::string>, Problem> words = splitCommandWords(text);
+    Result<std::vector<std::string>, Error> words = splitCommandWords(text);
     if (!words)
         return words;
     if (words->empty() || words->front().empty())
-        return Problem{"--verify needs a command, such as 'nginx -t -c'."};
+        return Error{"--verify needs a command, such as 'nginx -t -c'."};
     const auto hasBraces = [](const std::string &word) { return word.find("{}") != std::string::npos; };
     if (std::ranges::any_of(*words, hasBraces) && std::ranges::none_of(*words, isPathPlaceholder))
         return shellProblem("{} inside a text");

@@ -13,7 +13,7 @@ namespace nesoi
 {
 
 /// Splits the command of --verify into words, with quotes and backslashes as in a shell. Nothing is expanded.
-Result<std::vector<std::string>, Problem> parseVerifyCommand(std::string_view text);
+Result<std::vector<std::string>, Error> parseVerifyCommand(std::string_view text);
 
 /// Returns whether a word is "{}", or an option such as "--config={}".
 bool isPathPlaceholder(const std::string &word);
