@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "arguments.h"
-#include "apipath.h"
+#include "base/apipath.h"
+#include "base/output.h"
+#include "base/proxy.h"
 #include "config/encoding.h"
 #include "config/names.h"
-#include "output.h"
-#include "proxy.h"
 
 #include <algorithm>
 #include <tuple>

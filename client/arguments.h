@@ -3,11 +3,11 @@
 
 #pragma once
 
-#include "apply.h"
-#include "assignment.h"
-#include "nodes.h"
-#include "rollout.h"
-#include "runarguments.h"
+#include "apply/apply.h"
+#include "commands/assignment.h"
+#include "net/nodes.h"
+#include "rollout/rollout.h"
+#include "run/runarguments.h"
 
 #include <optional>
 #include <string>

@@ -3,21 +3,22 @@
 
 // Starts the command of `nesoi` that the user has named.
 
-#include "apipath.h"
-#include "apply.h"
+#include "apply/apply.h"
 #include "arguments.h"
-#include "commands.h"
-#include "edit.h"
-#include "history.h"
+#include "base/apipath.h"
+#include "base/exitcode.h"
+#include "base/output.h"
+#include "commands/commands.h"
+#include "commands/edit.h"
+#include "commands/history.h"
+#include "commands/render.h"
+#include "commands/set.h"
+#include "commands/undo.h"
+#include "commands/watch.h"
 #include "options.h"
-#include "output.h"
-#include "render.h"
-#include "restore.h"
-#include "rollout.h"
-#include "run.h"
-#include "set.h"
-#include "undo.h"
-#include "watch.h"
+#include "rollout/rollout.h"
+#include "run/run.h"
+#include "transfer/restore.h"
 
 #include <csignal>
 #include <cstdio>

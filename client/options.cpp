@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "options.h"
+#include "base/exitcode.h"
+#include "base/output.h"
 #include "buildversion.h"
-#include "commands.h"
-#include "copies.h"
-#include "output.h"
-#include "runarguments.h"
+#include "commands/commands.h"
+#include "net/copies.h"
+#include "run/runarguments.h"
 
 #include <CLI/CLI.hpp>
 

@@ -17,7 +17,7 @@ namespace nesoi
 namespace
 {
 
-/// Finds out whether the patches in `for` hide a change from an instance. They apply as in client/configuration.cpp.
+/// Finds out whether the patches in `for` hide a change from an instance.
 class PatchedChange
 {
 public:

@@ -1,0 +1,296 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "apply/apply.h"
+#include "apply/folder.h"
+#include "base/apipath.h"
+#include "base/document.h"
+#include "base/exitcode.h"
+#include "base/output.h"
+#include "config/names.h"
+#include "net/copies.h"
+#include "net/hosts.h"
+#include "net/refusal.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <utility>
+#include <vector>
+
+namespace nesoi
+{
+
+namespace
+{
+
+using PlannedAction = PlannedChange::Action;
+
+std::string verbOf(PlannedAction action)
+{
+    return std::array{"create", "replace", "delete"}[static_cast<std::size_t>(action)];
+}
+
+void printPlanLine(const std::string &line)
+{
+    std::puts(printable(line).c_str());
+}
+
+/// Reads and checks the folder. Logs what it ignores, and all errors.
+Plan planFolder(Nodes &nodes, const ApplyOptions &options)
+{
+    Folder folder = readFolder(options.folder);
+    std::string ignored;
+    for (const std::string &entry : folder.ignored)
+        ignored.append(ignored.empty() ? "" : ", ").append(entry);
+    if (!ignored.empty())
+        log("Ignored, because they are hidden, folders, or no configuration files: " + ignored);
+
+    const std::optional<std::string> &prefix = options.plan.prunedPrefix;
+    const auto isBelowPrefix = [&](const auto &entry) { return entry.first.starts_with(*prefix); };
+    const bool isWrongFolder = prefix && std::ranges::none_of(folder.applications, isBelowPrefix);
+    if (isWrongFolder && !folder.applications.empty())
+        folder.unusable.push_back({options.folder + " has no file for /app/" + *prefix
+                                   + "*, so --prune would delete all of them. If you want that, use nesoi delete."});
+    for (const std::vector<Error> *problems : {&folder.unusable, &folder.invalid}) {
+        for (const Error &problem : *problems)
+            log(problem.text);
+    }
+    Plan plan = isWrongFolder ? Plan() : makePlan(nodes, folder, options.plan);
+    if (!folder.unusable.empty())
+        plan.exitCode = WrongUsage;
+    else if (!folder.invalid.empty() && plan.exitCode == Success)
+        plan.exitCode = Failure;
+    return plan;
+}
+
+void printPlan(const Plan &plan)
+{
+    for (const PlannedChange &change : plan.changes) {
+        printPlanLine(verbOf(change.action) + ' ' + change.path + (change.file.empty() ? "" : " from " + change.file));
+        for (const std::string &line : change.differences)
+            std::printf("  %s\n", line.c_str());
+    }
+    std::string summary;
+    for (const PlannedAction action : {PlannedAction::Create, PlannedAction::Replace, PlannedAction::Delete}) {
+        if (const auto count = std::ranges::count(plan.changes, action, &PlannedChange::action); count > 0)
+            summary += std::to_string(count) + " to " + verbOf(action) + ", ";
+    }
+    printPlanLine(summary + std::to_string(plan.unchangedFiles) + " unchanged.");
+}
+
+/// Prints the first changes of a plan in the form of the response to an import.
+void printChangesAsJson(const Plan &plan, std::size_t count)
+{
+    ObjectBuilder changes;
+    for (std::size_t i = 0; i < count; ++i)
+        changes.set(plan.changes[i].path, ConfigValue::string(verbOf(plan.changes[i].action) + 'd'));
+    printBody(printIndented(std::move(changes).finish()));
+}
+
+/// Returns whether the rules of a token allow a write.
+bool rulesAllowWrite(const ConfigValue &rules, const std::string &path)
+{
+    std::size_t best = 0;
+    bool allows = false;
+    for (const ConfigValue &rule : rules.children) {
+        const bool isPrefix = rule.key.ends_with('*');
+        const std::string start = rule.key.substr(0, rule.key.size() - (isPrefix ? 1 : 0));
+        const std::size_t rank = ruleRank(start, isPrefix);
+        if (rank > best && ruleCovers(start, isPrefix, path)) {
+            best = rank;
+            allows = rule.text == "write";
+        }
+    }
+    return allows;
+}
+
+/// Writes the changes of a plan in turn, and stops at the first that fails.
+class PlanWriter
+{
+public:
+    PlanWriter(Nodes &nodes, Plan &plan, const ApplyOptions &options)
+        : m_nodes(nodes)
+        , m_changes(plan.changes)
+        , m_options(options)
+    {
+    }
+
+    /// Logs each change that the token may not write. Returns true if there is none, or if the node does not tell.
+    bool checkRights()
+    {
+        const ConfigValue index = parseResponse(sendAndWait(m_loop, m_nodes, commandRequest("GET", "/")).body);
+        const ConfigValue *rules = memberOf(index, "token").find("allow");
+        bool hasAll = true;
+        for (const PlannedChange &change : m_changes) {
+            if (rules && !rulesAllowWrite(*rules, change.path)) {
+                log("The token " + memberOf(memberOf(index, "token"), "name").text + " needs `write` on " + change.path
+                    + '.');
+                hasAll = false;
+            }
+        }
+        return hasAll;
+    }
+
+    /// Returns the exit code.
+    int run()
+    {
+        while (m_written < m_changes.size() && m_exitCode == Success) {
+            PlannedChange &change = m_changes[m_written];
+            PlannedChange *next = m_written + 1 < m_changes.size() ? &m_changes[m_written + 1] : nullptr;
+            if (!(next && !next->bridge.empty() ? writeOverBridge(change, *next) : writeOrRollOut(change)))
+                break;
+            ++m_written;
+            if (!m_options.printsJson)
+                printPlanLine(verbOf(change.action) + "d " + change.path);
+            std::fflush(stdout); // The output is true even if this process is killed.
+            if (change.leavesJson)
+                warnOfOldHosts(m_loop, m_nodes, nameInPath(change.path));
+        }
+        logRest();
+        return m_exitCode;
+    }
+
+    [[nodiscard]] std::size_t written() const { return m_written; }
+
+private:
+    bool writeOverBridge(PlannedChange &config, PlannedChange &schema)
+    {
+        PlannedChange step{
+            .action = PlannedAction::Replace, .path = schema.path, .etag = schema.etag, .body = schema.bridge};
+        m_hasBridge = write(step);
+        schema.etag = step.etag;
+        if (!m_hasBridge) {
+            if (std::exchange(m_isUnknown, false))
+                log(schema.path + " may now allow both the old and the new configuration.");
+            return false;
+        }
+        if (m_exitCode == Success && writeOrRollOut(config))
+            return true;
+        const int exitCode = m_exitCode;
+        if (!m_isUnknown) {
+            step.body = schema.oldSchema;
+            m_hasBridge = !write(step);
+            m_isUnknown = false;
+        }
+        m_exitCode = exitCode;
+        return false;
+    }
+
+    bool writeOrRollOut(PlannedChange &change)
+    {
+        if (!m_options.rollout || !change.format || change.action != PlannedAction::Replace)
+            return write(change);
+        if (!m_options.printsJson)
+            printPlanLine("Rollout of " + change.path + ':');
+        const RolloutResult result = startRollout(
+            m_nodes, {nameInPath(change.path), change.body, change.format, change.etag}, *m_options.rollout);
+        if (result.lacksInstances)
+            log("nesoi apply without --rollout also stores it without a trial.");
+        m_exitCode = result.exitCode;
+        m_isUnknown = m_exitCode > WrongUsage; // The rollout may go on without this process.
+        return m_exitCode == Success;
+    }
+
+    /// Returns whether the change is stored, and gives it the new tag. Sets the exit code if the run must end.
+    bool write(PlannedChange &change)
+    {
+        const std::string path = change.path + (change.format ? "/config" : "");
+        const std::string target = change.format ? path + "?format=" + std::string(formatName(*change.format)) : path;
+        HttpRequest request
+            = commandRequest(change.action == PlannedAction::Delete ? "DELETE" : "PUT", withCopies(target, m_nodes));
+        request.body = change.body;
+        request.fields.push_back(change.action == PlannedAction::Create ? "If-None-Match: *"
+                                                                        : "If-Match: " + change.etag);
+        const HttpResponse response = sendToNewNode(m_loop, m_nodes, request);
+        if (response.status / 100 == 2) {
+            change.etag = response.etag;
+        } else if (!response.isRepeated || !isStored(change, path)) {
+            const bool isUnsafe = hasProblemType(response, "too-few-copies");
+            log(change.path + ':');
+            m_exitCode = logRefusal(response, response.status == 412 ? "It has changed since it was compared." : "");
+            m_isUnknown = response.isRepeated && !isUnsafe;
+            return isUnsafe;
+        }
+        if (!response.warning.empty())
+            log("Warning: " + change.path + ": " + response.warning);
+        if (!confirmCopies(response, m_nodes))
+            m_exitCode = Failure;
+        return true;
+    }
+
+    /// Returns whether a write whose response was lost has succeeded.
+    bool isStored(PlannedChange &change, const std::string &path)
+    {
+        const HttpResponse response = sendToNewNode(m_loop, m_nodes, commandRequest("GET", path));
+        change.etag = response.etag;
+        if (change.action == PlannedAction::Delete)
+            return response.status == 404 && !isUnknownRoute(response);
+        return response.status == 200
+            && (change.format ? response.body : printCompact(parseResponse(response.body))) == change.body;
+    }
+
+    void logRest() const
+    {
+        for (std::size_t i = m_written; i < m_changes.size(); ++i) {
+            const PlannedChange &change = m_changes[i];
+            const bool isBridged = m_hasBridge && !change.bridge.empty() && i <= m_written + 1;
+            log((i == m_written && m_isUnknown ? "perhaps " : "not ") + verbOf(change.action) + "d: " + change.path
+                + (isBridged ? ", which now allows both the old and the new configuration" : ""));
+        }
+        if (m_written < m_changes.size())
+            log(std::to_string(m_written) + " of " + std::to_string(m_changes.size()) + " changes were written.");
+    }
+
+    Nodes &m_nodes;
+    std::vector<PlannedChange> &m_changes;
+    const ApplyOptions &m_options;
+    EventLoop m_loop;
+    std::size_t m_written = 0;
+    int m_exitCode = Success;
+    bool m_isUnknown = false; ///< The change that has failed may be stored, or its rollout may go on.
+    bool m_hasBridge = false; ///< The last bridge was written, and the old schema has not returned.
+};
+
+} // namespace
+
+std::optional<std::string> parsePrunedPrefix(std::string_view text)
+{
+    if (text == "/app" || text == "/app/" || text == "/app/*")
+        return "";
+    text.remove_prefix(text.starts_with("/app/") ? 5 : 0);
+    text.remove_suffix(text.ends_with('*') ? 1 : 0);
+    return isName(text) ? std::optional<std::string>(text) : std::nullopt;
+}
+
+int diffFolder(Nodes &nodes, const ApplyOptions &options)
+{
+    const Plan plan = planFolder(nodes, options);
+    if (plan.exitCode != Success)
+        return plan.exitCode == NoNode ? NoNode : WrongUsage;
+    if (options.printsJson)
+        printChangesAsJson(plan, plan.changes.size());
+    else if (!plan.changes.empty())
+        printPlan(plan);
+    return plan.changes.empty() ? 0 : 1;
+}
+
+int applyFolder(Nodes &nodes, const ApplyOptions &options)
+{
+    Plan plan = planFolder(nodes, options);
+    PlanWriter writer(nodes, plan, options);
+    if (plan.exitCode == Success && !plan.changes.empty() && !writer.checkRights())
+        plan.exitCode = Failure;
+    if (plan.exitCode == Success && !options.printsJson)
+        printPlan(plan);
+    if (plan.exitCode != Success || std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
+        log("Nothing was written.");
+        return plan.exitCode != Success ? plan.exitCode : Failure;
+    }
+    const int exitCode = writer.run();
+    if (options.printsJson)
+        printChangesAsJson(plan, writer.written());
+    return exitCode;
+}
+
+} // namespace nesoi

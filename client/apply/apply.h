@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "apply/plan.h"
+#include "net/nodes.h"
+#include "rollout/rollout.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace nesoi
+{
+
+struct ApplyOptions {
+    std::string folder;
+    PlanOptions plan;
+    std::optional<RolloutOptions> rollout; ///< Nothing: changes are written at once.
+    bool printsJson = false;
+};
+
+/// Returns the beginning of names for a value of --prune such as /app/shop-. Returns nothing if it is invalid.
+std::optional<std::string> parsePrunedPrefix(std::string_view text);
+
+/// Prints how a folder differs from the cluster. Returns 0 if it does not, 1 if it does, and more after an error.
+int diffFolder(Nodes &nodes, const ApplyOptions &options);
+
+/// Checks all files of a folder, and then writes those that differ. Returns the exit code.
+int applyFolder(Nodes &nodes, const ApplyOptions &options);
+
+} // namespace nesoi

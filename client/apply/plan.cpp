@@ -1,0 +1,367 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "apply/plan.h"
+#include "apply/schemabridge.h"
+#include "base/apipath.h"
+#include "base/differences.h"
+#include "base/output.h"
+#include "base/progress.h"
+#include "config/configfile.h"
+#include "config/names.h"
+#include "net/refusal.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <iterator>
+#include <set>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// An application or a schema as a node has it.
+struct StoredResource {
+    std::string path;
+    std::string etag{};
+    ConfigValue value{}; ///< Null if it does not exist
+
+    [[nodiscard]] bool exists() const { return value.type != ConfigValue::Type::Null; }
+};
+
+/// All that is known about one name.
+struct ComparedApplication {
+    std::string name;
+    const FolderApplication &files;
+    StoredResource stored;
+    StoredResource storedSchema;
+    ConfigValue document{}; ///< The application with its new file; null if it stays as it is
+    ConfigValue schema{}; ///< The schema that it gets or keeps; null for none
+};
+
+bool hasSameFile(const ConfigValue &document, const FolderFile &file)
+{
+    const std::optional<EffectiveFile> stored = effectiveFile(document);
+    return stored && stored->source != EffectiveFile::Source::Mismatch && stored->file.format == file.format
+        && stored->file.bytes() == file.bytes;
+}
+
+PlannedChange changeOf(const StoredResource &stored, const FolderFile &file)
+{
+    using enum PlannedChange::Action;
+    return {.action = !file.exists() ? Delete
+                : stored.exists()    ? Replace
+                                     : Create,
+            .path = stored.path,
+            .etag = stored.etag,
+            .file = file.path};
+}
+
+class Planner
+{
+public:
+    Planner(Nodes &nodes, const Folder &folder, const PlanOptions &options)
+        : m_nodes(nodes)
+        , m_folder(folder)
+        , m_options(options)
+    {
+    }
+
+    Plan run() &&
+    {
+        std::set<std::string> names = m_options.prunedPrefix ? listPrunedNames() : std::set<std::string>();
+        for (const auto &[name, files] : m_folder.applications)
+            names.insert(name);
+        std::size_t done = 0;
+        for (auto name = names.begin(); name != names.end() && !m_isHopeless; ++name) {
+            m_progress.show("checking " + std::to_string(++done) + " of " + std::to_string(names.size()));
+            compare(*name);
+        }
+        std::ranges::move(m_deletions, std::back_inserter(m_plan.changes));
+        return std::move(m_plan);
+    }
+
+private:
+    /// Returns the names below the prefix that have an application or a schema.
+    std::set<std::string> listPrunedNames()
+    {
+        const std::string &prefix = *m_options.prunedPrefix;
+        std::set<std::string> names;
+        // Only an export lists the schemas that have no application. But it needs the right to read all applications.
+        HttpResponse response = send(commandRequest("GET", "/export?path=/app"));
+        ConfigValue list = parseResponse(response.body);
+        if (response.status == 200 && list.find("resources")) {
+            for (const ConfigValue &resource : memberOf(list, "resources").children) {
+                if (matchesPath(resource.key, {"/app/*", "/app/*/schema"}))
+                    names.insert(nameInPath(resource.key));
+            }
+        } else {
+            response = send(commandRequest("GET", "/app?prefix=" + prefix));
+            list = parseResponse(response.body);
+            if (response.status != 200 || list.type != ConfigValue::Type::Object) {
+                fail("--prune", response);
+                return {};
+            }
+            log("/app cannot be exported, so --prune misses schemas without an application, and what you cannot read.");
+            for (const ConfigValue &application : list.children)
+                names.insert(application.key);
+        }
+        std::erase_if(names, [&](const std::string &name) { return !name.starts_with(prefix) || !isName(name); });
+        return names;
+    }
+
+    void compare(const std::string &name)
+    {
+        static const FolderApplication none;
+        const auto found = m_folder.applications.find(name);
+        const FolderApplication &files = found != m_folder.applications.end() ? found->second : none;
+        if (files.config.exists() && !files.config.isValid()) {
+            if (files.schema.isValid()) // It may have errors of its own.
+                acceptUnlessInvalid(files.schema.path, checkSchema(name, memberOf(files.schema.document, "config")));
+            return;
+        }
+        if (files.schema.exists() && !files.schema.isValid())
+            return;
+        ComparedApplication application{name, files, {"/app/" + name}, {"/app/" + name + "/schema"}};
+        if (fetch(application.stored) && fetch(application.storedSchema))
+            plan(application);
+    }
+
+    void plan(ComparedApplication &application)
+    {
+        const auto &[config, schema] = application.files;
+        const bool deletes = isPruned(application.name, application.stored, config, "");
+        if (schema.exists())
+            application.schema = memberOf(schema.document, "config");
+        else if (!isPruned(application.name, application.storedSchema, schema, ".schema"))
+            application.schema = application.storedSchema.value;
+        // A file with null, or an empty one, must not pass as a missing schema.
+        const bool changesSchema = printCompact(application.schema) != printCompact(application.storedSchema.value);
+        if (schema.exists() && application.schema.type == ConfigValue::Type::Null)
+            return fail(schema.path + ": A schema must be an object, true or false.");
+        const bool changesConfig = config.exists() && !hasSameFile(application.stored.value, config);
+        m_plan.unchangedFiles
+            += (config.exists() && !changesConfig ? 1U : 0U) + (schema.exists() && !changesSchema ? 1U : 0U);
+
+        if (changesConfig) {
+            application.document = application.stored.value;
+            application.document.type = ConfigValue::Type::Object;
+            application.document.set("name", ConfigValue::string(application.name));
+            for (const ConfigValue &member : config.document.children)
+                application.document.set(member.key, member);
+        }
+        if (changesConfig && changesSchema)
+            planBoth(application);
+        else if (changesConfig && accept(config.path, checkFile(application)))
+            m_plan.changes.push_back(configChange(application));
+        else if (changesSchema)
+            planSchema(application, deletes);
+        else if (deletes)
+            m_deletions.push_back(changeOf(application.stored, config));
+    }
+
+    /// deletes: the application is pruned.
+    void planSchema(const ComparedApplication &application, bool deletes)
+    {
+        const auto &[config, schema] = application.files;
+        // A schema goes first, because it is harder to find without its application.
+        if (!schema.exists())
+            m_deletions.push_back(schemaChange(application));
+        if (deletes)
+            m_deletions.push_back(changeOf(application.stored, config));
+        if (!schema.exists())
+            return;
+        const HttpResponse response = checkSchema(application.name, application.schema);
+        if (deletes ? acceptUnlessInvalid(schema.path, response) : accept(schema.path, response))
+            (deletes ? m_deletions : m_plan.changes).push_back(schemaChange(application));
+    }
+
+    /// Finds an order in which the configuration always fits the schema.
+    void planBoth(const ComparedApplication &application)
+    {
+        const auto &[config, schema] = application.files;
+        const HttpResponse both = checkBoth(application, application.schema);
+        if (!accept(hasProblemType(both, "bad-schema") ? schema.path : config.path, both))
+            return;
+        // The configuration goes first if it can, so that a rollout that is taken back leaves nothing behind.
+        const HttpResponse configFirst = checkFile(application);
+        if (!acceptUnlessInvalid(config.path, configFirst))
+            return;
+        const HttpResponse schemaFirst = schema.exists() ? checkSchema(application.name, application.schema) : both;
+        if (!acceptUnlessInvalid(schema.path, schemaFirst))
+            return;
+        std::array changes{configChange(application), schemaChange(application)};
+        if (schemaFirst.status == 200 && (configFirst.status != 200 || !application.stored.exists())) {
+            std::swap(changes[0], changes[1]);
+        } else if (configFirst.status != 200) {
+            const ConfigValue bridge = bridgeSchemas(application.storedSchema.value, application.schema);
+            const std::string subject = schema.path
+                + " needs a step between it and the old schema; apply one that allows the old and the new "
+                  "configuration first";
+            if (!accept(subject, checkSchema(application.name, bridge))
+                || !accept(subject, checkBoth(application, bridge)))
+                return;
+            changes[1].bridge = printCompact(bridge);
+            changes[1].oldSchema = printCompact(application.storedSchema.value);
+        }
+        std::ranges::move(changes, std::back_inserter(m_plan.changes));
+    }
+
+    /// Returns whether a resource is deleted. suffix: what the stem of its file has after the name.
+    bool isPruned(const std::string &name, const StoredResource &stored, const FolderFile &file,
+                  const std::string &suffix)
+    {
+        if (file.exists() || !stored.exists() || !m_options.prunedPrefix || !name.starts_with(*m_options.prunedPrefix))
+            return false;
+        const auto ignored = std::ranges::find_if(m_folder.ignored, [&](const std::string &entry) {
+            const std::string stem = std::filesystem::path(entry).stem().string();
+            return entry == name + '/' || entry == name + suffix || (stem == name + suffix && !entry.ends_with(".md"));
+        });
+        if (ignored == m_folder.ignored.end())
+            return true;
+        m_progress.clear();
+        log(stored.path + " is not deleted, because the ignored " + *ignored + " may be meant for it.");
+        return false;
+    }
+
+    [[nodiscard]] PlannedChange configChange(const ComparedApplication &application) const
+    {
+        const FolderFile &file = application.files.config;
+        PlannedChange change = changeOf(application.stored, file);
+        change.body = file.bytes;
+        change.format = file.format;
+        change.differences
+            = describeDifferences(application.stored.value, application.document,
+                                  {m_options.showsSecrets, {application.storedSchema.value, application.schema}});
+        const std::optional<EffectiveFile> before = effectiveFile(application.stored.value);
+        if (file.bytes.empty() && before)
+            change.differences.emplace_back("Warning: the file is empty.");
+        change.leavesJson = before && before->file.format == ConfigFormat::Json && file.format != ConfigFormat::Json;
+        return change;
+    }
+
+    [[nodiscard]] PlannedChange schemaChange(const ComparedApplication &application) const
+    {
+        PlannedChange change = changeOf(application.storedSchema, application.files.schema);
+        if (change.action == PlannedChange::Action::Delete)
+            return change;
+        change.body = printCompact(application.schema);
+        change.differences
+            = describeSchemaDifferences(application.storedSchema.value, application.schema, m_options.showsSecrets);
+        if (change.differences.empty())
+            change.differences.emplace_back("Only the order of members or the spelling of numbers differs.");
+        return change;
+    }
+
+    bool fetch(StoredResource &resource)
+    {
+        HttpResponse response = send(commandRequest("GET", resource.path));
+        if (hasProblemType(response, "not-found") && !isUnknownRoute(response))
+            return true;
+        if (!accept(resource.path, response))
+            return false;
+        resource.value = parseResponse(response.body);
+        resource.etag = std::move(response.etag);
+        if (resource.exists() && !resource.etag.empty())
+            return true;
+        fail(resource.path + ": The response is no JSON with an ETag. Check --node and proxies.");
+        m_isHopeless = true;
+        return false;
+    }
+
+    HttpResponse checkFile(const ComparedApplication &application)
+    {
+        const FolderFile &file = application.files.config;
+        return check(application.name, "format=" + std::string(formatName(file.format)), file.bytes);
+    }
+
+    HttpResponse checkSchema(const std::string &name, const ConfigValue &schema)
+    {
+        return check(name, "part=schema", printCompact(schema));
+    }
+
+    HttpResponse checkBoth(const ComparedApplication &application, const ConfigValue &schema)
+    {
+        ConfigValue document = application.document;
+        document.remove("config");
+        return check(application.name, "part=both",
+                     R"({"schema":)" + printCompact(schema) + R"(,"application":)" + printCompact(document) + '}');
+    }
+
+    HttpResponse check(const std::string &name, const std::string &parameter, std::string body)
+    {
+        HttpRequest request = commandRequest("POST", "/app/" + name + "/check?" + parameter);
+        request.body = std::move(body);
+        request.isRepeatable = true;
+        if (parameter.starts_with("format="))
+            request.contentType = "application/octet-stream";
+        return send(request);
+    }
+
+    HttpResponse send(const HttpRequest &request) { return sendToNewNode(m_loop, m_nodes, request); }
+
+    /// Returns whether a request has succeeded. Otherwise logs why not. subject: a file or a resource.
+    bool accept(const std::string &subject, const HttpResponse &response)
+    {
+        if (response.status != 200)
+            fail(subject, response);
+        return response.status == 200;
+    }
+
+    /// Like accept(), but also accepts that a configuration violates a schema.
+    bool acceptUnlessInvalid(const std::string &subject, const HttpResponse &response)
+    {
+        return hasProblemType(response, "schema-violation") || accept(subject, response);
+    }
+
+    void fail(const std::string &subject, const HttpResponse &response)
+    {
+        m_progress.clear();
+        // All other files would fail in the same way.
+        m_isHopeless = response.status == 0 || response.status == 401 || isUnknownRoute(response);
+        if (isUnknownRoute(response))
+            return fail("The node is too old for schemas and checks, which this command needs. Upgrade nesoid.");
+        if (!m_isHopeless)
+            log(subject + ':');
+        m_plan.exitCode = static_cast<ExitCode>(logRefusal(response));
+    }
+
+    void fail(const std::string &message)
+    {
+        m_progress.clear();
+        log(message);
+        m_plan.exitCode = Failure;
+    }
+
+    Nodes &m_nodes;
+    const Folder &m_folder;
+    const PlanOptions &m_options;
+    EventLoop m_loop;
+    Progress m_progress;
+    Plan m_plan;
+    std::vector<PlannedChange> m_deletions; ///< They come last, so that a failure deletes nothing.
+    bool m_isHopeless = false;
+};
+
+} // namespace
+
+Plan makePlan(Nodes &nodes, const Folder &folder, const PlanOptions &options)
+{
+    return Planner(nodes, folder, options).run();
+}
+
+HttpResponse sendToNewNode(EventLoop &loop, Nodes &nodes, const HttpRequest &request)
+{
+    HttpResponse response = sendAndWait(loop, nodes, request);
+    for (std::size_t tried = 1; tried < nodes.urls.size() && isUnknownRoute(response); ++tried) {
+        nodes.current = (nodes.current + 1) % nodes.urls.size();
+        response = sendAndWait(loop, nodes, request);
+    }
+    return response;
+}
+
+} // namespace nesoi

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "apply/folder.h"
+#include "base/exitcode.h"
+#include "net/nodes.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// A write that makes a resource agree with a folder.
+struct PlannedChange {
+    enum class Action : std::uint8_t { Create, Replace, Delete };
+
+    Action action = Action::Create;
+    std::string path; ///< Of an application or a schema
+    std::string etag{}; ///< Of the version that was compared; empty if there was none
+    std::string file{}; ///< Its path; empty for a deletion
+    std::string body{};
+    std::optional<ConfigFormat> format{}; ///< Only a configuration has one.
+    std::vector<std::string> differences{};
+    bool leavesJson = false; ///< The configuration was JSON, which is all that old hosts deliver.
+
+    /// Only for a schema that needs bridgeSchemas(). The bridge is written before the preceding change, which is that
+    /// of the configuration. The old schema returns if that change fails.
+    std::string bridge{};
+    std::string oldSchema{};
+};
+
+struct Plan {
+    std::vector<PlannedChange> changes; ///< In an order in which a node accepts them
+    std::size_t unchangedFiles = 0;
+    ExitCode exitCode = Success; ///< Otherwise the errors were logged, and the changes are incomplete.
+};
+
+struct PlanOptions {
+    std::optional<std::string> prunedPrefix; ///< Applications whose names begin so are deleted if they have no file.
+    bool showsSecrets = false;
+};
+
+/// Compares a folder with the cluster, and lets a node check each change. Writes nothing. Logs all errors.
+Plan makePlan(Nodes &nodes, const Folder &folder, const PlanOptions &options);
+
+/// Like sendAndWait(), but goes on to the next node if one is too old to know the path.
+HttpResponse sendToNewNode(EventLoop &loop, Nodes &nodes, const HttpRequest &request);
+
+} // namespace nesoi

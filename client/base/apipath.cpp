@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/apipath.h"
+
+#include <curl/curl.h>
+#include <fnmatch.h>
+
+#include <algorithm>
+#include <memory>
+
+namespace nesoi
+{
+
+bool matchesPath(std::string_view path, std::initializer_list<std::string_view> patterns)
+{
+    std::string bare(path.substr(0, path.find('?')));
+    if (bare.ends_with('/'))
+        bare.pop_back();
+    return std::ranges::any_of(patterns, [&](std::string_view pattern) {
+        return fnmatch(std::string(pattern).c_str(), bare.c_str(), FNM_PATHNAME) == 0;
+    });
+}
+
+bool isConfigPath(std::string_view path)
+{
+    return matchesPath(path, {"/app/*/config", "/app/*/config/history/*"});
+}
+
+bool isSchemaPath(std::string_view path)
+{
+    return matchesPath(path, {"/app/*/schema"});
+}
+
+bool hasOwnHistory(std::string_view path)
+{
+    return matchesPath(path,
+                       {"/app/*", "/app/*/schema", "/srv/*/*", "/srv/*/*/maintenance", "/*/*/web-hooks/*", "/tokens/*"})
+        && !matchesPath(path, {"/srv/*/web-hooks"}) && path.find_first_of("?#") == std::string_view::npos;
+}
+
+std::string nameInPath(std::string_view path)
+{
+    path.remove_prefix(path.find('/', 1) + 1);
+    return std::string(path.substr(0, path.find_first_of("/?")));
+}
+
+std::string withParameter(const std::string &path, const std::string &parameter)
+{
+    return path + (path.find('?') == std::string::npos ? '?' : '&') + parameter;
+}
+
+bool hasParameter(std::string_view path, const std::string &name)
+{
+    return path.find('?' + name + '=') != std::string_view::npos
+        || path.find('&' + name + '=') != std::string_view::npos;
+}
+
+std::optional<std::string> versionName(std::string_view etag)
+{
+    if (etag.size() >= 2 && etag.starts_with('"') && etag.ends_with('"'))
+        etag = etag.substr(1, etag.size() - 2);
+    if (etag.empty() || etag.find_first_not_of("0123456789abcdef-") != std::string_view::npos)
+        return std::nullopt;
+    return std::string(etag);
+}
+
+std::string percentEncoded(std::string_view text)
+{
+    const std::string terminated(text);
+    const std::unique_ptr<char, void (*)(void *)> encoded(curl_easy_escape(nullptr, terminated.c_str(), 0), curl_free);
+    return encoded ? encoded.get() : "";
+}
+
+} // namespace nesoi

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/configuration.h"
+
+#include "config/names.h"
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns the patches of an instance in the order in which they apply. A `for` that is no object has none.
+std::vector<const ConfigValue *> patchesFor(const Instance &instance, const ConfigValue &document)
+{
+    const ConfigValue *all = document.find("for");
+    if (all == nullptr)
+        return {};
+    std::vector<const ConfigValue *> patches;
+    for (const std::string &key : patchNames(instance.labels, instance.host)) {
+        if (const ConfigValue *patch = all->find(key))
+            patches.push_back(patch);
+    }
+    return patches;
+}
+
+void applyPatches(Configuration &configuration, const std::vector<const ConfigValue *> &patches)
+{
+    if (patches.empty())
+        return;
+    if (configuration.format != ConfigFormat::Json) {
+        configuration.warning += configuration.warning.empty() ? "" : " ";
+        configuration.warning += "The member `for` is ignored, because it patches JSON only. Remove it.";
+        return;
+    }
+    const std::string before = printCompact(configuration.values);
+    for (const ConfigValue *patch : patches)
+        applyMergePatch(configuration.values, *patch);
+    if (printCompact(configuration.values) != before)
+        configuration.bytes = printIndented(configuration.values);
+}
+
+} // namespace
+
+Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText)
+{
+    const Result<ConfigValue, SyntaxError> document = parseStrictJson(documentText);
+    if (!document)
+        return Error{"The node has not responded with JSON."};
+    const std::optional<EffectiveFile> effective = effectiveFile(*document);
+    const ConfigValue *values = document->find("config");
+    if (!effective || values == nullptr)
+        return Error{"The document has no member `config`."};
+
+    Configuration configuration{.bytes = effective->file.bytes(),
+                                .format = effective->file.format,
+                                .values = *values,
+                                .storedFormat = effective->storedFormat};
+    // An old node or client may have sorted `config`, and changed the spelling of its numbers.
+    if (auto parsed = parseConfig(configuration.format, effective->file.text);
+        parsed && haveSameValues(*parsed, *values))
+        configuration.values = *std::move(parsed);
+    if (const ConfigValue *version = document->find("updated_at"))
+        configuration.version = version->text;
+    if (effective->source == EffectiveFile::Source::Mismatch)
+        configuration.warning = "`config` and `config_file` disagree, so `config` is used. Store the file again.";
+    applyPatches(configuration, patchesFor(instance, *document));
+    return configuration;
+}
+
+} // namespace nesoi

@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+#include "config/configfile.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The instance of a program that asks for its configuration.
+struct Instance {
+    std::vector<std::string> labels; ///< The patch of a later label overrides those of earlier ones.
+    std::string host;
+};
+
+/// What one instance gets of an application.
+struct Configuration {
+    std::string bytes{}; ///< The file
+    ConfigFormat format = ConfigFormat::Json;
+    ConfigValue values{};
+    ConfigFormat storedFormat = format; ///< EffectiveFile::storedFormat, which decides the names of variables
+    std::string version{}; ///< `updated_at` of the document; empty if it is unknown
+    std::string warning{}; ///< Sentences for the user; usually empty
+};
+
+/// Returns the configuration of an application for one instance. This is the application's file, unless the patches
+/// (RFC 7396) in the member `for` change it for the labels or the host. documentText: the response of a node.
+Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText);
+
+} // namespace nesoi

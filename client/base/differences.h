@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+#include "config/format.h"
+#include "config/value.h"
+#include "result.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+// The differences between two versions of a resource, as lines for people. The lines have no control characters.
+
+namespace nesoi
+{
+
+struct DifferenceOptions {
+    bool showsSecrets = false; ///< --show-secrets
+    std::vector<ConfigValue> schemas{}; ///< Of the application. Values that one of them marks `writeOnly` are secrets.
+};
+
+/// Returns lines such as "pool.max: 20 → 2000" for two documents of an application or a host. A document is null if
+/// the resource does not exist. Returns no line if only `updated_at` or `name` differ.
+std::vector<std::string> describeDifferences(const ConfigValue &before, const ConfigValue &after,
+                                             const DifferenceOptions &options);
+
+/// Like describeDifferences(), for two versions of a schema.
+std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, const ConfigValue &after,
+                                                   bool showsSecrets);
+
+/// Returns the document of an application after a write of this file. document: null for a new application.
+/// A problem is "line 3, column 7: a colon is missing." It quotes nothing of the file, which may have secrets.
+Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format);
+
+} // namespace nesoi

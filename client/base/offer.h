@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/configuration.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+/// A version of a configuration that `nesoi run` can give to its program.
+struct Offer {
+    enum class Source { Application, Rollout, File, Cache };
+
+    Configuration configuration;
+    Source source = Source::Application;
+    std::string document{}; ///< The response of the node; only for Source::Application
+    std::string position{}; ///< OrderedWatch::position(); only for Source::Application
+    std::optional<double> timeout{}; ///< That of the rollout in seconds, if its user has set one
+
+    [[nodiscard]] bool isCandidate() const { return source == Source::Rollout; }
+    [[nodiscard]] const std::string &version() const { return configuration.version; }
+};
+
+using SharedOffer = std::shared_ptr<const Offer>;
+
+/// Why an instance does not use a version. Readers of the service see this, so it has nothing of the configuration and
+/// no output of a program.
+struct RefusedVersion {
+    std::string cause; ///< "verify", "exit", "check", "write" or "template"
+    std::string detail; ///< A fixed sentence
+    std::string version{};
+};
+
+} // namespace nesoi

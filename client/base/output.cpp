@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/output.h"
+
+#include "config/encoding.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdio>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Escapes all control characters but tabs and line ends. text: valid UTF-8.
+std::string escapeControls(std::string_view text)
+{
+    constexpr std::string_view digits = "0123456789abcdef";
+    std::string result;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const bool isC1 = text[i] == '\xc2' && static_cast<unsigned char>(text[i + 1]) < 0xa0;
+        if (isC1)
+            ++i;
+        const auto byte = static_cast<unsigned char>(text[i]);
+        const bool isLayout = byte == '\t' || byte == '\n' || text.substr(i, 2) == "\r\n";
+        if (isC1 || byte == 0x7f || (byte < 0x20 && !isLayout))
+            result.append("\\u00").append({digits[byte / 16U], digits[byte % 16U]});
+        else
+            result += text[i];
+    }
+    return result;
+}
+
+} // namespace
+
+std::string printable(std::string_view text)
+{
+    std::string result;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const auto byte = static_cast<unsigned char>(text[i]);
+        const bool isC1 = byte == 0xc2 && i + 1 < text.size() && static_cast<unsigned char>(text[i + 1]) < 0xa0;
+        result += byte < 0x20 || byte == 0x7f || isC1 ? '?' : text[i];
+        if (isC1)
+            ++i;
+    }
+    return result;
+}
+
+void printBody(std::string_view bytes)
+{
+    std::string escaped;
+    if (isatty(STDOUT_FILENO) != 0) {
+        escaped = escapeControls(decodeText(bytes).text);
+        bytes = escaped;
+    }
+    std::fwrite(bytes.data(), 1, bytes.size(), stdout);
+    std::fflush(stdout);
+}
+
+void printLines(const std::vector<std::string> &lines)
+{
+    for (const std::string &line : lines)
+        std::puts(printable(line).c_str());
+    std::fflush(stdout);
+}
+
+void log(std::string_view message)
+{
+    const std::string line = "nesoi: " + printable(message) + '\n';
+    std::fputs(line.c_str(), stderr);
+}
+
+void printTable(const std::vector<std::vector<std::string>> &rows)
+{
+    std::vector<std::size_t> widths;
+    for (const std::vector<std::string> &row : rows) {
+        widths.resize(std::max(widths.size(), row.size()));
+        for (std::size_t column = 0; column < row.size(); ++column)
+            widths[column] = std::max(widths[column], countCharacters(printable(row[column])));
+    }
+    for (const std::vector<std::string> &row : rows) {
+        std::string line;
+        std::size_t end = 0; // Where the next column begins
+        for (std::size_t column = 0; column < row.size(); ++column) {
+            line.append(end - std::min(end, countCharacters(line)), ' ');
+            line += printable(row[column]);
+            end += widths[column] + 2;
+        }
+        line.erase(line.find_last_not_of(' ') + 1);
+        std::puts(line.c_str());
+    }
+}
+
+} // namespace nesoi

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+
+namespace nesoi
+{
+
+/// The extended attribute that names the format of a file. A replaced file loses it.
+inline constexpr const char *formatAttribute = "user.nesoi.format";
+
+/// Writes all bytes to a file descriptor, and waits if necessary. Returns false and sets errno if this fails.
+bool writeToDescriptor(int file, std::string_view bytes);
+
+/// Returns the problem for a value of errno.
+Error writeProblem(const std::string &path, int error);
+
+/// Gives a new file the owner and the permissions of a regular file as far as possible, and never wider ones.
+void imitatePermissions(const std::filesystem::path &from, int to);
+
+/// Gives a regular file new content. It keeps its owner, permissions, extended attributes and hard links. Only this
+/// user can read a new file. path: absolute, and no symbolic link.
+///
+/// If possible, the file is replaced in one step, so that readers see either the old content or the new one. Otherwise
+/// it is overwritten. Returns a warning for the user, which is usually empty.
+Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, std::string_view bytes);
+
+} // namespace nesoi

@@ -1,0 +1,319 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/edit.h"
+#include "base/document.h"
+#include "base/exitcode.h"
+#include "base/output.h"
+#include "commands/draft.h"
+#include "config/configfile.h"
+#include "net/copies.h"
+#include "net/hosts.h"
+#include "net/nodes.h"
+#include "net/refusal.h"
+#include "process/program.h"
+
+#include <sys/signalfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns the command of a shell that opens its arguments in the user's editor.
+std::string editorScript()
+{
+    std::string editor = access("/usr/bin/editor", X_OK) == 0 ? "/usr/bin/editor" : "vi";
+    for (const char *name : {"EDITOR", "VISUAL"}) {
+        if (const char *value = std::getenv(name); value != nullptr && *value != '\0')
+            editor = value;
+    }
+    // A simple command replaces the shell, so that signals reach it. Otherwise, the shell must survive Ctrl-C.
+    const bool isSimple = editor.find_first_of(";&|\n") == std::string::npos;
+    return (isSimple ? "exec env " : "trap : INT QUIT; ") + editor + " \"$@\"";
+}
+
+std::string quotedForShell(const std::string &word)
+{
+    std::string quoted = "'";
+    for (const char c : word)
+        quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return quoted + '\'';
+}
+
+/// `nesoi edit`. Functions that return an int return an exit code.
+class EditCommand
+{
+public:
+    EditCommand(Nodes nodes, const EditOptions &options)
+        : m_nodes(std::move(nodes))
+        , m_options(options)
+        , m_path("/app/" + options.application + (options.isSchema ? "/schema" : ""))
+        , m_draftName(options.application + (options.isSchema ? ".schema" : ""))
+    {
+    }
+
+    int run();
+
+private:
+    void catchSignals();
+    void receiveSignal(const signalfd_siginfo &info);
+    HttpResponse send(HttpRequest request);
+    [[nodiscard]] int fail(const HttpResponse &response) const;
+    int fetch();
+    std::optional<Error> prepareDraft();
+    int runEditor();
+    [[nodiscard]] HttpRequest writeRequest(const std::string &text, const ConfigValue *config) const;
+    [[nodiscard]] bool isCurrent(const std::string &text, const ConfigValue *config) const;
+    int store(const std::string &text);
+    void explainConflict();
+    [[nodiscard]] bool hasFile() const { return m_current.source != EffectiveFile::Source::Config; }
+
+    EventLoop m_loop;
+    Nodes m_nodes;
+    EditOptions m_options;
+    std::string m_path;
+    std::string m_draftName; ///< Name of the edited file without its extension
+    ConfigValue m_document;
+    EffectiveFile m_current; ///< Of m_document
+    std::string m_etag; ///< Of m_document; empty if the application does not exist
+    Draft m_draft;
+    pid_t m_editor = 0; ///< 0 if it does not run
+    int m_signal = 0; ///< The signal that ends this process; 0 if there was none
+};
+
+int EditCommand::run()
+{
+    catchSignals();
+    if (const int code = fetch(); code != Success)
+        return code;
+    if (const std::optional<Error> problem = prepareDraft()) {
+        log(problem->text);
+        return m_options.keptFile.empty() ? Failure : WrongUsage;
+    }
+    int code = runEditor();
+    const Result<std::string, Error> text = readFile(m_draft.file, maxBodyBytes);
+    const bool isEdited = !text || *text != m_current.file.bytes();
+    const bool hasNewFormat
+        = !m_etag.empty() && (m_draft.format != m_current.file.format || (m_draft.isFile && !hasFile()));
+    if (!text) {
+        log(text.error().text);
+        code = std::max<int>(code, Failure);
+    } else if (code == Success && (isEdited || hasNewFormat)) {
+        code = store(*text);
+    } else if (code == Success) {
+        log("Nothing has changed. If your editor is still open, make it wait, as in EDITOR=\"code --wait\".");
+    }
+
+    // An editor that was killed may have left unsaved text in the folder.
+    if (code == Success || (!isEdited && !m_draft.hasEditorFiles()))
+        m_draft.remove();
+    else
+        log("Your text is kept. To go on: nesoi edit " + m_path + " --resume " + quotedForShell(m_draft.file));
+    return code;
+}
+
+void EditCommand::catchSignals()
+{
+    sigset_t signals;
+    sigemptyset(&signals);
+    for (const int signal : {SIGCHLD, SIGINT, SIGQUIT, SIGTERM, SIGHUP})
+        sigaddset(&signals, signal);
+    std::signal(SIGCHLD, SIG_DFL); // If it was inherited as ignored, there would be no exit code.
+    m_loop.handleSignals(signals, [this](const signalfd_siginfo &info) { receiveSignal(info); });
+}
+
+void EditCommand::receiveSignal(const signalfd_siginfo &info)
+{
+    const int signal = static_cast<int>(info.ssi_signo);
+    // The terminal sends these to the editor, too, and the editor decides what they mean.
+    const bool isForEditor = m_editor != 0 && (signal == SIGINT || signal == SIGQUIT);
+    if (signal == SIGCHLD || isForEditor)
+        return;
+    if (m_editor != 0)
+        kill(m_editor, m_signal != 0 ? SIGKILL : signal);
+    m_signal = signal;
+}
+
+/// Sends a request and waits for the response or a signal.
+HttpResponse EditCommand::send(HttpRequest request)
+{
+    HttpResponse result;
+    result.error = "A signal has interrupted the request.";
+    request.timeout = commandTimeout;
+    request.maxResponse = maxBodyBytes;
+    NodeRequest nodeRequest(m_loop, m_nodes);
+    nodeRequest.send(std::move(request), [&](HttpResponse response) { result = std::move(response); });
+    while (nodeRequest.isInFlight() && m_signal == 0)
+        m_loop.processEvents();
+    return result;
+}
+
+int EditCommand::fail(const HttpResponse &response) const
+{
+    if (m_options.printsJson)
+        printBody(response.body);
+    logRefusal(response);
+    if (m_signal != 0)
+        return 128 + m_signal;
+    return response.status == 0 ? NoNode : Failure;
+}
+
+/// Reads the current version of the application.
+int EditCommand::fetch()
+{
+    HttpRequest request;
+    request.url = m_path;
+    const HttpResponse response = send(std::move(request));
+    const bool exists = response.status == 200;
+    if (!exists && response.status != 404)
+        return fail(response);
+    m_document = exists ? parseResponse(response.body) : ConfigValue();
+    m_etag = exists ? response.etag : std::string();
+    const std::optional<EffectiveFile> current = exists && m_options.isSchema
+        ? EffectiveFile{.file = {.text = response.body}, .source = EffectiveFile::Source::File}
+        : effectiveFile(m_document);
+    if (exists && (!current || m_etag.empty())) {
+        log("The response is no application with an ETag. Check --node, and proxies in front of the node.");
+        return Failure;
+    }
+    m_current = current.value_or(EffectiveFile());
+    if (m_current.source == EffectiveFile::Source::Mismatch)
+        log("Warning: `config` and `config_file` disagree. You edit `config`, and the result replaces both.");
+    return Success;
+}
+
+std::optional<Error> EditCommand::prepareDraft()
+{
+    const bool isResumed = !m_options.keptFile.empty();
+    const Result<Draft, Error> draft = isResumed ? Draft::open(m_options.keptFile)
+                                                 : Draft{m_draftName, m_etag, m_current.file.format, m_etag.empty()};
+    if (!draft)
+        return draft.error();
+    if (draft->application != m_draftName)
+        return Error{m_options.keptFile + " does not belong to " + m_path + ": name the path that you have edited."};
+    m_draft = *draft;
+    m_draft.format = m_options.format.value_or(m_draft.format);
+    m_draft.isFile = m_draft.isFile || hasFile() || m_options.format.has_value();
+    return isResumed ? m_draft.saveState() : m_draft.create(m_current.file.bytes());
+}
+
+int EditCommand::runEditor()
+{
+    ProgramStart start;
+    start.command = {"/bin/sh", "-c", editorScript(), "editor", m_draft.file};
+    const Result<pid_t, StartFailure> editor = startProgram(start);
+    if (!editor)
+        return Failure;
+    m_editor = *editor;
+    int status = 0;
+    do // At least SIGCHLD comes. Signals that were sent before it still count as those of the editor.
+        m_loop.processEvents();
+    while (waitpid(m_editor, &status, WNOHANG) == 0);
+    m_editor = 0;
+    if (m_signal != 0)
+        return 128 + m_signal;
+    if (status == 0)
+        return Success;
+    log("Nothing is stored, because the editor has ended with exit code " + std::to_string(exitCode(status))
+        + ". VISUAL or EDITOR names the editor.");
+    return Failure;
+}
+
+/// config: the values of the text if they replace only the member `config`; null if the text becomes the file.
+HttpRequest EditCommand::writeRequest(const std::string &text, const ConfigValue *config) const
+{
+    HttpRequest request;
+    request.method = "PUT";
+    request.fields = {m_draft.etag.empty() ? "If-None-Match: *" : "If-Match: " + m_draft.etag};
+    if (config == nullptr) {
+        request.url = m_path + (m_options.isSchema ? "" : "/config?format=" + std::string(formatName(m_draft.format)));
+        request.body = text;
+    } else {
+        ConfigValue document{ConfigValue::Type::Object, {}, m_document.children};
+        document.set("name", ConfigValue::string(m_options.application));
+        document.set("config", *config);
+        request.url = m_path;
+        request.body = printCompact(document);
+    }
+    request.url = withCopies(request.url, m_nodes);
+    return request;
+}
+
+/// Returns whether the application has this text already. config: as for writeRequest().
+bool EditCommand::isCurrent(const std::string &text, const ConfigValue *config) const
+{
+    if (m_options.isSchema)
+        return !m_etag.empty() && haveSameValues(m_document, parseResponse(text));
+    if (config == nullptr)
+        return hasFile() && m_current.file.format == m_draft.format && m_current.file.bytes() == text;
+    return !m_etag.empty() && !hasFile() && haveSameValues(memberOf(m_document, "config"), *config);
+}
+
+int EditCommand::store(const std::string &text)
+{
+    const Result<ConfigValue, SyntaxError> json = parseStrictJson(decodeText(text).text);
+    const bool isFile = m_draft.isFile || !json;
+    const ConfigValue *config = isFile ? nullptr : &*json;
+    const bool isNew = m_draft.etag.empty();
+    HttpResponse response = send(writeRequest(text, config));
+    bool hasCurrentVersion = response.status == 412 && fetch() == Success;
+    if (hasCurrentVersion && isCurrent(text, config)) {
+        // An earlier attempt has stored the text, and its response was lost. The next one confirms the copies.
+        m_draft.etag = m_etag;
+        response = send(writeRequest(text, config));
+        hasCurrentVersion = response.status == 412 && fetch() == Success;
+    }
+    if (response.status == 412) {
+        if (m_options.printsJson)
+            printBody(response.body);
+        log(m_path + " has changed while you were editing, so the node has refused your text.");
+        if (hasCurrentVersion)
+            explainConflict();
+        return Failure;
+    }
+    if (response.status / 100 != 2)
+        return fail(response);
+    printBody(m_options.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
+    if (m_options.isSchema)
+        return confirmCopies(response, m_nodes) ? Success : Failure;
+    if (isFile && !m_draft.isFile)
+        log("The text is no strict JSON, so the application has a file now. Change it through " + m_path + "/config.");
+    if (isFile)
+        warnOfOldHosts(m_loop, m_nodes, m_options.application);
+    else if (printCompact(memberOf(parseResponse(response.body), "config")) != printCompact(*json))
+        log("Warning: the node has sorted the keys, as version 0.1.0 does. To keep their order, use a newer node.");
+    return confirmCopies(response, m_nodes) ? Success : Failure;
+}
+
+/// Shows the user the version that was written meanwhile. The next attempt may replace this version.
+void EditCommand::explainConflict()
+{
+    if (m_etag.empty()) {
+        log("It was deleted. If you go on, it is created again.");
+    } else if (const Result<std::string, Error> other = m_draft.saveOtherVersion(m_current.file.bytes())) {
+        log("Its current text is in " + *other + ". Copy the changes into your text, which will replace it.");
+    } else {
+        log(other.error().text);
+        return;
+    }
+    m_draft.etag = m_etag;
+    if (const std::optional<Error> problem = m_draft.saveState())
+        log(problem->text);
+}
+
+} // namespace
+
+int editApplication(Nodes nodes, const EditOptions &options)
+{
+    return EditCommand(std::move(nodes), options).run();
+}
+
+} // namespace nesoi

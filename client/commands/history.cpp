@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/history.h"
+#include "base/apipath.h"
+#include "base/document.h"
+#include "base/exitcode.h"
+#include "base/output.h"
+#include "net/nodes.h"
+#include "net/refusal.h"
+#include "net/resourcechanges.h"
+
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// `nesoi history`. An entry is an element of the node's list of versions.
+class HistoryCommand
+{
+public:
+    HistoryCommand(Nodes &nodes, const HistoryOptions &options)
+        : m_nodes(nodes)
+        , m_options(options)
+        , m_isSingle(hasOwnHistory(options.path))
+    {
+    }
+
+    int run();
+
+private:
+    /// The texts before and after a change. Null stands for a resource that does not exist.
+    using Texts = std::pair<ConfigValue, ConfigValue>;
+
+    HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_nodes, commandRequest("GET", path)); }
+    [[nodiscard]] std::string listPath(const std::string &parameters) const;
+    std::optional<ConfigValue> fetchVersion(const std::string &path, const std::string &etag);
+    std::optional<Texts> fetchTexts(const ConfigValue &entry);
+    std::string summarize(const ConfigValue &entry);
+    void printEntries(const ConfigValue &entries);
+    void printDifferences(const ConfigValue &entries);
+
+    Nodes &m_nodes;
+    const HistoryOptions &m_options;
+    bool m_isSingle; ///< The path names one resource.
+    EventLoop m_loop;
+    std::pair<std::string, ConfigValue> m_lastVersion; ///< Its path and text. The next entry usually needs it again.
+    std::optional<HttpResponse> m_failure; ///< The first request for a text that has failed, other than with 404
+};
+
+std::string entryText(const ConfigValue &entry, std::string_view name)
+{
+    return memberOf(entry, name).text;
+}
+
+/// Returns what is special about an entry, such as " (overwritten)".
+std::string remarksOn(const ConfigValue &entry)
+{
+    return std::string(entryText(entry, "overwritten") == "true" ? " (overwritten)" : "")
+        + (entryText(entry, "follows_gap") == "true" ? " (after a gap)" : "");
+}
+
+/// Returns the time, the version and the client.
+std::vector<std::string> originOf(const ConfigValue &entry)
+{
+    const std::string time = entryText(entry, "updated_at");
+    const std::string client = entryText(entry, "by");
+    return {time.substr(0, time.find('.')), versionName(entryText(entry, "etag")).value_or("?"),
+            client.empty() ? "unknown" : client};
+}
+
+std::string HistoryCommand::listPath(const std::string &parameters) const
+{
+    if (m_isSingle)
+        return m_options.path + "/history?" + parameters;
+    return "/history?" + parameters + (m_options.path == "/" ? "" : "&path=" + percentEncoded(m_options.path));
+}
+
+/// Returns nothing if the text is not kept, or cannot be read.
+std::optional<ConfigValue> HistoryCommand::fetchVersion(const std::string &path, const std::string &etag)
+{
+    const std::optional<std::string> name = versionName(etag);
+    if (!name || (m_failure && m_failure->status == 0))
+        return std::nullopt;
+    const std::string target = path + "/history/" + *name;
+    if (target != m_lastVersion.first) {
+        HttpResponse response = get(target);
+        if (response.status != 200) {
+            if (response.status != 404 && !m_failure)
+                m_failure = std::move(response);
+            return std::nullopt;
+        }
+        m_lastVersion = {target, parseResponse(response.body)};
+    }
+    return m_lastVersion.second;
+}
+
+std::optional<HistoryCommand::Texts> HistoryCommand::fetchTexts(const ConfigValue &entry)
+{
+    const std::string path = entryText(entry, "path");
+    const std::string event = entryText(entry, "event");
+    if (!hasOwnHistory(path))
+        return std::nullopt;
+    std::optional<ConfigValue> after
+        = event == "deleted" ? ConfigValue() : fetchVersion(path, entryText(entry, "etag"));
+    std::optional<ConfigValue> before
+        = event == "created" ? ConfigValue() : fetchVersion(path, entryText(entry, "replaces"));
+    if (!before || !after)
+        return std::nullopt;
+    return Texts(*std::move(before), *std::move(after));
+}
+
+/// Returns the first keys that have changed, or else the event.
+std::string HistoryCommand::summarize(const ConfigValue &entry)
+{
+    constexpr std::size_t maxLength = 40;
+    const std::string &event = memberOf(entry, "event").text;
+    const std::optional<Texts> texts = event == "replaced" ? fetchTexts(entry) : std::nullopt;
+    if (!texts)
+        return event;
+    const std::vector<std::string> keys = changedKeys(entryText(entry, "path"), texts->first, texts->second);
+    if (keys.empty())
+        return "no value";
+    std::string summary;
+    std::size_t count = 0;
+    for (; count < keys.size() && summary.size() + keys[count].size() <= maxLength; ++count)
+        summary += (count == 0 ? "" : ", ") + keys[count];
+    if (summary.empty())
+        return event;
+    return count == keys.size() ? summary : summary + " and " + std::to_string(keys.size() - count) + " more";
+}
+
+void HistoryCommand::printEntries(const ConfigValue &entries)
+{
+    std::vector<std::vector<std::string>> rows{{"TIME (UTC)", "VERSION", "BY", "CHANGE", "REASON"}};
+    if (!m_isSingle)
+        rows.front().insert(rows.front().begin() + 1, "PATH");
+    for (const ConfigValue &entry : entries.children) {
+        std::vector<std::string> &row = rows.emplace_back(originOf(entry));
+        row.insert(row.end(), {summarize(entry) + remarksOn(entry), entryText(entry, "reason")});
+        if (!m_isSingle)
+            row.insert(row.begin() + 1, entryText(entry, "path"));
+    }
+    printTable(rows);
+}
+
+void HistoryCommand::printDifferences(const ConfigValue &entries)
+{
+    std::map<std::string, ResourceChanges> changes;
+    for (const ConfigValue &entry : entries.children) {
+        const std::string path = entryText(entry, "path");
+        const std::vector<std::string> origin = originOf(entry);
+        if (&entry != &entries.children.front())
+            printLines({""});
+        printLines({origin[0] + " UTC: " + origin[2] + ' ' + entryText(entry, "event") + ' ' + path + remarksOn(entry),
+                    "Version: " + origin[1]});
+        if (entry.find("reason") != nullptr)
+            printLines({"Reason: " + entryText(entry, "reason")});
+        const std::optional<Texts> texts = fetchTexts(entry);
+        if (!texts) {
+            printLines({"  The differences are unknown, because a text is missing."});
+            continue;
+        }
+        const ResourceChanges &ofPath = changes.try_emplace(path, m_nodes, path, m_options.showsSecrets).first->second;
+        for (const std::string &line : ofPath.describe(texts->first, texts->second))
+            printLines({"  " + line});
+    }
+}
+
+int HistoryCommand::run()
+{
+    const HttpResponse response = get(listPath("limit=" + std::to_string(m_options.limit)));
+    if (response.status != 200)
+        return reportRefusal(response, m_options.printsJson);
+    const ConfigValue entries = parseResponse(response.body);
+    if (entries.type != ConfigValue::Type::Array) {
+        log("The response is no history. Check --node, and proxies in front of the node.");
+        return Failure;
+    }
+    if (m_options.printsJson)
+        printBody(response.body);
+    else if (entries.children.empty())
+        log("No change of " + m_options.path + " is known.");
+    else if (m_options.showsDifferences)
+        printDifferences(entries);
+    else
+        printEntries(entries);
+    if (response.lacksHistory)
+        log("Warning: some versions are missing, because no node that has responded keeps them.");
+    if (std::cmp_equal(entries.children.size(), m_options.limit)) {
+        const std::string oldest = originOf(entries.children.back())[1];
+        if (!parseResponse(get(listPath("limit=1&before=" + oldest)).body).children.empty())
+            log("There are older versions. --limit shows up to 1000.");
+    }
+    return m_failure ? logRefusal(*m_failure, "So not all changes are described.") : Success;
+}
+
+} // namespace
+
+int showHistory(Nodes &nodes, const HistoryOptions &options)
+{
+    return HistoryCommand(nodes, options).run();
+}
+
+} // namespace nesoi

@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/undo.h"
+#include "base/apipath.h"
+#include "base/document.h"
+#include "base/exitcode.h"
+#include "base/output.h"
+#include "net/copies.h"
+#include "net/refusal.h"
+#include "net/resourcechanges.h"
+
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// `nesoi undo`. Functions that return an int return an exit code.
+class UndoCommand
+{
+public:
+    UndoCommand(Nodes nodes, const UndoOptions &options)
+        : m_nodes(std::move(nodes))
+        , m_options(options)
+        , m_path(options.path)
+    {
+    }
+
+    int run();
+
+private:
+    HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_nodes, commandRequest("GET", path)); }
+    [[nodiscard]] bool hasEarlierText(const HttpResponse &current) const;
+    [[nodiscard]] int reportMissingVersion(bool exists) const;
+    HttpResponse write(const HttpResponse &current);
+    int store(const HttpResponse &current);
+    void printResult(const HttpResponse &response, bool isNew);
+
+    EventLoop m_loop;
+    Nodes m_nodes;
+    const UndoOptions &m_options;
+    std::string m_path;
+    HttpResponse m_earlier; ///< Has the version that is written again
+};
+
+int UndoCommand::run()
+{
+    // In this order, a change between the two requests makes the condition of the write fail.
+    const HttpResponse current = get(m_path);
+    const bool exists = current.status == 200;
+    if (!exists && current.status != 404)
+        return reportRefusal(current, m_options.printsJson);
+    m_earlier = get(m_path + "/history/" + (m_options.version.empty() ? "previous" : m_options.version));
+    if (m_earlier.status != 200)
+        return reportMissingVersion(exists);
+    if (exists && current.etag.empty()) {
+        log("The response has no ETag. Check --node, and proxies in front of the node.");
+        return Failure;
+    }
+    if (hasEarlierText(current)) {
+        printBody(m_options.printsJson ? current.body : "Nothing differs.\n");
+        return Success;
+    }
+    if (!m_options.printsJson) {
+        printLines(ResourceChanges(m_nodes, m_path, m_options.showsSecrets)
+                       .describe(exists ? parseResponse(current.body) : ConfigValue(), parseResponse(m_earlier.body)));
+    }
+    if (!m_options.isDryRun)
+        return store(current);
+    printBody(m_options.printsJson ? m_earlier.body : "Nothing is written, because this is a dry run.\n");
+    return Success;
+}
+
+bool UndoCommand::hasEarlierText(const HttpResponse &current) const
+{
+    const auto textOf = [this](const HttpResponse &response) {
+        return printCompact(withoutAddedMembers(m_path, parseResponse(response.body)));
+    };
+    return current.status == 200 && textOf(current) == textOf(m_earlier);
+}
+
+int UndoCommand::reportMissingVersion(bool exists) const
+{
+    std::string advice;
+    if (m_earlier.status == 404 && (!m_options.version.empty() || hasProblemType(m_earlier, "incomplete")))
+        advice = "With nesoi: nesoi history " + m_path + ". The version of a deletion has no text.";
+    else if (m_earlier.status == 404 && exists)
+        advice = "To undo its creation: nesoi delete " + m_path;
+    return reportRefusal(m_earlier, m_options.printsJson, advice);
+}
+
+HttpResponse UndoCommand::write(const HttpResponse &current)
+{
+    HttpRequest request = commandRequest("PUT", withCopies(m_path, m_nodes));
+    request.fields = {current.status == 200 ? "If-Match: " + current.etag : "If-None-Match: *"};
+    request.body = m_earlier.body;
+    return sendAndWait(m_loop, m_nodes, std::move(request));
+}
+
+int UndoCommand::store(const HttpResponse &current)
+{
+    if (m_nodes.reason.empty()) {
+        const std::optional<std::string> version = versionName(m_earlier.etag);
+        m_nodes.reason = version ? "Undo: back to " + *version : "Undo";
+    }
+    HttpResponse response = write(current);
+    if (response.status == 412 && response.isRepeated) {
+        // An earlier node may have stored the text. Writing it again confirms the copies.
+        if (const HttpResponse latest = get(m_path); hasEarlierText(latest))
+            response = write(latest);
+    }
+    if (response.status == 412) {
+        if (m_options.printsJson)
+            printBody(response.body);
+        log(m_path + " has changed meanwhile, so the node has refused the undo. See: nesoi history " + m_path);
+        return Failure;
+    }
+    if (response.status / 100 != 2) {
+        return reportRefusal(
+            response, m_options.printsJson,
+            response.isRepeated ? "The undo may be stored, and a second one would undo it. See: nesoi history " + m_path
+                                : "");
+    }
+    printResult(response, current.status != 200);
+    return confirmCopies(response, m_nodes) ? Success : Failure;
+}
+
+void UndoCommand::printResult(const HttpResponse &response, bool isNew)
+{
+    printBody(m_options.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
+    const ConfigValue stored = parseResponse(response.body);
+    if (!m_options.printsJson && matchesPath(m_path, {"/tokens/*"}) && stored.find("token") != nullptr)
+        printLines({"Its new token, which is shown only now: " + memberOf(stored, "token").text});
+    if (isNew && matchesPath(m_path, {"/*/*/web-hooks/*"}))
+        log("Warning: a web-hook comes back without its secret. If it had one, set a new one.");
+    if (!response.warning.empty())
+        log("Warning: " + response.warning);
+}
+
+} // namespace
+
+int undoChange(Nodes nodes, const UndoOptions &options)
+{
+    return UndoCommand(std::move(nodes), options).run();
+}
+
+} // namespace nesoi

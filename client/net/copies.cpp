@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/copies.h"
+#include "base/apipath.h"
+#include "base/output.h"
+
+#include <charconv>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns 0 if the text is no positive number.
+unsigned parseCopies(std::string_view text)
+{
+    unsigned number = 0;
+    const char *end = text.data() + text.size();
+    return std::from_chars(text.data(), end, number).ptr == end ? number : 0;
+}
+
+} // namespace
+
+bool isCopiesValue(std::string_view text)
+{
+    return text == "majority" || parseCopies(text) > 0;
+}
+
+std::string withCopies(const std::string &path, const Nodes &nodes)
+{
+    return nodes.copies.empty() ? path : withParameter(path, "copies=" + nodes.copies);
+}
+
+bool confirmCopies(const HttpResponse &response, const Nodes &nodes)
+{
+    const unsigned wanted = parseCopies(nodes.copies); // Only the node knows the size of a majority.
+    const unsigned confirmed = parseCopies(response.copies);
+    if (nodes.copies.empty() || wanted == 1 || (confirmed > 0 && confirmed >= wanted))
+        return true;
+    log("The change is stored, but the response does not confirm --copies " + nodes.copies + ". "
+        + (response.isRepeated ? "The response of the node that has stored it was lost."
+                               : "Upgrade nesoid, and check that proxies pass on the field Nesoi-Copies."));
+    return false;
+}
+
+} // namespace nesoi

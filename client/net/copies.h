@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "net/nodes.h"
+
+#include <string>
+#include <string_view>
+
+namespace nesoi
+{
+
+/// Returns whether a text is a value of --copies.
+bool isCopiesValue(std::string_view text);
+
+/// Returns the path of a write with the parameter for --copies, if the user has given that option.
+std::string withCopies(const std::string &path, const Nodes &nodes);
+
+/// Returns whether the response to a successful write confirms what --copies asks for. Otherwise says why not.
+[[nodiscard]] bool confirmCopies(const HttpResponse &response, const Nodes &nodes);
+
+} // namespace nesoi

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/credentials.h"
+
+#include "config/encoding.h"
+#include "config/names.h"
+
+#include <algorithm>
+#include <filesystem>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Removes blanks, no-break spaces and the byte order marks of joined files from both ends.
+std::string_view trimInvisible(std::string_view line)
+{
+    for (std::size_t size = 0; std::exchange(size, line.size()) != line.size();) {
+        for (const std::string_view invisible : {" ", "\t", "\xC2\xA0", "\xEF\xBB\xBF"}) {
+            if (line.starts_with(invisible))
+                line.remove_prefix(invisible.size());
+            if (line.ends_with(invisible))
+                line.remove_suffix(invisible.size());
+        }
+    }
+    return line;
+}
+
+} // namespace
+
+std::optional<Error> CredentialFile::open(std::string path)
+{
+    m_path = std::move(path);
+    return read();
+}
+
+void CredentialFile::refresh()
+{
+    if (std::error_code error; std::filesystem::is_regular_file(m_path, error))
+        read();
+}
+
+std::optional<Error> CredentialFile::read()
+{
+    const Result<std::string, Error> bytes = readFile(m_path, 16U << 20U);
+    if (!bytes)
+        return bytes.error();
+    if (bytes->empty())
+        return Error{m_path + " is empty."};
+    const std::string content = normalizeUnicode(*bytes);
+    m_lines.clear();
+    for (std::size_t begin = 0; begin < content.size();) {
+        const std::size_t end = std::min(content.find_first_of("\r\n", begin), content.size());
+        const std::string_view line = trimInvisible(std::string_view(content).substr(begin, end - begin));
+        m_lines.emplace_back(line.starts_with('#') ? "" : line);
+        begin = end + (content.compare(end, 2, "\r\n") == 0 ? 2 : 1);
+    }
+    return std::nullopt;
+}
+
+std::string CredentialFile::text() const
+{
+    std::string joined;
+    for (const std::string &line : m_lines) {
+        if (!line.empty())
+            joined += line + '\n';
+    }
+    return joined;
+}
+
+std::string CredentialFile::token() const
+{
+    constexpr std::size_t maxSize = 4096;
+    const std::string all = text();
+    return all.substr(0, std::min(all.find_first_of(" \t\n"), maxSize));
+}
+
+std::string CredentialFile::tokenHint() const
+{
+    if (!isOpen())
+        return "With nesoi, use --token-file.";
+    const auto line = std::ranges::find_if(m_lines, [](const std::string &candidate) { return !candidate.empty(); });
+    if (line == m_lines.end())
+        return m_path + " has no token: add a line with one.";
+    const std::string place = "line " + std::to_string(line - m_lines.begin() + 1) + " of " + m_path;
+    if (line->starts_with("nesoi_") && isName(token()))
+        return "The token is from " + place + '.';
+    return "Correct " + place + ": it must be only the token, which begins with nesoi_.";
+}
+
+} // namespace nesoi

@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+
+namespace nesoi
+{
+
+/// The file of --token-file or --ca. It can be in UTF-8 or UTF-16, and have comments and any line ends.
+class CredentialFile
+{
+public:
+    /// Reads a file for the first time. Returns why this failed.
+    std::optional<Error> open(std::string path);
+    /// Reads a regular file again. Keeps the text if that fails, or if it came from a pipe.
+    void refresh();
+    [[nodiscard]] bool isOpen() const { return !m_path.empty(); }
+
+    /// Returns the lines without comments and indentation.
+    [[nodiscard]] std::string text() const;
+    /// Returns the first word of text().
+    [[nodiscard]] std::string token() const;
+    /// Returns a sentence that says where to look if a node refuses the token. It does not contain the token.
+    [[nodiscard]] std::string tokenHint() const;
+
+private:
+    std::optional<Error> read();
+
+    std::string m_path;
+    std::vector<std::string> m_lines; ///< Trimmed. Comments are empty lines.
+};
+
+} // namespace nesoi

@@ -1,0 +1,300 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/eventloop.h"
+#include "base/proxy.h"
+#include "base/uploadfile.h"
+
+#include <sys/signalfd.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace std::chrono_literals;
+
+EventLoop::EventLoop()
+    : m_transfers(curl_multi_init())
+{
+}
+
+EventLoop::~EventLoop()
+{
+    curl_multi_cleanup(m_transfers);
+    if (m_signals >= 0)
+        close(m_signals);
+}
+
+void EventLoop::handleSignals(const sigset_t &signals, SignalHandler handler)
+{
+    sigprocmask(SIG_BLOCK, &signals, nullptr);
+    m_signals = signalfd(m_signals, &signals, SFD_CLOEXEC | SFD_NONBLOCK);
+    m_signalHandler = std::move(handler);
+}
+
+void EventLoop::processEvents()
+{
+    std::chrono::milliseconds wait = 1min;
+    if (const Timer *timer = nextTimer())
+        wait = std::clamp(std::chrono::ceil<std::chrono::milliseconds>(*timer->m_due - Clock::now()), 0ms, wait);
+    curl_waitfd signals{m_signals, CURL_WAIT_POLLIN, 0};
+    curl_multi_poll(m_transfers, &signals, m_signals >= 0 ? 1 : 0, static_cast<int>(wait.count()), nullptr);
+
+    finishTransfers();
+    readSignals();
+    if (Timer *timer = nextTimer(); timer != nullptr && *timer->m_due <= Clock::now()) {
+        timer->stop();
+        timer->m_function();
+    }
+}
+
+Timer *EventLoop::nextTimer() const
+{
+    Timer *next = nullptr;
+    for (Timer *timer : m_timers) {
+        if (timer->isActive() && (next == nullptr || *timer->m_due < *next->m_due))
+            next = timer;
+    }
+    return next;
+}
+
+void EventLoop::finishTransfers()
+{
+    int count = 0;
+    curl_multi_perform(m_transfers, &count);
+    while (const CURLMsg *message = curl_multi_info_read(m_transfers, &count)) {
+        HttpTransfer *transfer = nullptr;
+        curl_easy_getinfo(message->easy_handle, CURLINFO_PRIVATE, &transfer);
+        transfer->finish(message->data.result);
+    }
+}
+
+void EventLoop::readSignals()
+{
+    signalfd_siginfo signal{};
+    while (m_signals >= 0 && read(m_signals, &signal, sizeof signal) == sizeof signal)
+        m_signalHandler(signal);
+}
+
+Timer::Timer(EventLoop &loop, std::function<void()> function)
+    : m_loop(loop)
+    , m_function(std::move(function))
+{
+    m_loop.m_timers.push_back(this);
+}
+
+Timer::~Timer()
+{
+    std::erase(m_loop.m_timers, this);
+}
+
+HttpTransfer::HttpTransfer(EventLoop &loop)
+    : m_loop(loop)
+    , m_idleTimer(loop, [this] { finish(CURLE_OPERATION_TIMEDOUT); })
+{
+}
+
+HttpTransfer::~HttpTransfer()
+{
+    cancel();
+}
+
+void HttpTransfer::send(HttpRequest request, Done done)
+{
+    cancel();
+    m_request = std::move(request);
+    m_response = {};
+    m_done = std::move(done);
+    m_uploadOffset = 0;
+    m_sent = 0;
+    m_received = 0;
+    if (m_request.progressRestartsTimeout)
+        m_idleTimer.start(m_request.timeout);
+    m_handle = curl_easy_init();
+    setOptions();
+    curl_multi_add_handle(m_loop.m_transfers, m_handle);
+}
+
+void HttpTransfer::cancel()
+{
+    if (m_handle == nullptr)
+        return;
+    curl_easy_setopt(m_handle, CURLOPT_NOPROGRESS, 1L);
+    m_idleTimer.stop();
+    curl_multi_remove_handle(m_loop.m_transfers, m_handle);
+    curl_easy_cleanup(std::exchange(m_handle, nullptr));
+    curl_slist_free_all(std::exchange(m_fields, nullptr));
+}
+
+void HttpTransfer::setOptions()
+{
+    m_errorDetails.front() = '\0';
+    curl_easy_setopt(m_handle, CURLOPT_PRIVATE, this);
+    curl_easy_setopt(m_handle, CURLOPT_ERRORBUFFER, m_errorDetails.data());
+    curl_easy_setopt(m_handle, CURLOPT_NOSIGNAL, 1L);
+    curl_easy_setopt(m_handle, CURLOPT_QUICK_EXIT, 1L); // A cancelled request does not wait for a DNS server.
+    curl_easy_setopt(m_handle, CURLOPT_PROTOCOLS_STR, "http,https");
+    curl_easy_setopt(m_handle, CURLOPT_HTTP_VERSION, CURL_HTTP_VERSION_1_1);
+    curl_easy_setopt(m_handle, CURLOPT_USERAGENT, "nesoi/" NESOI_VERSION);
+    curl_easy_setopt(m_handle, CURLOPT_PATH_AS_IS, 1L);
+    curl_easy_setopt(m_handle, CURLOPT_URL, m_request.url.c_str());
+    curl_easy_setopt(m_handle, CURLOPT_CUSTOMREQUEST, m_request.method.c_str());
+    if (!m_request.progressRestartsTimeout)
+        curl_easy_setopt(m_handle, CURLOPT_TIMEOUT_MS, static_cast<long>(m_request.timeout.count()));
+    curl_easy_setopt(m_handle, CURLOPT_NOPROGRESS, 0L);
+    curl_easy_setopt(m_handle, CURLOPT_XFERINFOFUNCTION, &HttpTransfer::noteProgress);
+    curl_easy_setopt(m_handle, CURLOPT_XFERINFODATA, this);
+    curl_easy_setopt(m_handle, CURLOPT_CONNECTTIMEOUT_MS,
+                     static_cast<long>(std::min(m_request.timeout, 3000ms).count()));
+    curl_easy_setopt(m_handle, CURLOPT_WRITEFUNCTION, &HttpTransfer::receive);
+    curl_easy_setopt(m_handle, CURLOPT_WRITEDATA, this);
+    if (m_request.certificates) {
+        curl_blob text{m_request.certificates->data(), m_request.certificates->size(), CURL_BLOB_COPY};
+        curl_easy_setopt(m_handle, CURLOPT_CAINFO_BLOB, &text);
+        curl_easy_setopt(m_handle, CURLOPT_CAINFO, nullptr);
+        curl_easy_setopt(m_handle, CURLOPT_CAPATH, nullptr);
+    }
+    if (isLocalUrl(m_request.url))
+        curl_easy_setopt(m_handle, CURLOPT_NOPROXY, "*");
+
+    setBodyOptions();
+    for (const std::string &field : m_request.fields)
+        m_fields = curl_slist_append(m_fields, field.c_str());
+    curl_easy_setopt(m_handle, CURLOPT_HTTPHEADER, m_fields);
+
+    if (m_request.purpose != HttpRequest::Purpose::Data) {
+        curl_easy_setopt(m_handle, CURLOPT_SSL_VERIFYPEER, 0L);
+        curl_easy_setopt(m_handle, CURLOPT_SSL_VERIFYHOST, 0L);
+        curl_easy_setopt(m_handle, CURLOPT_FRESH_CONNECT, 1L);
+        curl_easy_setopt(m_handle, CURLOPT_FORBID_REUSE, 1L);
+        curl_easy_setopt(m_handle, CURLOPT_NOPROXY, "*");
+    }
+    if (m_request.purpose == HttpRequest::Purpose::Connect)
+        curl_easy_setopt(m_handle, CURLOPT_CONNECT_ONLY, 1L);
+}
+
+void HttpTransfer::setBodyOptions()
+{
+    if (m_request.file != nullptr) {
+        curl_easy_setopt(m_handle, CURLOPT_POST, 1L);
+        curl_easy_setopt(m_handle, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(m_request.file->size()));
+        curl_easy_setopt(m_handle, CURLOPT_READFUNCTION, &HttpTransfer::readUpload);
+        curl_easy_setopt(m_handle, CURLOPT_READDATA, this);
+        curl_easy_setopt(m_handle, CURLOPT_SEEKFUNCTION, &HttpTransfer::seekUpload);
+        curl_easy_setopt(m_handle, CURLOPT_SEEKDATA, this);
+    } else if (!m_request.body.empty() || m_request.method == "PUT") {
+        curl_easy_setopt(m_handle, CURLOPT_POSTFIELDS, m_request.body.data());
+        curl_easy_setopt(m_handle, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(m_request.body.size()));
+    } else {
+        return;
+    }
+    m_fields = curl_slist_append(m_fields, ("Content-Type: " + m_request.contentType).c_str());
+}
+
+/// libcurl calls this for each part of the file that it sends.
+std::size_t HttpTransfer::readUpload(char *buffer, std::size_t size, std::size_t count, void *transfer)
+{
+    auto *self = static_cast<HttpTransfer *>(transfer);
+    const std::optional<std::size_t> bytes = self->m_request.file->read(self->m_uploadOffset, {buffer, size * count});
+    self->m_uploadOffset += bytes.value_or(0);
+    self->m_response.hasUnreadableFile = !bytes;
+    return bytes.value_or(CURL_READFUNC_ABORT);
+}
+
+/// libcurl calls this if it sends the file again.
+int HttpTransfer::seekUpload(void *transfer, curl_off_t offset, int origin)
+{
+    static_cast<HttpTransfer *>(transfer)->m_uploadOffset = static_cast<std::uint64_t>(offset);
+    return origin == SEEK_SET ? CURL_SEEKFUNC_OK : CURL_SEEKFUNC_FAIL;
+}
+
+/// libcurl calls this often, also if the numbers of bytes have not changed.
+int HttpTransfer::noteProgress(void *transfer, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent)
+{
+    auto *self = static_cast<HttpTransfer *>(transfer);
+    const bool hasSent = sent != std::exchange(self->m_sent, sent);
+    const bool hasReceived = received != std::exchange(self->m_received, received);
+    if (hasSent && self->m_request.sent)
+        self->m_request.sent(static_cast<std::uint64_t>(sent));
+    if ((hasSent || hasReceived) && self->m_idleTimer.isActive())
+        self->m_idleTimer.start(self->m_request.timeout);
+    return 0;
+}
+
+/// libcurl calls this with each part of the body. Returning less than it has received ends the transfer.
+std::size_t HttpTransfer::receive(const char *data, std::size_t size, std::size_t count, void *transfer)
+{
+    auto *self = static_cast<HttpTransfer *>(transfer);
+    HttpResponse &response = self->m_response;
+    const std::size_t bytes = size * count;
+    if (self->m_request.purpose != HttpRequest::Purpose::Data)
+        return bytes;
+    if (bytes > self->m_request.maxResponse - response.body.size())
+        return 0;
+    response.body.append(data, bytes);
+    self->readHead();
+    if (self->m_request.consume && response.status / 100 == 2 && !self->m_request.consume(response)) {
+        if (response.error.empty())
+            response.error = "The response is not valid";
+        return 0;
+    }
+    if (self->m_idleTimer.isActive()) // consume() may have waited for the reader of a pipe.
+        self->m_idleTimer.start(self->m_request.timeout);
+    return bytes;
+}
+
+/// Copies the status and the fields to the response, unless this has been done.
+void HttpTransfer::readHead()
+{
+    if (m_response.status != 0)
+        return;
+    const auto field = [this](const char *name) {
+        curl_header *header = nullptr;
+        return curl_easy_header(m_handle, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK ? header->value : "";
+    };
+    curl_easy_getinfo(m_handle, CURLINFO_RESPONSE_CODE, &m_response.status);
+    m_response.contentType = field("Content-Type");
+    m_response.etag = field("ETag");
+    m_response.warning = field("Nesoi-Warning");
+    m_response.copies = field("Nesoi-Copies");
+    m_response.isCutOff = std::string(field("Nesoi-Cut-Off")) == "true";
+    m_response.lacksHistory = std::string(field("Nesoi-History")) == "incomplete";
+}
+
+void HttpTransfer::finish(CURLcode result)
+{
+    if (result == CURLE_OK)
+        readHead();
+    else
+        m_response.status = 0;
+    HttpResponse response = std::move(m_response);
+    const char *address = nullptr;
+    curl_easy_getinfo(m_handle, CURLINFO_LOCAL_IP, &address);
+    response.localAddress = address != nullptr ? address : "";
+    long sentBytes = 0;
+    curl_easy_getinfo(m_handle, CURLINFO_REQUEST_SIZE, &sentBytes);
+    response.wasSent = sentBytes > 0;
+
+    if (response.hasUnreadableFile) {
+        response.error = "The file cannot be read to its end, or has become shorter. Nothing was written.";
+        response.isFinal = true;
+    } else if (result == CURLE_SSL_CACERT_BADFILE && m_request.certificates) {
+        response.error = "The file of --ca must have certificates in PEM format";
+    } else if (result == CURLE_WRITE_ERROR) {
+        if (response.error.empty())
+            response.error = "The response is too large";
+    } else if (result == CURLE_PEER_FAILED_VERIFICATION && m_errorDetails.front() != '\0') {
+        response.error = m_errorDetails.data() + std::string("; use --ca if you trust this node");
+    } else if (result != CURLE_OK) {
+        response.error = curl_easy_strerror(result); // Without times, so that repeated errors are equal.
+    }
+    cancel();
+    const Done done = std::exchange(m_done, {}); // It may send the next request.
+    done(std::move(response));
+}
+
+} // namespace nesoi

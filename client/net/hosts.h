@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/offer.h"
+#include "config/value.h"
+#include "net/nodes.h"
+
+#include <map>
+#include <string>
+
+namespace nesoi
+{
+
+/// Returns the paths and the `updated_at` of the applications that `nesoi run` has noted in a host. A member `using` of
+/// another form is the user's.
+std::map<std::string, std::string> usedApplications(const ConfigValue &host);
+
+/// Returns the versions that `nesoi run` has refused, with the reasons. A member `refused` of another form is the
+/// user's.
+std::map<std::string, RefusedVersion> refusedApplications(const ConfigValue &host);
+
+/// Logs a warning if live hosts use this application with a `nesoi run` that cannot deliver files. Sees only the hosts
+/// that the token may read.
+void warnOfOldHosts(EventLoop &loop, Nodes &nodes, const std::string &application);
+
+} // namespace nesoi

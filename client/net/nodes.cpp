@@ -1,0 +1,395 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/nodes.h"
+#include "base/apipath.h"
+#include "base/document.h"
+#include "base/output.h"
+#include "base/proxy.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace std::chrono_literals;
+
+namespace
+{
+
+constexpr std::chrono::seconds longPoll = 15s; ///< Short, because only its end shows that a machine was switched off
+constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is not cut off
+constexpr std::chrono::seconds searchPause = 5s; ///< After a search that has found no such node
+
+bool hasFailed(const HttpResponse &response)
+{
+    return response.status == 0 || isUnavailable(response);
+}
+
+/// Returns whether an error comes from a node, and not from a proxy.
+bool isFromNode(const HttpResponse &response)
+{
+    return response.body.find("urn:nesoi:") != std::string::npos;
+}
+
+std::string cutOffText(const std::string &url)
+{
+    return withoutPassword(url) + " is cut off from the majority of its cluster";
+}
+
+} // namespace
+
+bool isUnavailable(const HttpResponse &response)
+{
+    return response.status >= 502 && response.status <= 504;
+}
+
+bool isUnknownRoute(const HttpResponse &response)
+{
+    return response.status == 404
+        && memberOf(parseResponse(response.body), "detail").text.starts_with("Nothing is here");
+}
+
+bool hasProblemType(const HttpResponse &response, const std::string &type)
+{
+    return response.status >= 400 && memberOf(parseResponse(response.body), "type").text == "urn:nesoi:problem:" + type;
+}
+
+std::string problemOf(const HttpResponse &response)
+{
+    if (response.status == 0 || !response.error.empty())
+        return response.error;
+    const std::string hint = response.hint.empty() ? "" : ' ' + response.hint;
+    const std::optional<Json> problem = parseJson(response.body);
+    const std::string detail = problem && problem->is_object() ? stringMember(*problem, "detail") : std::string();
+    if (detail.empty())
+        return "The node responded with HTTP status " + std::to_string(response.status) + '.' + hint;
+    const std::string place = stringMember(*problem, "pointer");
+    return (hasProblemType(response, "too-few-copies") ? "The change is stored, but not safe. " : "")
+        + detail.substr(0, 1000) + (place.empty() ? "" : " (at " + place.substr(0, 200) + ')') + hint;
+}
+
+NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
+    : m_nodes(nodes)
+{
+    while (m_transfers.size() < nodes.urls.size())
+        m_transfers.emplace_back(loop);
+}
+
+void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
+{
+    prepare(std::move(request));
+    m_done = std::move(done);
+    m_firstNode = m_nodes.current;
+    m_isTried.assign(m_nodes.urls.size(), false);
+    m_failedNodes = 0;
+    m_cutOffNode.reset();
+    m_refusal.reset();
+    m_acceptsCutOff = m_nodes.urls.size() == 1;
+    m_isRepeated = false;
+    m_hasMetOldNode = false;
+    m_errors.clear();
+    tryNode(m_firstNode);
+}
+
+void NodeRequest::sendTo(std::size_t node, HttpRequest request, HttpTransfer::Done done)
+{
+    prepare(std::move(request));
+    m_node = node;
+    sendToNode(std::move(done));
+}
+
+void NodeRequest::cancel()
+{
+    std::ranges::for_each(m_transfers, &HttpTransfer::cancel);
+}
+
+bool NodeRequest::isInFlight() const
+{
+    return std::ranges::any_of(m_transfers, &HttpTransfer::isInFlight);
+}
+
+void NodeRequest::prepare(HttpRequest request)
+{
+    cancel();
+    m_request = std::move(request);
+    if (isConfigPath(m_request.url))
+        m_request.contentType = "application/octet-stream"; // It names no format.
+    if (m_request.method != "GET" && !m_nodes.reason.empty())
+        m_request.fields.push_back("Nesoi-Reason: " + m_nodes.reason);
+    m_nodes.certificates.refresh();
+    if (m_nodes.certificates.isOpen())
+        m_request.certificates = m_nodes.certificates.text();
+    m_nodes.tokenFile.refresh();
+    if (m_nodes.tokenFile.isOpen())
+        m_request.fields.push_back("Authorization: Bearer " + m_nodes.tokenFile.token());
+}
+
+/// Returns whether another node may get the request after one has responded.
+bool NodeRequest::canBeRepeated() const
+{
+    return m_request.isRepeatable || (m_request.method == "GET" && !m_request.consume);
+}
+
+void NodeRequest::tryNode(std::size_t node)
+{
+    m_node = node;
+    m_isTried[node] = true;
+    if (m_acceptsCutOff || canBeRepeated()) {
+        sendAndReceive();
+        return;
+    }
+    probe(node, m_request.timeout, [this](HttpResponse response) {
+        if (hasFailed(response))
+            skipNode(std::move(response));
+        else if (response.isCutOff)
+            avoidNode(std::nullopt);
+        else
+            sendAndReceive();
+    });
+}
+
+/// Sends a request that only shows whether a node responds and is cut off.
+void NodeRequest::probe(std::size_t node, std::chrono::milliseconds timeout, HttpTransfer::Done done)
+{
+    HttpRequest request;
+    request.url = m_nodes.urls[node] + "/livez";
+    request.timeout = timeout;
+    request.certificates = m_request.certificates;
+    m_transfers[node].send(std::move(request), std::move(done));
+}
+
+void NodeRequest::sendToNode(HttpTransfer::Done done)
+{
+    HttpRequest request = m_request;
+    request.url = m_nodes.urls[m_node] + m_request.url;
+    m_transfers[m_node].send(std::move(request), std::move(done));
+}
+
+void NodeRequest::sendAndReceive()
+{
+    sendToNode([this](HttpResponse response) { receive(std::move(response)); });
+}
+
+void NodeRequest::receive(HttpResponse response)
+{
+    if (hasFailed(response) && response.isFinal) {
+        if (!response.hasUnreadableFile)
+            response.error = "The response of " + withoutPassword(m_nodes.urls[m_node])
+                + describeProxy(m_nodes.urls[m_node]) + " has broken off: " + response.error + '.';
+        finish(std::move(response));
+    } else if (hasFailed(response) || response.status == 401
+               || (isConfigPath(m_request.url) && isUnknownRoute(response))) {
+        // A node says itself that it has written nothing. Other errors may come from a proxy.
+        m_isRepeated |= hasFailed(response) && response.wasSent && !isFromNode(response);
+        skipNode(std::move(response));
+    } else if (response.isCutOff && !m_acceptsCutOff && canBeRepeated()) {
+        avoidNode(std::move(response));
+    } else {
+        accept(std::move(response));
+    }
+}
+
+/// Goes on with the next node after a failure.
+void NodeRequest::skipNode(HttpResponse response)
+{
+    const std::string &url = m_nodes.urls[m_node];
+    const bool isOld = isUnknownRoute(response);
+    m_hasMetOldNode |= isOld;
+    m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
+        + (isOld ? "too old" : problemOf(response));
+    if (response.status == 401 && !m_refusal)
+        m_refusal = std::move(response);
+    ++m_failedNodes;
+    if (m_cutOffNode) {
+        searchBetterNode();
+        return;
+    }
+    for (std::size_t step = 1; step < m_isTried.size(); ++step) {
+        if (const std::size_t next = (m_node + step) % m_isTried.size(); !m_isTried[next]) {
+            tryNode(next);
+            return;
+        }
+    }
+    m_node = m_firstNode;
+    HttpResponse result;
+    if (m_refusal) {
+        result = *std::move(m_refusal);
+        result.hint = m_nodes.tokenFile.tokenHint();
+        m_nodes.localAddress = result.localAddress;
+    } else if (m_hasMetOldNode) {
+        result.status = 501; // Not 404, which would mean that the application does not exist.
+        result.error = "No node knows configuration files (" + m_errors
+            + "). Upgrade nesoid, or use the JSON document /app/" + nameInPath(m_request.url) + '.';
+    } else {
+        result.error = "No node responds (" + m_errors + ").";
+    }
+    finish(std::move(result));
+}
+
+/// Looks for another node, because this one is cut off. response: nothing if it has not received the request.
+void NodeRequest::avoidNode(std::optional<HttpResponse> response)
+{
+    if (!m_cutOffNode)
+        m_cutOffNode = CutOffNode{m_node, std::move(response)};
+    if (!m_isTried[m_nodes.current]) // Another request has found a better node meanwhile.
+        tryNode(m_nodes.current);
+    else if (Clock::now() < m_nodes.nextSearch)
+        useCutOffNode();
+    else
+        searchBetterNode();
+}
+
+/// Probes all remaining nodes at once, so that those that are switched off delay the request only once.
+void NodeRequest::searchBetterNode()
+{
+    const auto giveUpIfLast = [this] {
+        if (isInFlight())
+            return;
+        m_nodes.nextSearch = Clock::now() + searchPause;
+        useCutOffNode();
+    };
+    for (std::size_t node = 0; node < m_isTried.size(); ++node) {
+        if (m_isTried[node])
+            continue;
+        probe(node, std::min(m_request.timeout / 3, maxSearchTime), [=, this](const HttpResponse &response) {
+            if (hasFailed(response) || response.isCutOff) {
+                giveUpIfLast();
+                return;
+            }
+            cancel();
+            if (!m_nodes.hasWarnedOfCutOff && m_nodes.current != node)
+                log(cutOffText(m_nodes.urls[m_cutOffNode->index]) + ", so " + withoutPassword(m_nodes.urls[node])
+                    + " is tried.");
+            m_nodes.current = m_node = node;
+            m_isTried[node] = true;
+            sendAndReceive();
+        });
+    }
+    giveUpIfLast();
+}
+
+void NodeRequest::useCutOffNode()
+{
+    CutOffNode node = *std::exchange(m_cutOffNode, std::nullopt);
+    m_acceptsCutOff = true;
+    m_nodes.current = m_node = node.index;
+    if (node.response)
+        accept(*std::move(node.response));
+    else
+        sendAndReceive();
+}
+
+void NodeRequest::accept(HttpResponse response)
+{
+    const std::string &url = m_nodes.urls[m_node];
+    const std::string proxy = describeProxy(url);
+    if (hasProblemType(response, "bad-syntax") && isConfigPath(m_request.url))
+        response.hint = "With nesoi, use --format.";
+    else if (response.status >= 300 && !proxy.empty() && !isFromNode(response))
+        response.hint = "The request went" + proxy + '.';
+    m_nodes.localAddress = response.localAddress;
+    if (response.isCutOff != std::exchange(m_nodes.hasWarnedOfCutOff, response.isCutOff)) {
+        log(response.isCutOff ? "Warning: " + cutOffText(url)
+                    + ". Its data may be out of date, and changes reach the other nodes only later."
+                              : withoutPassword(url) + " is used, and it is not cut off.");
+    }
+    finish(std::move(response));
+}
+
+void NodeRequest::finish(HttpResponse response)
+{
+    if (m_node != m_firstNode) // Otherwise another request may have chosen a better node meanwhile.
+        m_nodes.current = m_node;
+    response.isRepeated = m_isRepeated;
+    response.failedNodes = m_failedNodes;
+    const HttpTransfer::Done done = std::exchange(m_done, {}); // It may send the next request.
+    done(std::move(response));
+}
+
+HttpResponse sendAndWait(EventLoop &loop, Nodes &nodes, HttpRequest request)
+{
+    std::optional<HttpResponse> result;
+    NodeRequest nodeRequest(loop, nodes);
+    nodeRequest.send(std::move(request), [&](HttpResponse response) { result = std::move(response); });
+    while (!result)
+        loop.processEvents();
+    return *std::move(result);
+}
+
+ResourceWatch::ResourceWatch(EventLoop &loop, Nodes &nodes, std::string path,
+                             std::function<void(const HttpResponse &)> function)
+    : m_path(std::move(path))
+    , m_function(std::move(function))
+    , m_request(loop, nodes)
+    , m_timer(loop, [this] { sendRequest(); })
+{
+}
+
+void ResourceWatch::stop()
+{
+    m_request.cancel();
+    m_timer.stop();
+}
+
+void ResourceWatch::resume(const std::optional<std::string> &etag)
+{
+    m_request.cancel();
+    m_hasResponse = etag.has_value();
+    m_etag = etag.value_or("");
+    scheduleRequest();
+}
+
+void ResourceWatch::scheduleRequest()
+{
+    // At most one request per second, also if a proxy does not let the node wait.
+    m_timer.start(std::max<Clock::duration>(m_sentAt + 1s - Clock::now(), 0s));
+}
+
+void ResourceWatch::sendRequest()
+{
+    HttpRequest request;
+    request.url = m_path;
+    request.maxResponse = m_maxResponse;
+    if (m_hasResponse) { // The first response comes at once, also if the resource does not exist.
+        request.fields.push_back("Prefer: wait=" + std::to_string(longPoll.count()));
+        request.timeout = longPoll + 5s;
+    }
+    if (!m_etag.empty())
+        request.fields.push_back("If-None-Match: " + m_etag);
+    m_sentAt = Clock::now();
+    m_request.send(std::move(request), [this](const HttpResponse &response) { receive(response); });
+}
+
+void ResourceWatch::receive(const HttpResponse &response)
+{
+    scheduleRequest();
+    const bool hadVersion = !m_etag.empty();
+    const std::string problem = response.status == 200 || response.status == 304 || response.status == 404
+        ? std::string()
+        : problemOf(response);
+    const bool isNewProblem = problem != std::exchange(m_problem, problem);
+    const bool isDeletion = response.status == 404 && (hadVersion || !m_hasResponse);
+    if (problem.empty()) {
+        m_hasResponse = true;
+        if (response.status != 304)
+            m_etag = response.status == 200 ? response.etag : std::string();
+    }
+    if (response.status == 200 || isDeletion || (!problem.empty() && isNewProblem))
+        m_function(response);
+}
+
+HttpRequest commandRequest(std::string method, std::string path)
+{
+    HttpRequest request;
+    request.method = std::move(method);
+    request.url = std::move(path);
+    request.timeout = commandTimeout;
+    request.progressRestartsTimeout = true;
+    request.maxResponse = maxBodyBytes;
+    return request;
+}
+
+} // namespace nesoi

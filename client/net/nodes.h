@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "net/credentials.h"
+#include "net/eventloop.h"
+
+#include <cstddef>
+#include <deque>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The nodes of a cluster, and how to reach them.
+struct Nodes {
+    std::vector<std::string> urls; ///< Such as "http://127.0.0.1:6553"; at least one
+    CredentialFile tokenFile; ///< Read for each request, so that a new token needs no restart
+    CredentialFile certificates; ///< The trusted authorities. If it is not open, those of the system are trusted.
+    std::string copies; ///< The value of --copies: a number or "majority"; empty if the node decides
+    std::string reason; ///< The value of --reason, which each write carries; may be empty
+    std::size_t current = 0; ///< Index of the node that gets the next request
+    std::string localAddress; ///< The address of this machine when a node responded last
+    Clock::time_point nextSearch; ///< Until then, a node that is cut off is used without a search for another one.
+    bool hasWarnedOfCutOff = false; ///< The last response came from a node that is cut off.
+};
+
+/// Returns a sentence that says why a request failed.
+std::string problemOf(const HttpResponse &response);
+
+/// Returns whether a node or its proxy says that it cannot work at the moment, so that another node may be better.
+bool isUnavailable(const HttpResponse &response);
+
+/// Returns whether a node says that it does not know the path of the request.
+bool isUnknownRoute(const HttpResponse &response);
+
+/// Returns whether the response is an error of this type, such as "no-data".
+bool hasProblemType(const HttpResponse &response, const std::string &type);
+
+/// Sends a request to one of several nodes. They are tried in turn until one responds and accepts the token.
+///
+/// A node that is cut off is used only if no other one is better. A request that cannot be repeated, such as most
+/// writes, waits until GET /livez has shown whether its node is cut off.
+class NodeRequest
+{
+public:
+    NodeRequest(EventLoop &loop, Nodes &nodes);
+
+    /// Sends a request, whose `url` is only a path. Cancels the previous one if it is still in flight.
+    void send(HttpRequest request, HttpTransfer::Done done);
+    /// Like send(), but only to the node with this index. Its response is passed on as it is.
+    void sendTo(std::size_t node, HttpRequest request, HttpTransfer::Done done);
+    void cancel();
+    [[nodiscard]] bool isInFlight() const;
+
+private:
+    struct CutOffNode {
+        std::size_t index = 0;
+        std::optional<HttpResponse> response; ///< Nothing if it has not received the request yet
+    };
+
+    void prepare(HttpRequest request);
+    void tryNode(std::size_t node);
+    void probe(std::size_t node, std::chrono::milliseconds timeout, HttpTransfer::Done done);
+    void sendToNode(HttpTransfer::Done done);
+    void sendAndReceive();
+    void receive(HttpResponse response);
+    void skipNode(HttpResponse response);
+    void avoidNode(std::optional<HttpResponse> response);
+    void searchBetterNode();
+    void useCutOffNode();
+    void accept(HttpResponse response);
+    void finish(HttpResponse response);
+    [[nodiscard]] bool canBeRepeated() const;
+
+    Nodes &m_nodes;
+    std::deque<HttpTransfer> m_transfers; ///< One for each node
+    HttpRequest m_request;
+    HttpTransfer::Done m_done;
+    std::size_t m_node = 0;
+    std::size_t m_firstNode = 0;
+    std::vector<bool> m_isTried; ///< For each node
+    std::size_t m_failedNodes = 0;
+    std::optional<CutOffNode> m_cutOffNode; ///< Is used if there is no better node
+    std::optional<HttpResponse> m_refusal; ///< The first response with the status 401
+    bool m_acceptsCutOff = false;
+    bool m_isRepeated = false; ///< HttpResponse::isRepeated
+    bool m_hasMetOldNode = false; ///< A node has responded that it does not know configuration files.
+    std::string m_errors; ///< Of the nodes that did not respond
+};
+
+/// Sends a request and waits for the response.
+HttpResponse sendAndWait(EventLoop &loop, Nodes &nodes, HttpRequest request);
+
+/// Follows a resource by long polling.
+class ResourceWatch
+{
+public:
+    /// The function gets the first response and then each one that differs: a new version (200), a deletion (404), or a
+    /// problem.
+    ResourceWatch(EventLoop &loop, Nodes &nodes, std::string path, std::function<void(const HttpResponse &)> function);
+
+    void setMaxResponse(std::size_t bytes) { m_maxResponse = bytes; }
+    void start() { sendRequest(); }
+    void stop();
+    /// Goes on with the current node, and waits for something else than this version. etag: empty if the resource does
+    /// not exist, nothing if that is unknown.
+    void resume(const std::optional<std::string> &etag);
+
+private:
+    void scheduleRequest();
+    void sendRequest();
+    void receive(const HttpResponse &response);
+
+    std::string m_path;
+    std::function<void(const HttpResponse &)> m_function;
+    NodeRequest m_request;
+    Timer m_timer;
+    std::size_t m_maxResponse = HttpRequest().maxResponse;
+    Clock::time_point m_sentAt;
+    std::string m_etag; ///< Of the newest version; empty if there is none
+    std::string m_problem; ///< The last one, if the last response was one
+    bool m_hasResponse = false; ///< False until a node has said whether the resource exists
+};
+
+inline constexpr std::chrono::seconds commandTimeout{60}; ///< For one request to one node
+
+/// Returns a request that may take any time, and fails after commandTimeout without progress.
+HttpRequest commandRequest(std::string method, std::string path);
+
+} // namespace nesoi

@@ -1,0 +1,214 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/offline.h"
+#include "base/regularfile.h"
+
+#include <sys/stat.h>
+#include <sys/xattr.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <cstdlib>
+#include <filesystem>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr std::size_t maxOfflineBytes = std::size_t{1} << 30; ///< The largest --max-body of a node
+constexpr const char *versionAttribute = "user.nesoi.version";
+
+/// Returns an empty path if no variable names a folder.
+std::filesystem::path cacheFolder()
+{
+    for (const auto &[variable, rest] :
+         {std::pair("XDG_CACHE_HOME", "/nesoi/run"), std::pair("CACHE_DIRECTORY", "/nesoi/run"), // A list, from systemd
+          std::pair("HOME", "/.cache/nesoi/run")}) {
+        const char *value = std::getenv(variable);
+        const std::string folder = value != nullptr ? value : "";
+        if (folder.starts_with('/'))
+            return folder.substr(0, folder.find(":/")) + rest;
+    }
+    return {};
+}
+
+bool isPrivateFolder(const std::filesystem::path &folder)
+{
+    using Status = struct stat;
+    Status status{};
+    return lstat(folder.c_str(), &status) == 0 && S_ISDIR(status.st_mode) && status.st_uid == geteuid()
+        && (status.st_mode & 077U) == 0;
+}
+
+std::optional<std::string> readRegularFile(const std::string &path)
+{
+    std::error_code error;
+    if (!std::filesystem::is_regular_file(path, error))
+        return std::nullopt;
+    Result<std::string, Error> bytes = readFile(std::filesystem::absolute(path, error), maxOfflineBytes);
+    return bytes ? std::optional(*std::move(bytes)) : std::nullopt;
+}
+
+/// Returns the entry that stands in for an extended attribute. It has the last word of the attribute's name.
+CacheEntry attributeEntry(const std::string &file, const std::string &attribute)
+{
+    std::error_code error;
+    return {attribute.substr(attribute.rfind('.') + 1), {std::filesystem::canonical(file, error).string()}};
+}
+
+std::string readAttribute(const std::string &file, const char *attribute)
+{
+    std::array<char, 256> value{};
+    if (getxattr(file.c_str(), attribute, value.data(), value.size() - 1) > 0)
+        return value.data();
+    return attributeEntry(file, attribute).read().value_or("");
+}
+
+void writeAttribute(const std::string &file, const char *attribute, const std::string &value)
+{
+    if (readAttribute(file, attribute) != value
+        && setxattr(file.c_str(), attribute, value.data(), value.size(), 0) != 0)
+        std::ignore = attributeEntry(file, attribute).write(value);
+}
+
+/// Returns an empty path if something of another user is there, which may happen in a folder such as /tmp.
+std::filesystem::path goodFileBeside(const std::string &file)
+{
+    std::error_code error;
+    std::filesystem::path path = std::filesystem::absolute(file, error);
+    path.replace_filename('.' + path.filename().string() + ".nesoi-good");
+    using Status = struct stat;
+    Status status{};
+    if (lstat(path.c_str(), &status) == 0 && (!S_ISREG(status.st_mode) || status.st_uid != geteuid()))
+        path.clear();
+    return path;
+}
+
+CacheEntry goodFileInCache(const std::string &file)
+{
+    std::error_code error;
+    return {"good", {std::filesystem::weakly_canonical(std::filesystem::absolute(file, error), error).string()}};
+}
+
+ConfigFormat guessFormat(const std::string &file, std::string_view text)
+{
+    const auto hasKeys = [&](ConfigFormat format) {
+        const Result<ConfigValue, SyntaxError> values = parseConfig(format, text);
+        return values && values->type == ConfigValue::Type::Object;
+    };
+    const ConfigFormat named = formatOfFileName(file);
+    if (hasKeys(ConfigFormat::Json)) // An application without a file is JSON under any name.
+        return ConfigFormat::Json;
+    for (const ConfigFormat format : {named, ConfigFormat::Toml, ConfigFormat::Yaml}) {
+        if (hasKeys(format))
+            return format;
+    }
+    // The remaining formats accept nearly every text, also a damaged one of another format.
+    if (text.find('=') == std::string_view::npos || text.starts_with('{') || parseConfig(ConfigFormat::Json, text))
+        return named;
+    const bool hasSections = text.starts_with('[') || text.find("\n[") != std::string_view::npos;
+    for (const ConfigFormat format : {hasSections ? ConfigFormat::Ini : ConfigFormat::Env, ConfigFormat::Properties}) {
+        if (hasKeys(format))
+            return format;
+    }
+    return named;
+}
+
+} // namespace
+
+CacheEntry::CacheEntry(const std::string &name, std::vector<std::string> keys)
+{
+    std::sort(keys.begin(), keys.end());
+    std::uint64_t hash = 0xcbf29ce484222325; // FNV-1a, which stays the same after an upgrade, unlike std::hash
+    for (const std::string &key : keys) {
+        for (const char c : key + '\n')
+            hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+    }
+    m_path = cacheFolder() / (name + '-' + std::to_string(hash));
+}
+
+std::optional<std::string> CacheEntry::read() const
+{
+    return isPrivateFolder(cacheFolder()) ? readRegularFile(m_path) : std::nullopt;
+}
+
+bool CacheEntry::write(std::string_view bytes) const
+{
+    std::filesystem::path folder;
+    for (const std::filesystem::path &part : cacheFolder()) {
+        folder /= part;
+        mkdir(folder.c_str(), 0700);
+    }
+    return isPrivateFolder(folder) && writeRegularFile(m_path, bytes).ok();
+}
+
+void CacheEntry::remove() const
+{
+    if (isPrivateFolder(cacheFolder()))
+        unlink(m_path.c_str());
+}
+
+void recordFormat(const std::string &file, ConfigFormat format)
+{
+    writeAttribute(file, formatAttribute, std::string(formatName(format)));
+}
+
+void recordPosition(const std::string &file, const std::string &position)
+{
+    writeAttribute(file, versionAttribute, position);
+}
+
+std::string recordedPosition(const std::string &file)
+{
+    return readAttribute(file, versionAttribute);
+}
+
+std::optional<Configuration> readLastFile(const std::string &file)
+{
+    const std::optional<std::string> bytes = readRegularFile(file);
+    const std::optional<ConfigFormat> recorded = parseFormat(readAttribute(file, formatAttribute));
+    if (!bytes || (bytes->empty() && !recorded)) // Users create an empty file to set its permissions.
+        return std::nullopt;
+    const std::string text = decodeText(*bytes).text;
+    const ConfigFormat format = recorded ? *recorded : guessFormat(file, text);
+    Result<ConfigValue, SyntaxError> values = parseConfig(format, text);
+    if (!values)
+        return std::nullopt;
+    Configuration configuration{.bytes = *bytes, .format = format, .values = *std::move(values)};
+    if (!recorded && format != ConfigFormat::Json)
+        configuration.warning = "The format of " + file + " is guessed: " + std::string(formatName(format)) + '.';
+    return configuration;
+}
+
+bool keepGoodFile(const std::string &file, const Configuration &good)
+{
+    const std::string content = std::string(formatName(good.format)) + '\n' + good.bytes;
+    const std::filesystem::path beside = goodFileBeside(file);
+    return (!beside.empty() && writeRegularFile(beside, content).ok()) || goodFileInCache(file).write(content);
+}
+
+std::optional<Configuration> readGoodFile(const std::string &file)
+{
+    std::optional<std::string> content = readRegularFile(goodFileBeside(file));
+    if (!content)
+        content = goodFileInCache(file).read();
+    const std::size_t lineEnd = content ? content->find('\n') : std::string::npos;
+    if (lineEnd == std::string::npos)
+        return std::nullopt;
+    return Configuration{.bytes = content->substr(lineEnd + 1),
+                         .format = parseFormat(content->substr(0, lineEnd)).value_or(ConfigFormat::Text)};
+}
+
+void removeGoodFile(const std::string &file)
+{
+    unlink(goodFileBeside(file).c_str());
+    goodFileInCache(file).remove();
+}
+
+} // namespace nesoi

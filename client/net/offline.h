@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/configuration.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+// What `nesoi run` and `nesoi watch` keep for their next start.
+
+/// A file in a cache folder that only this user can open.
+class CacheEntry
+{
+public:
+    /// Entries with the same name and the same keys, in any order, are the same file.
+    CacheEntry(const std::string &name, std::vector<std::string> keys);
+
+    [[nodiscard]] std::optional<std::string> read() const;
+    /// Returns false if there is no usable cache folder.
+    [[nodiscard]] bool write(std::string_view bytes) const;
+    void remove() const;
+
+    [[nodiscard]] const std::string &path() const { return m_path; }
+
+private:
+    std::string m_path;
+};
+
+/// Records the format of a regular file for readLastFile(): in an extended attribute, or else in the cache.
+void recordFormat(const std::string &file, ConfigFormat format);
+
+/// Records which version a regular file has, in the same way. position: OrderedWatch::position().
+void recordPosition(const std::string &file, const std::string &position);
+
+/// Returns an empty string if nothing was recorded.
+std::string recordedPosition(const std::string &file);
+
+/// Returns the configuration in a regular file, unless it is missing or damaged. If its format was not recorded, the
+/// format is guessed, and the result has a warning.
+std::optional<Configuration> readLastFile(const std::string &file);
+
+/// Keeps the good version of a regular file before that gets a candidate: in a hidden file beside it, or else in the
+/// cache. While this copy exists, the file is not to be trusted. Returns false if it cannot be written.
+[[nodiscard]] bool keepGoodFile(const std::string &file, const Configuration &good);
+
+/// Returns the bytes and the format that keepGoodFile() has kept.
+std::optional<Configuration> readGoodFile(const std::string &file);
+
+void removeGoodFile(const std::string &file);
+
+} // namespace nesoi

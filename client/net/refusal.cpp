@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/refusal.h"
+#include "base/document.h"
+#include "base/exitcode.h"
+#include "base/output.h"
+#include "net/nodes.h"
+
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+int logRefusal(const HttpResponse &response, std::string_view advice)
+{
+    const std::string cause = problemOf(response);
+    log(cause + (advice.empty() ? "" : " ") + std::string(advice));
+    const ConfigValue problem = parseResponse(response.body);
+    const std::vector<ConfigValue> &errors = memberOf(problem, "errors").children;
+    for (const ConfigValue &error : errors) {
+        const std::string &pointer = memberOf(error, "pointer").text;
+        const std::string &patch = memberOf(error, "for").text;
+        const std::string &detail = memberOf(error, "detail").text;
+        if (errors.size() == 1 && cause.find((pointer + ' ').append(detail)) != std::string::npos && patch.empty())
+            break; // The first line has said all.
+        log("  " + (pointer.empty() ? "the whole text" : pointer.substr(0, 1000))
+            + (patch.empty() ? "" : " (for " + patch.substr(0, 200) + ')') + ": " + detail.substr(0, 1000));
+    }
+    return response.status == 0 ? NoNode : Failure;
+}
+
+int reportRefusal(const HttpResponse &response, bool printsJson, std::string_view advice)
+{
+    if (printsJson)
+        printBody(response.body);
+    if (response.status != 405 && !isUnknownRoute(response))
+        return logRefusal(response, advice);
+    log("The node is too old for this command, and nothing has changed. Upgrade nesoid.");
+    return Failure;
+}
+
+} // namespace nesoi

@@ -1,0 +1,174 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/watchposition.h"
+#include "base/apipath.h"
+#include "base/document.h"
+#include "config/names.h"
+
+#include <algorithm>
+#include <array>
+#include <cinttypes>
+#include <cstdint>
+#include <cstdio>
+#include <ctime>
+#include <sstream>
+#include <string_view>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr std::size_t versionSize = 33; ///< "TIME-AUTHOR", each with 16 hexadecimal digits
+constexpr std::size_t maxRemovedMembers = 1000;
+constexpr std::time_t secondsPerDay = 86'400;
+constexpr const char *singleName = "-";
+
+bool isVersion(std::string_view text)
+{
+    constexpr std::string_view digits = "0123456789abcdef";
+    return text.size() == versionSize && text.find_first_not_of(digits) == 16 && text[16] == '-'
+        && text.find_first_not_of(digits, 17) == std::string_view::npos;
+}
+
+/// Returns an empty string if the ETag names no version. Proxies add text before and after it, and so do web-hooks.
+std::string versionOfTag(const std::string &etag)
+{
+    const std::string version = etag.substr(etag.find('"') + 1, versionSize);
+    return isVersion(version) ? version : std::string();
+}
+
+/// Returns the least version of this time.
+std::string versionAt(std::time_t seconds, std::uint64_t microseconds)
+{
+    const std::uint64_t milliseconds
+        = static_cast<std::uint64_t>(std::max<std::time_t>(seconds, 0)) * 1000 + microseconds / 1000;
+    const std::uint64_t ticks = (milliseconds << 16U) + (microseconds % 1000 << 16U) / 1000; // As in HybridTime
+    std::array<char, versionSize + 1> text{};
+    std::snprintf(text.data(), text.size(), "%016" PRIx64 "-0000000000000000", ticks);
+    return text.data();
+}
+
+/// Returns the least version that has this `updated_at`, or an empty string if the text is no time.
+std::string versionOfTime(const std::string &updatedAt)
+{
+    std::tm time{};
+    const char *rest = strptime(updatedAt.c_str(), "%Y-%m-%d %H:%M:%S.", &time);
+    const std::string fraction = rest != nullptr ? rest : "";
+    const std::time_t seconds = timegm(&time);
+    if (fraction.size() != 6 || fraction.find_first_not_of("0123456789") != std::string::npos || seconds < 0)
+        return {};
+    return versionAt(seconds, std::stoul(fraction));
+}
+
+std::string versionOfYesterday()
+{
+    return versionAt(std::time(nullptr) - secondsPerDay, 0);
+}
+
+MemberVersions::const_iterator newestMember(const MemberVersions &members)
+{
+    return std::ranges::max_element(members, {}, &MemberVersions::value_type::second);
+}
+
+} // namespace
+
+std::string newestVersion(const MemberVersions &members)
+{
+    return members.empty() ? std::string() : newestMember(members)->second;
+}
+
+WatchPosition::WatchPosition(std::string path, const std::string &text)
+    : m_path(std::move(path))
+    , m_isSingle(
+          matchesPath(m_path,
+                      {"/app/*", "/app/*/config", "/srv/*/*", "/tokens/*", "/app/*/web-hooks/*", "/srv/*/web-hooks/*"})
+          && !matchesPath(m_path, {"/srv/*/web-hooks"}))
+{
+    std::istringstream words(text);
+    std::string savedPath;
+    std::string name;
+    std::string version;
+    if (!(words >> savedPath >> name >> version) || savedPath != m_path || !isName(name) || !isVersion(version))
+        return;
+    advance({{name, version}});
+    while (m_removed.size() < maxRemovedMembers && words >> name)
+        m_removed.insert(name);
+}
+
+std::string WatchPosition::toText() const
+{
+    std::string text = m_path + ' ' + m_name + ' ' + m_version;
+    for (const std::string &name : m_removed)
+        text += ' ' + name;
+    return text;
+}
+
+MemberVersions WatchPosition::versionsIn(const HttpResponse &response) const
+{
+    MemberVersions members;
+    const auto add = [&](const std::string &name, std::string version) {
+        if (isName(name) && !version.empty())
+            members.emplace(name, std::move(version));
+    };
+    if (response.status == 200 && m_isSingle) {
+        std::string version = versionOfTag(response.etag);
+        if (version.empty() && !isConfigPath(m_path)) // A proxy has removed or replaced the ETag.
+            version = versionOfTime(memberOf(parseResponse(response.body), "updated_at").text);
+        add(singleName, std::move(version));
+    } else if (response.status == 200 && matchesPath(m_path, {"/app", "/srv/*", "/tokens"})) {
+        const ConfigValue collection = parseResponse(response.body);
+        for (const ConfigValue &member : collection.children)
+            add(member.key, versionOfTime(memberOf(member, "updated_at").text));
+    }
+    return members;
+}
+
+bool WatchPosition::isOlder(const MemberVersions &members, bool hasSeenNewest) const
+{
+    if (m_version.empty() || isLater(members))
+        return false;
+    const bool mayReturn = hasParameter(m_path, "alive"); // A host that is put back in service keeps its version.
+    if (!mayReturn && hasReturnedMember(members))
+        return true;
+    if (const auto newest = members.find(m_name); newest != members.end())
+        return newest->second < m_version;
+    // A node that lacks the newest member of a collection may never have had it, and lack other changes, too. But its
+    // proof, the tombstone, may be gone after a day.
+    return !hasSeenNewest && !(m_removed.contains(m_name) && (m_isSingle || m_version < versionOfYesterday()));
+}
+
+bool WatchPosition::hasReturnedMember(const MemberVersions &members) const
+{
+    return !isLater(members)
+        && std::ranges::any_of(m_removed, [&](const std::string &name) { return members.contains(name); });
+}
+
+std::string WatchPosition::seenPath() const
+{
+    std::string path = m_path.substr(0, m_path.find('?'));
+    if (!m_isSingle)
+        path += (path.ends_with('/') ? "" : "/") + m_name;
+    return path + "?seen=" + m_version;
+}
+
+void WatchPosition::advance(const MemberVersions &members)
+{
+    if (isLater(members)) {
+        m_name = newestMember(members)->first;
+        m_version = newestVersion(members);
+        m_removed.clear();
+    } else {
+        std::erase_if(m_removed, [&](const std::string &name) { return members.contains(name); });
+        for (const auto &[name, version] : m_members) {
+            if (!members.contains(name) && m_removed.size() < maxRemovedMembers)
+                m_removed.insert(name);
+        }
+    }
+    m_members = members;
+}
+
+} // namespace nesoi

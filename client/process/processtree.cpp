@@ -1,0 +1,227 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "process/processtree.h"
+#include "base/output.h"
+#include "process/jobcontrol.h"
+
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace std::chrono_literals;
+
+namespace
+{
+
+constexpr auto scanInterval = 100ms;
+constexpr auto trapTime = 5s; ///< For a script to stop its commands. Its trap cannot run during a foreground command.
+constexpr auto flushTime = 1s; ///< For processes that end by themselves after the program, such as `tee`
+constexpr int maxKillRounds = 50;
+
+} // namespace
+
+ProcessTree::ProcessTree(EventLoop &loop, std::function<void(int)> programEnded, std::function<void()> ended)
+    : m_programEnded(std::move(programEnded))
+    , m_ended(std::move(ended))
+    , m_terminationTimer(loop, [this] { terminateNext(); })
+    , m_killTimer(loop, [this] { killAll(); })
+{
+    std::signal(SIGCHLD, SIG_DFL); // If it is ignored, Linux discards exit codes.
+    prctl(PR_SET_CHILD_SUBREAPER, 1); // For the case that the keeper is killed
+}
+
+std::optional<StartFailure> ProcessTree::start(ProgramStart start)
+{
+    const ProcessTable table;
+    m_otherProcesses = table.withDescendants(table.childrenOf(getpid()));
+    start.endsWithParent = true;
+    const Result<Keeper, StartFailure> keeper = startKeeper(start);
+    if (!keeper)
+        return keeper.error();
+    m_keeper = *keeper;
+    m_isProgramRunning = true;
+    m_terminated.clear();
+    m_shellCommands.clear();
+    m_killRounds = 0;
+    return std::nullopt;
+}
+
+void ProcessTree::collectEndedChildren()
+{
+    // As process 1 of a container, this process also gets children that do not belong to the program.
+    int status = 0;
+    std::optional<int> keeperStatus;
+    for (pid_t child = 0; (child = waitpid(-1, &status, WNOHANG)) > 0;) {
+        if (child == m_keeper.process) {
+            m_keeper.process = 0;
+            keeperStatus = status;
+        }
+    }
+    if (int code = 0; m_isProgramRunning && read(m_keeper.exitCodePipe, &code, sizeof code) == sizeof code)
+        endProgram(code);
+    if (keeperStatus == 0)
+        finish();
+    else if (keeperStatus)
+        killAll();
+}
+
+void ProcessTree::endProgram(int code)
+{
+    m_isProgramRunning = false;
+    m_terminationTimer.start(m_terminated.empty() ? flushTime : 0s);
+    killAfter(maxStopTime);
+    m_programEnded(code);
+}
+
+void ProcessTree::finish()
+{
+    if (m_isProgramRunning)
+        endProgram(128 + SIGKILL);
+    m_terminationTimer.stop();
+    m_killTimer.stop();
+    close(std::exchange(m_keeper, {}).exitCodePipe);
+    reclaimTerminal();
+    m_ended();
+}
+
+/// Returns the program and the processes that have lost their parent, as arguments for kill().
+std::vector<pid_t> ProcessTree::roots(const ProcessTable &table) const
+{
+    if (isEmpty())
+        return {};
+    std::vector<pid_t> processes = table.childrenOf(m_keeper.process != 0 ? m_keeper.process : getpid());
+    if (m_keeper.process == 0) {
+        for (const pid_t other : m_otherProcesses)
+            std::erase(processes, other);
+    } else if (processes.empty()) { // /proc does not show them, but they may be in the keeper's process group.
+        const bool hasLeftGroup = m_isProgramRunning && getpgid(m_keeper.program) != m_keeper.process;
+        processes.push_back(hasLeftGroup ? m_keeper.program : -m_keeper.process);
+    }
+    return processes;
+}
+
+bool ProcessTree::sharesProcessGroup() const
+{
+    return m_isProgramRunning && getpgid(m_keeper.program) == getpgrp();
+}
+
+bool ProcessTree::isBeingTerminated(pid_t process) const
+{
+    return m_terminated.contains(process) || (!m_terminated.empty() && process != 0 && process == m_keeper.process);
+}
+
+void ProcessTree::sendToProgram(int signal) const
+{
+    if (m_isProgramRunning)
+        kill(m_keeper.program, signal);
+}
+
+void ProcessTree::sendToAll(int signal) const
+{
+    const ProcessTable table;
+    for (const pid_t process : table.withDescendants(roots(table)))
+        kill(process, signal);
+}
+
+bool ProcessTree::sendToHandlers(int signal) const
+{
+    const ProcessTable table;
+    if (table.isEmpty() || handlesSignal(m_keeper.program, signal)) {
+        sendToProgram(signal);
+        return true;
+    }
+    bool isSent = false;
+    std::vector<pid_t> processes = roots(table);
+    for (std::size_t i = 0; i < processes.size(); ++i) {
+        if (!handlesSignal(processes[i], signal))
+            std::ranges::copy(table.childrenOf(processes[i]), std::back_inserter(processes));
+        else if (kill(processes[i], signal) == 0)
+            isSent = true;
+    }
+    return isSent;
+}
+
+void ProcessTree::sendThroughShells(int signal) const
+{
+    const ProcessTable table;
+    std::vector<pid_t> processes = m_isProgramRunning ? std::vector{m_keeper.program} : roots(table);
+    for (std::size_t i = 0; i < processes.size(); ++i) {
+        if (isShell(processes[i]))
+            std::ranges::copy(table.childrenOf(processes[i]), std::back_inserter(processes));
+        kill(processes[i], signal);
+    }
+}
+
+void ProcessTree::terminate()
+{
+    if (isEmpty())
+        return;
+    sendToAll(SIGCONT); // A stopped process handles no signal.
+    const ProcessTable table;
+    for (const pid_t process : m_isProgramRunning ? std::vector{m_keeper.program} : roots(table))
+        terminateProcess(table, process);
+    m_terminationTimer.start(scanInterval);
+}
+
+void ProcessTree::terminateProcess(const ProcessTable &table, pid_t process)
+{
+    if (isShell(process)) {
+        for (const pid_t command : table.childrenOf(process))
+            m_shellCommands.emplace(command, Clock::now() + trapTime);
+    }
+    m_terminated.insert(process);
+    kill(process, SIGTERM);
+}
+
+void ProcessTree::terminateNext()
+{
+    if (m_terminated.empty()) {
+        log("The program has ended, so its other processes are stopped. A server must stay in the foreground.");
+        terminate();
+        return;
+    }
+    const ProcessTable table;
+    const std::vector<pid_t> orphans = roots(table);
+    for (const pid_t process : table.withDescendants(orphans)) {
+        const auto command = m_shellCommands.find(process);
+        const bool isDue = (command != m_shellCommands.end() && command->second <= Clock::now())
+            || (!m_isProgramRunning && std::ranges::find(orphans, process) != orphans.end());
+        if (isDue && !m_terminated.contains(process))
+            terminateProcess(table, process);
+    }
+    if (!m_isProgramRunning || !m_shellCommands.empty())
+        m_terminationTimer.start(scanInterval);
+}
+
+void ProcessTree::killAfter(Clock::duration delay)
+{
+    if (!m_killTimer.isActive())
+        m_killTimer.start(delay);
+}
+
+void ProcessTree::killAll()
+{
+    m_terminationTimer.stop();
+    if (m_killRounds++ == 0)
+        log(m_keeper.process != 0 ? "Processes of the program have not ended in time. They are killed."
+                                  : "The process run-keeper was killed, so the program is killed, too.");
+    if (m_keeper.process == 0 && roots(ProcessTable()).empty()) {
+        finish();
+    } else if (m_killRounds > maxKillRounds) {
+        log("Some processes of the program cannot be killed. They may belong to another user. End them yourself.");
+        finish();
+    } else {
+        sendToAll(SIGKILL);
+        m_killTimer.start(scanInterval);
+    }
+}
+
+} // namespace nesoi

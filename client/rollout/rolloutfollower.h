@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/progress.h"
+#include "config/value.h"
+#include "net/nodes.h"
+#include "rollout/rolloutrecord.h"
+#include "rollout/rolloutreport.h"
+
+#include <csignal>
+#include <cstddef>
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+/// Prints the steps of one rollout until it ends, whichever nodes respond. Functions that return an int return an exit
+/// code.
+///
+/// While it exists, SIGINT and SIGTERM only end its waiting.
+class RolloutFollower
+{
+public:
+    /// printsJson: prints nothing but the last state.
+    RolloutFollower(Nodes &nodes, std::string application, bool printsJson);
+    ~RolloutFollower();
+    RolloutFollower(const RolloutFollower &) = delete;
+    RolloutFollower &operator=(const RolloutFollower &) = delete;
+
+    /// Sends a request and waits for the response or a signal.
+    HttpResponse send(HttpRequest request);
+    /// Waits until this time or a signal.
+    void waitUntil(Clock::time_point time);
+    /// Returns the exit code if a signal has come, and otherwise 0.
+    [[nodiscard]] int interruption() const { return m_signal == 0 ? 0 : 128 + m_signal; }
+
+    /// Prints the rollout as it is. The exit code is 0 if it runs or was promoted.
+    int show(RolloutRecord state);
+    /// Waits for the end, and then until the instances have left a candidate that was not promoted.
+    int follow(RolloutRecord state);
+    [[nodiscard]] const RolloutRecord &state() const { return m_state; }
+
+private:
+    HttpResponse get(const std::string &path);
+    HttpResponse poll();
+    std::optional<int> awaitEnd();
+    int giveUp(const HttpResponse &response, bool isReplaced);
+    std::optional<RolloutRecord> findInHistory();
+    void advanceTo(const std::optional<RolloutRecord> &state);
+    Recovery awaitRecovery();
+    Recovery inspectHosts();
+    ConfigValue fetchLiveHosts(const std::string &service);
+    void showProgress();
+    void printLine(const std::string &line);
+    void printPassedSteps();
+    int finish(const Recovery &recovery);
+    void logHowToGoOn() const;
+
+    Nodes &m_nodes;
+    std::string m_application; ///< Such as "/app/shop"
+    bool m_printsJson;
+    EventLoop m_loop;
+    Timer m_ticker{m_loop, [this] { showProgress(); }};
+    Progress m_progress;
+    RolloutRecord m_state; ///< The furthest one that a node has sent
+    std::string m_etag; ///< Of the last response, which may have had an older state
+    std::size_t m_step = 1; ///< All steps before this one are printed.
+    std::size_t m_skipped = 0; ///< The number of skipped hosts that are printed
+    Clock::time_point m_waitingSince; ///< For the present step, or for the recovery
+    std::string m_serviceProblem; ///< Why the hosts could not be read; may be empty
+    bool m_lacksRights = false; ///< The token must not read the hosts.
+    sigset_t m_earlierSignalMask{};
+    int m_signal = 0;
+};
+
+} // namespace nesoi

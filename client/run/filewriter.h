@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+#include "net/eventloop.h"
+
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+/// Writes to whatever a path names. Follows symbolic links, and replaces nothing but regular files.
+class FileWriter
+{
+public:
+    FileWriter(EventLoop &loop, std::string path);
+    ~FileWriter();
+    FileWriter(const FileWriter &) = delete;
+    FileWriter &operator=(const FileWriter &) = delete;
+
+    /// Returns why this failed. A FIFO gets the bytes later, when it has a reader.
+    std::optional<Error> write(const std::string &bytes);
+
+    /// Returns whether the path names something that does not store its content: a device, a FIFO or a descriptor.
+    [[nodiscard]] bool isStream() const;
+
+private:
+    std::optional<Error> continueStream();
+
+    std::string m_path;
+    std::string m_warning; ///< The last one that was logged
+    Timer m_retry;
+    int m_stream = -1; ///< File descriptor of the FIFO or device while it is written
+    std::string m_inFlight; ///< What m_stream has not accepted yet
+    std::optional<std::string> m_pending; ///< The content for the next reader
+};
+
+} // namespace nesoi

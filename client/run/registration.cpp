@@ -1,0 +1,384 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "run/registration.h"
+#include "base/output.h"
+#include "base/proxy.h"
+
+#include <arpa/inet.h>
+#include <ifaddrs.h>
+#include <net/if.h>
+#include <netinet/in.h>
+
+#include <algorithm>
+#include <array>
+#include <random>
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace std::chrono_literals;
+
+namespace
+{
+
+constexpr std::chrono::seconds maxRemovalTime = 2s;
+
+bool isLoopback(const std::string &address)
+{
+    return address.starts_with("127.") || address == "::1" || address.starts_with("::ffff:127.");
+}
+
+/// Returns the first address of the first interface that other machines can reach. Prefers IPv4. Returns an empty
+/// string if there is none.
+std::string addressOfFirstInterface()
+{
+    std::string ipv4;
+    std::string ipv6;
+    ifaddrs *interfaces = nullptr;
+    if (getifaddrs(&interfaces) != 0)
+        return {};
+    for (const ifaddrs *interface = interfaces; interface != nullptr; interface = interface->ifa_next) {
+        const bool isUsable = (interface->ifa_flags & IFF_UP) != 0 && (interface->ifa_flags & IFF_LOOPBACK) == 0;
+        if (!isUsable || interface->ifa_addr == nullptr)
+            continue;
+        std::array<char, INET6_ADDRSTRLEN> text{};
+        if (interface->ifa_addr->sa_family == AF_INET && ipv4.empty()) {
+            const auto *address = reinterpret_cast<const sockaddr_in *>(interface->ifa_addr);
+            ipv4 = inet_ntop(AF_INET, &address->sin_addr, text.data(), text.size());
+        } else if (interface->ifa_addr->sa_family == AF_INET6 && ipv6.empty()) {
+            const auto *address = reinterpret_cast<const sockaddr_in6 *>(interface->ifa_addr);
+            if (!IN6_IS_ADDR_LINKLOCAL(&address->sin6_addr))
+                ipv6 = inet_ntop(AF_INET6, &address->sin6_addr, text.data(), text.size());
+        }
+    }
+    freeifaddrs(interfaces);
+    return ipv4.empty() ? ipv6 : ipv4;
+}
+
+/// Returns the host in a response, or an empty object.
+Json entryOf(const HttpResponse &response)
+{
+    const std::optional<Json> entry = response.status / 100 == 2 ? parseJson(response.body) : std::nullopt;
+    return entry && entry->is_object() ? *entry : Json::object();
+}
+
+} // namespace
+
+std::string withAddress(const std::string &endpoint, const std::string &address)
+{
+    const std::size_t scheme = endpoint.find("://");
+    std::size_t host = scheme == std::string::npos ? 0 : scheme + 3;
+    const std::size_t end = std::min(endpoint.find_first_of("/?#", host), endpoint.size());
+    if (const std::size_t user = endpoint.substr(0, end).rfind('@'); user != std::string::npos && user >= host)
+        host = user + 1;
+    if (host != end && endpoint[host] != ':')
+        return endpoint;
+    const bool isIpv6 = address.find(':') != std::string::npos;
+    return endpoint.substr(0, host) + (isIpv6 ? '[' + address + ']' : address) + endpoint.substr(host);
+}
+
+Registration::Registration(EventLoop &loop, Nodes &nodes, HostOptions options)
+    : m_nodes(nodes)
+    , m_options(std::move(options))
+    , m_path("/srv/" + m_options.service + '/' + m_options.name)
+    , m_interval(std::chrono::milliseconds(1s) * m_options.ttl / 3)
+    , m_trialId(std::to_string(std::random_device()()))
+    , m_check(loop)
+    , m_request(loop, nodes)
+    , m_checkTimer(loop, [this] { check(); })
+    , m_removalLimit(loop, [this] { finishRemoval("No node has responded in time."); })
+{
+}
+
+void Registration::start(Json versions)
+{
+    m_versions = std::move(versions);
+    m_startedAt = Clock::now();
+    m_etag.clear();
+    check();
+}
+
+void Registration::setVersions(Json versions)
+{
+    if (versions == m_versions)
+        return;
+    m_versions = std::move(versions);
+    checkSoon();
+}
+
+void Registration::setRefusals(Json refusals)
+{
+    if (refusals == m_refusals)
+        return;
+    m_refusals = std::move(refusals);
+    checkSoon();
+}
+
+void Registration::checkSoon()
+{
+    if (m_checkTimer.isActive())
+        m_checkTimer.start(0s);
+}
+
+void Registration::check()
+{
+    m_checkedAt = Clock::now();
+    if (m_options.check.empty()) {
+        HttpResponse success;
+        success.status = 200;
+        processCheck(success);
+        return;
+    }
+    HttpRequest request;
+    request.url = m_options.check;
+    request.purpose = HttpRequest::Purpose::Check;
+    if (request.url.starts_with("tcp://")) {
+        request.url.replace(0, 3, "http");
+        request.purpose = HttpRequest::Purpose::Connect;
+    }
+    request.timeout = m_interval;
+    m_check.send(std::move(request), [this](const HttpResponse &response) { processCheck(response); });
+}
+
+void Registration::processCheck(const HttpResponse &response)
+{
+    const bool isHealthy
+        = response.status / 100 == 2 || (m_options.check.starts_with("tcp://") && response.error.empty());
+    if (isHealthy)
+        sendHeartbeat();
+    const bool isStarting = !m_mayBeRegistered && Clock::now() - m_startedAt < 3 * m_interval;
+    if (!isHealthy && !isStarting)
+        logProblem("The check " + withoutPassword(m_options.check) + " fails: "
+                   + (response.error.empty() ? "HTTP status " + std::to_string(response.status) : response.error)
+                   + '.');
+    // While the program starts, checks come more often, so that it is available soon.
+    Clock::duration interval = isStarting ? std::min(m_interval, 500ms) : m_interval;
+    if (m_checkObserver)
+        interval = std::min(interval, m_checkObserver(isHealthy));
+    m_checkTimer.start(std::max<Clock::duration>(m_checkedAt + interval - Clock::now(), 0s));
+}
+
+void Registration::sendHeartbeat()
+{
+    m_isHeartbeatDue = m_request.isInFlight();
+    if (m_isHeartbeatDue)
+        return;
+    HttpRequest request;
+    request.timeout = std::max(m_interval, 1000ms);
+    if (m_nodes.localAddress.empty()) { // No node has responded yet.
+        request.url = "/livez";
+        m_request.send(std::move(request), [this](const HttpResponse &response) {
+            if (response.status == 0)
+                logProblem(response.error + " The host " + m_path + " is not registered yet.");
+            else if (!m_nodes.localAddress.empty() && m_checkTimer.isActive())
+                m_checkTimer.start(0s);
+        });
+        return;
+    }
+    if (!m_otherWrittenAt.empty()) {
+        requestEntry();
+        return;
+    }
+    if (!m_etag.empty())
+        request.fields.push_back("If-Match: " + m_etag);
+    request.method = "PUT";
+    request.url = m_path;
+    request.body = document();
+    request.isRepeatable = true;
+    m_mayBeRegistered = true;
+    m_request.send(std::move(request), [this, sentAt = Clock::now()](const HttpResponse &response) {
+        if (m_observer)
+            m_observer->responded(response, sentAt);
+        if (m_isHeartbeatDue)
+            checkSoon();
+        processHeartbeat(response);
+    });
+}
+
+void Registration::processHeartbeat(const HttpResponse &response)
+{
+    if (response.status == 200 || response.status == 201) {
+        m_wasOverwritten &= m_etag.empty();
+        m_etag = response.etag;
+        m_writtenAt = stringMember(entryOf(response), "updated_at");
+    } else if (response.status != 412) {
+        m_writtenAt.clear();
+    }
+    if (response.status == 401
+        || response.status == 403) // The token lacks the right, so it could not delete the host either.
+        m_mayBeRegistered = false;
+    if (m_removed && m_mayBeRegistered)
+        sendDeletion();
+    else if (m_removed)
+        finishRemoval({});
+    else if (response.status == 412 && !m_etag.empty())
+        requestEntry();
+    else if (response.status != 200 && response.status != 201)
+        logProblem("The host " + m_path + " cannot be registered: " + problemOf(response));
+    else if (response.status == 201 || !m_problem.empty())
+        log("The host " + m_path + " is registered.");
+    if (response.status == 200 || response.status == 201)
+        m_problem.clear();
+}
+
+/// Reads the host, which is not as the last heartbeat has left it.
+void Registration::requestEntry()
+{
+    HttpRequest request;
+    request.url = m_path;
+    request.timeout = std::max(m_interval, 1000ms);
+    m_request.send(std::move(request), [this](const HttpResponse &response) { processEntry(response); });
+}
+
+void Registration::processEntry(const HttpResponse &response)
+{
+    if (m_removed) {
+        deleteIfOwn(response);
+    } else if (response.status == 0) {
+        logProblem("The host " + m_path + " cannot be registered: " + problemOf(response));
+    } else if (belongsToOtherInstance(entryOf(response))) {
+        m_mayBeRegistered = false;
+        logProblem("Another instance has registered " + m_path
+                   + ". This one is not listed until that one ends. "
+                     "Give each its own name with --srv SERVICE/HOST.");
+    } else {
+        m_otherWrittenAt.clear();
+        m_etag.clear();
+        sendHeartbeat();
+    }
+}
+
+/// Returns whether another instance sends heartbeats for this entry, and remembers the entry for the next call.
+bool Registration::belongsToOtherInstance(const Json &entry)
+{
+    const std::string writtenAt = stringMember(entry, "updated_at");
+    const Json ttl = entry.value("ttl", Json());
+    if (writtenAt <= m_writtenAt || !ttl.is_number()) // The host was deleted, or the node is behind.
+        return false;
+    // One write with the same endpoints may be the edit of a user, or a heartbeat whose response was lost.
+    if (m_otherWrittenAt.empty() && entry.value("endpoints", Json()) == endpoints()
+        && (m_writtenAt.empty() || !std::exchange(m_wasOverwritten, true)))
+        return false;
+    if (writtenAt != std::exchange(m_otherWrittenAt, writtenAt))
+        m_otherSeenAt = Clock::now();
+    return Clock::now() - m_otherSeenAt < std::chrono::duration<double>(ttl.get<double>() / 2);
+}
+
+void Registration::remove(std::function<void()> done)
+{
+    m_checkTimer.stop();
+    m_check.cancel();
+    if (!m_mayBeRegistered) {
+        m_request.cancel();
+        done();
+        return;
+    }
+    const bool isBeingRemoved = m_removed != nullptr;
+    m_removed = std::move(done);
+    if (isBeingRemoved)
+        return;
+    m_removalLimit.start(maxRemovalTime);
+    if (!m_request.isInFlight()) // Otherwise after the heartbeat, which could register the host again.
+        sendDeletion();
+}
+
+void Registration::sendDeletion()
+{
+    HttpRequest request;
+    request.method = "DELETE";
+    request.url = m_path;
+    request.timeout = maxRemovalTime;
+    request.isRepeatable = true;
+    if (!m_etag.empty()) {
+        request.fields.push_back("If-Match: " + m_etag);
+    } else if (m_writtenAt.empty()) { // No heartbeat has succeeded.
+        requestEntry();
+        return;
+    }
+    m_request.send(std::move(request), [this](const HttpResponse &response) {
+        if (response.status == 412)
+            requestEntry();
+        else
+            finishRemoval(response.status == 204 || response.status == 404 ? std::string() : problemOf(response));
+    });
+}
+
+void Registration::deleteIfOwn(const HttpResponse &response)
+{
+    if (response.status != 200) {
+        finishRemoval(response.status == 404 ? std::string() : problemOf(response));
+        return;
+    }
+    const Json entry = entryOf(response);
+    const bool isNewer = !m_writtenAt.empty() && stringMember(entry, "updated_at") > m_writtenAt;
+    if (isNewer || entry.value("endpoints", Json()) != endpoints()) {
+        log("The host " + m_path + " is not deleted, because another instance or a user has written it.");
+        finishRemoval({});
+        return;
+    }
+    m_etag = response.etag;
+    sendDeletion();
+}
+
+void Registration::finishRemoval(const std::string &problem)
+{
+    m_request.cancel();
+    m_removalLimit.stop();
+    m_mayBeRegistered = false;
+    m_problem.clear();
+    if (!problem.empty())
+        log("The host " + m_path + " could not be deleted. It expires within " + std::to_string(m_options.ttl)
+            + " s, or later on a node that is cut off. " + problem);
+    const std::function<void()> done = std::exchange(m_removed, {});
+    done();
+}
+
+void Registration::logProblem(const std::string &problem)
+{
+    if (problem != std::exchange(m_problem, problem))
+        log(problem);
+}
+
+Json Registration::endpoints() const
+{
+    std::string address = m_nodes.localAddress;
+    if (isLoopback(address)) {
+        if (std::string other = addressOfFirstInterface(); !other.empty())
+            address = std::move(other);
+    }
+    Json endpoints = Json::object();
+    for (const auto &[name, endpoint] : m_options.endpoints.items())
+        endpoints[name] = withAddress(endpoint.get<std::string>(), address);
+    return endpoints;
+}
+
+std::string Registration::document() const
+{
+    Json own{{"name", m_options.name}, {"ttl", m_options.ttl}, {"reap", 3600}, {"endpoints", endpoints()}};
+    if (!m_options.labels.empty())
+        own["labels"] = m_options.labels;
+    if (!m_versions.empty())
+        own["using"] = m_versions;
+    if (m_isTrial) // If a candidate gets this process killed, the next one may register before the host expires.
+        own["nesoi_trial"] = m_trialId;
+    const auto addUnlessSetByUser = [&](const char *name, const Json &value) {
+        if (m_options.attributes.find(name) == nullptr)
+            own[name] = value;
+    };
+    if (!m_options.rolloutSupport.is_null()) {
+        addUnlessSetByUser("nesoi_files", 1); // `nesoi put` warns about hosts without this marker.
+        addUnlessSetByUser("nesoi_rollout", m_options.rolloutSupport);
+    }
+    if (!m_refusals.empty())
+        addUnlessSetByUser("refused", m_refusals);
+    if (m_observer)
+        own.update(m_observer->attributes());
+    ConfigValue document = m_options.attributes;
+    if (const Result<ConfigValue, SyntaxError> members = parseStrictJson(toText(own)))
+        applyMergePatch(document, *members);
+    return printCompact(document);
+}
+
+} // namespace nesoi

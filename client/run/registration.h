@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+#include "config/format.h"
+#include "net/nodes.h"
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace nesoi
+{
+
+struct HostOptions {
+    std::string service;
+    std::string name;
+    std::vector<std::string> labels;
+    Json rolloutSupport; ///< The attribute `nesoi_rollout`; null if the program uses no application
+    ConfigValue attributes{ConfigValue::Type::Object}; ///< Those of the user
+    Json endpoints = Json::object(); ///< URIs by name. This machine's address is added to those without a host.
+    std::string check; ///< URL with http, https or tcp; empty: the program is always considered healthy
+    int ttl = 10; ///< In seconds
+};
+
+/// Adds attributes to the heartbeats, and gets their responses.
+struct HeartbeatObserver {
+    std::function<Json()> attributes; ///< Called for each heartbeat; returns an object
+    std::function<void(const HttpResponse &, Clock::time_point sentAt)> responded;
+};
+
+/// Gets the result of each check, and returns an upper limit for the time until the next one.
+using CheckObserver = std::function<Clock::duration(bool isHealthy)>;
+
+/// Returns an endpoint with the address if it has no host, such as "http://:8080/" or ":9100".
+std::string withAddress(const std::string &endpoint, const std::string &address);
+
+/// Registers the program as a host of a service while its check succeeds.
+///
+/// If two instances have the same name, the one that has started later gets the host. The other one waits for its end.
+class Registration
+{
+public:
+    Registration(EventLoop &loop, Nodes &nodes, HostOptions options);
+
+    /// The program has started. Checks it from now on, and registers the host after the first success.
+    void start(Json versions);
+
+    /// Sets the attribute `using`: the versions of the applications that the program uses.
+    void setVersions(Json versions);
+
+    /// Call it before start() or setVersions(). In a trial, the attribute `nesoi_trial` identifies this process.
+    void setTrial(bool isTrial) { m_isTrial = isTrial; }
+    /// Sets the attribute `refused`: the versions that the program does not use, and why.
+    void setRefusals(Json refusals);
+
+    void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
+    void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }
+
+    /// Makes the next check and its heartbeat now, unless the checks are stopped.
+    void checkSoon();
+
+    /// Stops the checks, deletes the host and calls the function: after two seconds at the latest, and at once if the
+    /// host is not registered. The function of an earlier call is not called any more.
+    void remove(std::function<void()> done);
+
+private:
+    void check();
+    void processCheck(const HttpResponse &response);
+    void sendHeartbeat();
+    void processHeartbeat(const HttpResponse &response);
+    void requestEntry();
+    void processEntry(const HttpResponse &response);
+    [[nodiscard]] bool belongsToOtherInstance(const Json &entry);
+    void sendDeletion();
+    void deleteIfOwn(const HttpResponse &response);
+    void finishRemoval(const std::string &problem);
+    void logProblem(const std::string &problem);
+    [[nodiscard]] Json endpoints() const;
+    [[nodiscard]] std::string document() const;
+
+    Nodes &m_nodes;
+    HostOptions m_options;
+    std::string m_path; ///< "/srv/SERVICE/HOST"
+    std::chrono::milliseconds m_interval; ///< Between two checks
+    Json m_versions;
+    bool m_isTrial = false;
+    std::string m_trialId;
+    Json m_refusals = Json::object();
+    std::optional<HeartbeatObserver> m_observer;
+    CheckObserver m_checkObserver;
+    HttpTransfer m_check;
+    NodeRequest m_request; ///< The heartbeat or the deletion
+    Timer m_checkTimer;
+    Timer m_removalLimit;
+    Clock::time_point m_startedAt;
+    Clock::time_point m_checkedAt;
+    bool m_mayBeRegistered = false; ///< A node may have the host.
+    bool m_isHeartbeatDue = false; ///< A check has succeeded while a request was in flight.
+    std::string m_etag; ///< Condition for the next write; empty: it replaces every entry
+    std::string m_writtenAt; ///< `updated_at` of the last heartbeat; empty if its response is missing
+    bool m_wasOverwritten = false; ///< The last heartbeat has replaced the entry of another writer.
+    std::string m_otherWrittenAt; ///< `updated_at` of the entry while another instance has the host
+    Clock::time_point m_otherSeenAt; ///< When m_otherWrittenAt has changed
+    std::function<void()> m_removed; ///< Set while the host is being removed
+    std::string m_problem; ///< The last one that was logged; empty after a success
+};
+
+} // namespace nesoi

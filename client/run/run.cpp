@@ -1,0 +1,391 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "run/run.h"
+#include "base/output.h"
+#include "process/changesignal.h"
+#include "process/jobcontrol.h"
+#include "process/processtree.h"
+#include "run/applicationset.h"
+#include "run/masterelection.h"
+#include "run/trialcheck.h"
+
+#include <sys/signalfd.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <functional>
+#include <random>
+#include <tuple>
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace std::chrono_literals;
+
+namespace
+{
+
+Clock::duration seconds(double count)
+{
+    return std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(count));
+}
+
+/// Returns whether this process was started with the signal ignored, as by `nohup`.
+bool isSignalIgnored(int signal)
+{
+    using Action = struct sigaction;
+    Action action{};
+    return sigaction(signal, nullptr, &action) == 0 && action.sa_handler == SIG_IGN;
+}
+
+/// Supervises the program.
+class Supervisor
+{
+public:
+    Supervisor(Nodes nodes, RunOptions options);
+
+    /// Returns the exit code when the program has ended.
+    int exec();
+
+private:
+    enum class State {
+        Waiting, ///< For the configuration
+        Running,
+        Stopping, ///< From the deletion of the host until all processes have ended
+    };
+
+    void handleSignal(const signalfd_siginfo &info);
+    void forwardSignal(const signalfd_siginfo &info);
+    void suspend(bool hasProgramSignal);
+    void terminate();
+    void processEndOfProgram(int code);
+    void restartOrExit();
+    void processChange();
+    void applyChange();
+    void restartProgram();
+    void processFailedTrial();
+    void publishVersions();
+    void noteCandidate();
+    void publishRefusals();
+    void signalRole();
+    void startProgram();
+    void stopProgram();
+    void exitWith(int code);
+    void removeHost(std::function<void()> done);
+    [[nodiscard]] bool writeFiles(bool isStart);
+
+    Nodes m_nodes;
+    RunOptions m_options;
+    EventLoop m_loop;
+    ApplicationSet m_applications;
+    std::optional<Registration> m_registration;
+    std::optional<MasterElection> m_election;
+    std::optional<TrialCheck> m_trialCheck;
+    ProcessTree m_tree;
+    Timer m_splay;
+    ChangeSignal m_changeSignal;
+    ChangeSignal m_roleSignal;
+    Timer m_drain;
+    State m_state = State::Waiting;
+    bool m_restarts = false; ///< Whether the program starts again when it has ended
+    bool m_isTerminating = false; ///< SIGTERM has come.
+    bool m_isAskedToEnd = false; ///< The program has got a signal such as SIGINT since its last change.
+    bool m_hasPendingChange = false; ///< A configuration was applied, and --on-change has not happened yet.
+    int m_programExitCode = 0;
+    std::optional<int> m_exitCode;
+};
+
+Supervisor::Supervisor(Nodes nodes, RunOptions options)
+    : m_nodes(std::move(nodes))
+    , m_options(std::move(options))
+    , m_applications(m_loop, m_nodes, m_options, [this] { processChange(); })
+    , m_tree(
+          m_loop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); })
+    , m_splay(m_loop, [this] { applyChange(); })
+    , m_changeSignal(m_loop, m_tree, m_options.signal, "configuration", [this] { publishVersions(); })
+    , m_roleSignal(m_loop, m_tree, m_options.roleSignal, "role", [] {})
+    , m_drain(m_loop, [this] { m_tree.terminate(); })
+{
+    if (!m_options.host)
+        return;
+    Registration &registration = m_registration.emplace(m_loop, m_nodes, *m_options.host);
+    m_trialCheck.emplace(m_loop, m_options.host->ttl, [this] { processFailedTrial(); });
+    registration.setCheckObserver([this](bool isHealthy) { return m_trialCheck->processCheck(isHealthy); });
+    if (m_options.elects)
+        m_election.emplace(m_loop, m_nodes, registration, *m_options.host, m_options.roleFile,
+                           [this] { signalRole(); });
+}
+
+int Supervisor::exec()
+{
+    // Signals that report an error of this process, or stop it in the background, keep their usual effect.
+    sigset_t signals;
+    sigfillset(&signals);
+    for (const int signal : {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGPIPE, SIGSEGV, SIGSYS, SIGTRAP, SIGTTIN, SIGTTOU})
+        sigdelset(&signals, signal);
+    m_loop.handleSignals(signals, [this](const signalfd_siginfo &info) { handleSignal(info); });
+    m_tree.collectEndedChildren(); // Those of a script that has become this process
+
+    if (const std::optional<Error> problem = m_election ? m_election->writeRole() : std::nullopt) {
+        log(problem->text);
+        return 1;
+    }
+    m_applications.start();
+    processChange();
+    while (!m_exitCode)
+        m_loop.processEvents();
+    m_applications.finish();
+    return *m_exitCode;
+}
+
+void Supervisor::handleSignal(const signalfd_siginfo &info)
+{
+    const auto signal = static_cast<int>(info.ssi_signo);
+    const auto sender = static_cast<pid_t>(info.ssi_pid);
+    if (signal == SIGCHLD) {
+        m_tree.collectEndedChildren();
+        m_applications.collectVerifications();
+        return;
+    }
+    // SIGXFSZ comes from this process. A script with `trap 'kill 0' EXIT` returns the SIGTERM that it has received.
+    if (sender == getpid() || (signal == SIGTERM && m_tree.isBeingTerminated(sender)))
+        return;
+    const bool isHangUp = signal == SIGHUP && (m_state == State::Waiting || info.ssi_code == SI_KERNEL);
+    const bool asksToEnd = signal == SIGINT || signal == SIGQUIT || (isHangUp && !isSignalIgnored(SIGHUP));
+    if (asksToEnd) {
+        m_isAskedToEnd = true;
+        m_restarts = false;
+        m_changeSignal.forgetLast();
+        m_roleSignal.forgetLast();
+    }
+    if (signal == SIGTERM)
+        terminate();
+    else if (signal == SIGTSTP)
+        suspend(isFromTerminal(info) && m_tree.sharesProcessGroup());
+    else if (!m_tree.isEmpty())
+        forwardSignal(info);
+    else if (asksToEnd)
+        exitWith(128 + signal);
+}
+
+void Supervisor::forwardSignal(const signalfd_siginfo &info)
+{
+    if (isFromTerminal(info) && m_tree.sharesProcessGroup())
+        return;
+    const auto signal = static_cast<int>(info.ssi_signo);
+    const bool isReload = (signal == SIGHUP || signal == SIGUSR1 || signal == SIGUSR2) && info.ssi_code != SI_KERNEL;
+    if (signal == SIGINT || signal == SIGQUIT)
+        m_tree.sendThroughShells(signal);
+    else if (!isReload || !m_tree.sendToHandlers(signal))
+        m_tree.sendToProgram(signal);
+}
+
+/// hasProgramSignal: the terminal has also sent SIGTSTP to the program.
+void Supervisor::suspend(bool hasProgramSignal)
+{
+    if (isSignalIgnored(SIGTSTP))
+        return;
+    if (!hasProgramSignal) // Outside the job of a shell, SIGTSTP has no effect.
+        m_tree.sendToAll(m_tree.sharesProcessGroup() ? SIGTSTP : SIGSTOP);
+    suspendThisProcess();
+    m_tree.sendToAll(SIGCONT);
+}
+
+void Supervisor::terminate()
+{
+    const bool isRepeated = std::exchange(m_isTerminating, true);
+    m_restarts = false;
+    if (m_state == State::Waiting)
+        exitWith(128 + SIGTERM);
+    else if (m_state == State::Running)
+        stopProgram();
+    else if (isRepeated) // Waits no longer for clients.
+        m_drain.start(0s);
+}
+
+void Supervisor::processEndOfProgram(int code)
+{
+    if (m_state == State::Running && m_changeSignal.mayHaveCaused(code)) {
+        log("The signal for the change has ended the program, so it is restarted. Use --on-change restart for it.");
+        m_restarts = true;
+    } else if (m_state == State::Running && m_roleSignal.mayHaveCaused(code)) {
+        log("The signal for the role has ended the program, so it is restarted. Handle it, or omit --on-role.");
+        m_restarts = true;
+    } else if (m_state == State::Running && !m_isAskedToEnd) {
+        m_restarts = m_applications.refuseTriedCandidates(
+            {"exit", "The program has ended with exit code " + std::to_string(code) + '.'});
+    }
+    m_programExitCode = code;
+    m_state = State::Stopping;
+    m_drain.stop();
+    removeHost([] {});
+}
+
+void Supervisor::restartOrExit()
+{
+    removeHost([this] {
+        if (m_restarts)
+            startProgram();
+        else
+            m_exitCode = m_programExitCode;
+    });
+}
+
+/// A file can be written, or a version was refused.
+void Supervisor::processChange()
+{
+    publishRefusals();
+    if (m_state == State::Waiting && m_applications.isAvailable()) {
+        startProgram();
+    } else if (m_state == State::Running && !m_applications.hasChanged()) {
+        applyChange(); // Only versions change, as at the promotion of a candidate.
+    } else if (m_state == State::Running && !m_splay.isActive()) {
+        std::uniform_real_distribution<double> delay(0, m_options.splay);
+        std::random_device device;
+        m_splay.start(seconds(delay(device)));
+    } // If the program is being restarted, startProgram() writes the files.
+}
+
+void Supervisor::applyChange()
+{
+    if (m_state != State::Running || !writeFiles(false))
+        return;
+    const bool hasChanged = std::exchange(m_hasPendingChange, false);
+    m_isAskedToEnd &= !hasChanged;
+    if (hasChanged && m_options.onChange == RunOptions::OnChange::Restart)
+        restartProgram();
+    else if (hasChanged && m_options.onChange == RunOptions::OnChange::Signal)
+        m_changeSignal.send();
+    else if (!m_changeSignal.isPending())
+        publishVersions();
+}
+
+void Supervisor::restartProgram()
+{
+    log("The configuration has changed. The program is restarted.");
+    m_restarts = true;
+    m_tree.killAfter(seconds(m_options.drain) + ProcessTree::maxStopTime);
+    stopProgram();
+}
+
+void Supervisor::processFailedTrial()
+{
+    m_trialCheck->setCandidate(nullptr);
+    if (m_state == State::Running && !m_isAskedToEnd
+        && m_applications.refuseTriedCandidates({"check", "The check fails since the change."}))
+        applyChange();
+}
+
+/// The program has got the current versions.
+void Supervisor::publishVersions()
+{
+    if (!m_registration)
+        return;
+    noteCandidate();
+    m_registration->setVersions(m_applications.versions());
+}
+
+void Supervisor::noteCandidate()
+{
+    const SharedOffer candidate = m_applications.triedCandidate();
+    m_trialCheck->setCandidate(candidate);
+    m_registration->setTrial(candidate != nullptr);
+}
+
+void Supervisor::publishRefusals()
+{
+    if (m_registration)
+        m_registration->setRefusals(m_applications.refusals());
+}
+
+void Supervisor::signalRole()
+{
+    if (m_options.roleSignal == 0)
+        return;
+    if (m_state == State::Running)
+        m_roleSignal.send();
+    else // Without a handler, the signal would end the program before its SIGTERM.
+        std::ignore = m_tree.sendToHandlers(m_options.roleSignal);
+}
+
+void Supervisor::startProgram()
+{
+    if (!writeFiles(true) && m_state == State::Waiting) { // A restart can use the files that exist.
+        exitWith(1);
+        return;
+    }
+    ProgramStart start{
+        .command = m_options.command, .variables = m_applications.variables(), .defaultSignals = {SIGTERM}};
+    if (m_options.onChange == RunOptions::OnChange::Signal)
+        start.defaultSignals.push_back(m_options.signal);
+    if (m_options.roleSignal != 0)
+        start.defaultSignals.push_back(m_options.roleSignal);
+    if (const std::optional<StartFailure> failure = m_tree.start(std::move(start))) {
+        if (m_applications.refuseTriedCandidates({"exit", "The program cannot be started."}))
+            startProgram();
+        else
+            exitWith(*failure);
+        return;
+    }
+    m_state = State::Running;
+    m_restarts = false;
+    m_isAskedToEnd = false;
+    m_hasPendingChange = false;
+    m_changeSignal.forgetLast();
+    m_roleSignal.forgetLast();
+    if (m_registration) {
+        m_trialCheck->programStarted();
+        noteCandidate();
+        m_registration->start(m_applications.versions());
+    }
+    if (m_election)
+        m_election->start();
+}
+
+/// Deletes the host, waits until clients have noticed this, and ends the program.
+void Supervisor::stopProgram()
+{
+    m_state = State::Stopping;
+    removeHost([this] { m_drain.start(seconds(m_options.drain)); });
+}
+
+void Supervisor::exitWith(int code)
+{
+    m_state = State::Stopping;
+    removeHost([this, code] { m_exitCode = code; });
+}
+
+void Supervisor::removeHost(std::function<void()> done)
+{
+    m_changeSignal.cancel();
+    m_roleSignal.cancel();
+    if (m_election)
+        m_election->stop();
+    if (m_registration)
+        m_registration->remove(std::move(done));
+    else
+        done();
+}
+
+/// Returns false if a file cannot be written. It is then tried again later.
+bool Supervisor::writeFiles(bool isStart)
+{
+    const ApplicationSet::Applied applied = m_applications.apply(isStart);
+    m_hasPendingChange |= applied.hasChanged;
+    if (!applied.isWritten)
+        m_splay.start(10s);
+    publishRefusals();
+    return applied.isWritten;
+}
+
+} // namespace
+
+int run(Nodes nodes, RunOptions options)
+{
+    reserveStandardDescriptors();
+    return Supervisor(std::move(nodes), std::move(options)).exec();
+}
+
+} // namespace nesoi

@@ -1,0 +1,398 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "run/runarguments.h"
+#include "base/proxy.h"
+#include "config/names.h"
+#include "run/verifycommand.h"
+
+#include <CLI/CLI.hpp>
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Splits "NAME=VALUE".
+std::optional<std::pair<std::string, std::string>> splitPair(const std::string &text)
+{
+    const std::size_t sign = text.find('=');
+    if (sign == std::string::npos || sign == 0 || sign + 1 == text.size())
+        return std::nullopt;
+    return std::pair(text.substr(0, sign), text.substr(sign + 1));
+}
+
+/// Returns 0 if the text names no signal for a change.
+int parseSignal(const std::string &text)
+{
+    static const std::map<std::string, int> signals{{"HUP", SIGHUP}, {"USR1", SIGUSR1}, {"USR2", SIGUSR2}};
+    const auto signal = signals.find(text.starts_with("SIG") ? text.substr(3) : text);
+    return signal == signals.end() ? 0 : signal->second;
+}
+
+std::optional<Error> readOnChange(const std::string &text, RunOptions &run)
+{
+    if (text.empty())
+        return std::nullopt;
+    if (text == "restart") {
+        run.onChange = RunOptions::OnChange::Restart;
+        return std::nullopt;
+    }
+    run.signal = parseSignal(text);
+    if (run.signal == 0)
+        return Error{"--on-change must be HUP, USR1, USR2 or restart, not \"" + text + "\"."};
+    run.onChange = RunOptions::OnChange::Signal;
+    return std::nullopt;
+}
+
+std::optional<Error> readAttributes(const std::vector<std::string> &texts, ConfigValue &attributes)
+{
+    static constexpr std::array reserved{"endpoints", "labels", "name", "reap", "ttl", "updated_at", "using"};
+    for (const std::string &text : texts) {
+        const auto attribute = splitPair(text);
+        if (!attribute)
+            return Error{"--attribute must be KEY=VALUE, not \"" + text + "\"."};
+        if (std::find(reserved.begin(), reserved.end(), attribute->first) != reserved.end())
+            return Error{"--attribute cannot set \"" + attribute->first + "\": nesoi sets it itself."};
+        const std::optional<Json> value = parseJson(attribute->second);
+        const bool isJson = value && !value->is_number_float(); // The version 1.10 must not become 1.1.
+        Result<ConfigValue, SyntaxError> exact = parseStrictJson(attribute->second); // Keeps numbers as they are
+        if (!isJson || !exact)
+            exact = parseStrictJson(toText(isJson ? *value : Json(attribute->second)));
+        if (exact)
+            attributes.set(attribute->first, *exact);
+    }
+    return std::nullopt;
+}
+
+std::optional<Error> readEndpoints(const std::vector<std::string> &texts, Json &endpoints)
+{
+    for (const std::string &text : texts) {
+        const auto endpoint = splitPair(text);
+        if (!endpoint)
+            return Error{"--endpoint must be NAME=URI, such as http=http://:8080/, not \"" + text + "\"."};
+        endpoints[endpoint->first] = endpoint->second;
+    }
+    return std::nullopt;
+}
+
+/// Returns the applications and the results of templates.
+std::vector<RunOptions::Application *> outputsOf(RunOptions &run)
+{
+    std::vector<RunOptions::Application *> outputs;
+    outputs.reserve(run.applications.size() + run.renderings.size());
+    for (RunOptions::Application &application : run.applications)
+        outputs.push_back(&application);
+    for (RunOptions::Rendering &rendering : run.renderings)
+        outputs.push_back(&rendering.output);
+    return outputs;
+}
+
+std::optional<Error> readTemplates(const std::vector<std::string> &texts, RunOptions &run)
+{
+    for (const std::string &text : texts) {
+        const auto files = splitPair(text);
+        if (!files)
+            return Error{"--template must be IN=OUT, such as nginx.conf.mustache=nginx.conf, not \"" + text + "\"."};
+        Result<Template, Error> source = loadTemplate(files->first);
+        if (std::error_code error;
+            !source && files->second.find('=') != std::string::npos && !std::filesystem::exists(files->first, error))
+            return Error{source.error().text + " In --template IN=OUT, only OUT can contain \"=\"."};
+        if (!source)
+            return source.error();
+        run.renderings.push_back(
+            {*std::move(source), {std::filesystem::path(files->second).filename().string(), files->second}});
+    }
+    return std::nullopt;
+}
+
+/// Refuses templates that would overwrite another file of the command line, or restart the program without end.
+std::optional<Error> checkTemplates(RunArguments &arguments)
+{
+    const auto resolve = [](const std::string &file) {
+        std::error_code error;
+        return std::filesystem::weakly_canonical(std::filesystem::absolute(file, error), error);
+    };
+    RunOptions &run = arguments.run;
+    std::vector<std::filesystem::path> files{resolve(run.roleFile)};
+    for (const RunOptions::Application *output : outputsOf(run))
+        files.push_back(resolve(output->file));
+    for (const RunOptions::Rendering &rendering : run.renderings)
+        files.push_back(resolve(rendering.source.path));
+    const auto isOwnService = [&](const auto &list) { return list.second.service == arguments.registration.service; };
+    for (const auto &[source, output] : run.renderings) {
+        const std::filesystem::path file = resolve(output.file);
+        const auto isSameFile = [&](const std::filesystem::path &other) {
+            std::error_code error;
+            return other == file || std::filesystem::equivalent(other, file, error); // A hard link or a bind mount
+        };
+        if (!file.empty() && std::ranges::count_if(files, isSameFile) > 1)
+            return Error{"--template cannot write " + output.file + ": it is a template, or is written twice."};
+        if (run.onChange == RunOptions::OnChange::Restart && std::ranges::any_of(source.selections, isOwnService))
+            return Error{source.path
+                         + " lists the service of --srv, so each restart would cause the next one. Use a signal for "
+                           "--on-change."};
+    }
+    return std::nullopt;
+}
+
+std::optional<Error> readApplications(const std::vector<std::string> &texts, RunOptions &run)
+{
+    for (const std::string &text : texts) {
+        const auto application = isName(text) ? std::pair(text, std::string()) : splitPair(text);
+        if (!application || !isName(application->first))
+            return Error{"--app must be NAME or NAME=FILE, such as shop=/etc/shop.json, not \"" + text + "\"."};
+        run.applications.push_back({application->first, application->second});
+    }
+    const std::string prefix = run.environmentPrefix.value_or("");
+    const bool lacksSource = run.onChange != RunOptions::OnChange::Nothing && run.renderings.empty();
+    if (run.applications.empty() && (!prefix.empty() || lacksSource))
+        return Error{std::string("--env and --on-change need an application: add --app NAME=FILE.")
+                     + (run.elects ? " For a change of the role, use --on-role." : "")};
+    if (!prefix.empty() && (!isName(prefix) || prefix.find_first_of(".-") != std::string::npos || prefix[0] <= '9'))
+        return Error{"--env must be the beginning of a variable's name, such as SHOP_, not \"" + prefix + "\"."};
+    return std::nullopt;
+}
+
+/// Returns the command of --verify for each output that it names. One without a name has the empty key.
+Result<std::map<std::string, std::vector<std::string>>, Error> parseVerifyCommands(RunArguments &arguments)
+{
+    std::map<std::string, std::vector<std::string>> commands;
+    for (const std::string &text : arguments.verifyCommands) {
+        const std::size_t sign = text.find('=');
+        const std::string name = sign != std::string::npos && isName(text.substr(0, sign)) ? text.substr(0, sign) : "";
+        if (!name.empty() && std::ranges::count(outputsOf(arguments.run), name, &RunOptions::Application::name) == 0)
+            return Error{"--verify names \"" + name
+                         + "\", but no --app does, and no --template writes such a file. To set a variable, use env."};
+        Result<std::vector<std::string>, Error> words = parseVerifyCommand(text.substr(name.empty() ? 0 : sign + 1));
+        if (!words)
+            return words.error();
+        if (!commands.emplace(name, *std::move(words)).second)
+            return Error{"An application can have only one --verify. Name each: --verify 'shop=COMMAND'."};
+    }
+    return commands;
+}
+
+std::optional<Error> readVerifyCommands(RunArguments &arguments)
+{
+    const auto commands = parseVerifyCommands(arguments);
+    if (!commands)
+        return commands.error();
+    if (!commands->empty() && outputsOf(arguments.run).empty())
+        return Error{"--verify needs an application or a template: add --app NAME=FILE or --template IN=OUT."};
+    for (RunOptions::Application *output : outputsOf(arguments.run)) {
+        RunOptions::Application &application = *output;
+        const auto command = commands->find(commands->contains(application.name) ? application.name : "");
+        if (command == commands->end())
+            continue;
+        const bool needsFile
+            = !arguments.run.environmentPrefix || std::ranges::any_of(command->second, isPathPlaceholder);
+        if (needsFile && application.file.empty())
+            return Error{"--verify needs a file: use --app " + application.name
+                         + "=FILE, or name another application: --verify 'NAME=COMMAND'."};
+        application.verifyCommand = command->second;
+    }
+    return std::nullopt;
+}
+
+void addVerifyOptions(CLI::App *run, RunArguments &arguments)
+{
+    CLI::Option *verify
+        = addList(run, "--verify", arguments.verifyCommands, "[NAME=]COMMAND",
+                  "Uses a new file only if this command accepts it, such\nas 'nginx -t -c'. Its path is "
+                  "appended, or replaces {}");
+    run->add_option("--verify-timeout", arguments.run.verifyTimeout,
+                    "Refuses the new file if the command of --verify has\nnot ended after this time. Default: 30")
+        ->option_text("SECONDS")
+        ->check(CLI::Range(0.1, 86400.0))
+        ->needs(verify);
+}
+
+std::string machineName()
+{
+    std::array<char, 256> name{};
+    gethostname(name.data(), name.size() - 1);
+    return name.data();
+}
+
+/// Sets the names of the service and of the host.
+std::optional<Error> readService(RunArguments &arguments)
+{
+    const std::size_t slash = arguments.service.find('/');
+    HostOptions &host = arguments.registration;
+    host.service = arguments.service.substr(0, slash);
+    host.name = slash == std::string::npos ? machineName() : arguments.service.substr(slash + 1);
+    arguments.run.instance = {arguments.labels, host.name};
+    if (arguments.service.empty())
+        return std::nullopt;
+    if (!isName(host.service) || !isName(host.name))
+        return Error{"--srv must be SERVICE or SERVICE/HOST, with letters, digits and \"._-\", not \"" + host.service
+                     + '/' + host.name + "\"."};
+    const std::string &check = host.check;
+    const bool isKnown = check.starts_with("http://") || check.starts_with("https://") || check.starts_with("tcp://");
+    if (!check.empty() && !isKnown)
+        return Error{"--check must be a URL with http, https or tcp, such as tcp://127.0.0.1:5432, not \""
+                     + withoutPassword(check) + "\"."};
+    return std::nullopt;
+}
+
+std::optional<Error> readElection(RunArguments &arguments)
+{
+    RunOptions &run = arguments.run;
+    run.roleSignal = parseSignal(arguments.onRole);
+    if (run.roleSignal == 0 && !arguments.onRole.empty())
+        return Error{"--on-role must be HUP, USR1 or USR2, not \"" + arguments.onRole + "\"."};
+    for (const std::string key : {"election", "master"}) {
+        if (run.elects && arguments.registration.attributes.find(key) != nullptr)
+            return Error{"--attribute cannot set \"" + key + "\": --elect sets it."};
+    }
+    return std::nullopt;
+}
+
+/// Returns 1 if the program tries the candidates of all its applications, 0 if of none, or else the paths of those.
+Json rolloutSupportOf(const RunOptions &run)
+{
+    std::set<std::string> used;
+    std::set<std::string> tried;
+    for (const RunOptions::Application &application : run.applications) {
+        used.insert("/app/" + application.name);
+        if (run.triesCandidates(application))
+            tried.insert("/app/" + application.name);
+    }
+    for (const RunOptions::Rendering &rendering : run.renderings) {
+        for (const std::string &name : rendering.source.applications)
+            used.insert("/app/" + name);
+    }
+    if (used.empty())
+        return nullptr;
+    if (tried.empty())
+        return 0;
+    return tried == used ? Json(1) : Json(tried);
+}
+
+} // namespace
+
+CLI::Option *addList(CLI::App *app, const std::string &name, std::vector<std::string> &values,
+                     const std::string &valueName, const std::string &help)
+{
+    return app->add_option(name, values, help)->allow_extra_args(false)->option_text(valueName);
+}
+
+std::optional<Error> checkLabels(const std::vector<std::string> &labels)
+{
+    const auto label = std::find_if_not(labels.begin(), labels.end(), isName);
+    if (label != labels.end())
+        return Error{"--label must have letters, digits and \"._-\" only, not \"" + *label + "\"."};
+    return std::nullopt;
+}
+
+void addRunOptions(CLI::App *run, RunArguments &arguments)
+{
+    addList(
+        run, "--app", arguments.applications, "NAME[=FILE]",
+        "Writes the configuration of this application to the\nfile before the program starts and after each change");
+    addList(run, "--template", arguments.templates, "IN=OUT",
+            "Renders the Mustache template IN with live hosts and\nconfigurations, and keeps the file OUT up to date");
+    run->add_option_function<std::string>(
+           "--env", [&arguments](const std::string &prefix) { arguments.run.environmentPrefix = prefix; },
+           "Also passes strings, numbers and booleans of the\nconfiguration as variables, such as PREFIX_COLOR")
+        ->option_text("PREFIX_");
+    run->add_option(
+           "--on-change", arguments.onChange,
+           "What happens to the program after a change: HUP,\nUSR1 or USR2 sends a signal, restart restarts it")
+        ->option_text("ACTION");
+    addVerifyOptions(run, arguments);
+    run->add_option("--splay", arguments.run.splay,
+                    "Waits a random time of up to this before a change,\nso that not all instances restart at once")
+        ->option_text("SECONDS")
+        ->check(CLI::Range(0.0, 86400.0));
+    addList(run, "--label", arguments.labels, "LABEL",
+            "Gets the configuration for instances with this\nlabel; see \"Labels and patches\" in the documentation");
+
+    CLI::Option *service
+        = run->add_option(
+                 "--srv", arguments.service,
+                 "Registers the program as a host of this service.\nThe default for HOST is the name of the machine")
+              ->option_text("SERVICE[/HOST]");
+    addList(run, "--endpoint", arguments.endpoints, "NAME=URI",
+            "An endpoint of the host. Without a host in the URI,\nas in http://:8080/, it gets this machine's address")
+        ->needs(service);
+    addList(
+        run, "--attribute", arguments.attributes, "KEY=VALUE",
+        "An attribute of the host. true, false, whole numbers,\narrays and objects are JSON, everything else is text")
+        ->needs(service);
+    run->add_option("--check", arguments.registration.check,
+                    "The host is registered while this succeeds: http or\nhttps (any 2xx status), or tcp://HOST:PORT")
+        ->option_text("URL")
+        ->needs(service);
+    run->add_option("--ttl", arguments.registration.ttl,
+                    "The host expires this long after its last successful\ncheck. There are three checks in this time. "
+                    "Default: 10")
+        ->option_text("SECONDS")
+        ->check(CLI::Range(1, 86400))
+        ->needs(service);
+    run->add_option("--drain", arguments.run.drain,
+                    "Waits after the host is deleted and before the\nprogram gets SIGTERM. Default: 0")
+        ->option_text("SECONDS")
+        ->check(CLI::Range(0.0, 86400.0))
+        ->needs(service);
+
+    CLI::Option *elect
+        = run->add_flag("--elect", arguments.run.elects,
+                        "The instances of the service elect one master.\nA partition of the network can make two")
+              ->needs(service);
+    CLI::Option *roleFile
+        = run->add_option("--role-file", arguments.run.roleFile,
+                          "Writes master or standby to this file before the\nprogram starts and after each change")
+              ->option_text("FILE")
+              ->needs(elect);
+    run->add_option("--on-role", arguments.onRole, "Sends HUP, USR1 or USR2 when the role has changed")
+        ->option_text("SIGNAL")
+        ->needs(roleFile);
+}
+
+std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command)
+{
+    if (std::optional<Error> problem = checkLabels(arguments.labels))
+        return problem;
+    if (command.empty())
+        return Error{"Name the program after \"--\": nesoi run [OPTION]... -- PROGRAM [ARGUMENT]..."};
+    std::optional<Error> problem = readOnChange(arguments.onChange, arguments.run);
+    if (!problem)
+        problem = readTemplates(arguments.templates, arguments.run);
+    if (!problem)
+        problem = readApplications(arguments.applications, arguments.run);
+    if (!problem)
+        problem = readVerifyCommands(arguments);
+    if (!problem)
+        problem = readService(arguments);
+    if (!problem)
+        problem = checkTemplates(arguments);
+    if (!problem)
+        problem = readEndpoints(arguments.endpoints, arguments.registration.endpoints);
+    if (!problem)
+        problem = readAttributes(arguments.attributes, arguments.registration.attributes);
+    if (!problem)
+        problem = readElection(arguments);
+    if (problem)
+        return problem;
+    arguments.registration.labels = arguments.labels;
+    arguments.registration.rolloutSupport = rolloutSupportOf(arguments.run);
+    if (!arguments.service.empty())
+        arguments.run.host = arguments.registration;
+    arguments.run.command = command;
+    return std::nullopt;
+}
+
+} // namespace nesoi

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "run/run.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace CLI // NOLINT(readability-identifier-naming): the name is that of CLI11
+{
+class App;
+class Option;
+} // namespace CLI
+
+namespace nesoi
+{
+
+/// What the command line of `nesoi run` contains, before it is checked.
+struct RunArguments {
+    std::vector<std::string> applications; ///< "NAME" or "NAME=FILE"
+    std::vector<std::string> templates; ///< "IN=OUT"
+    std::vector<std::string> labels;
+    std::vector<std::string> verifyCommands; ///< "COMMAND" or "NAME=COMMAND"
+    std::string onChange;
+    std::string onRole;
+    std::string service; ///< "SERVICE" or "SERVICE/HOST"
+    std::vector<std::string> endpoints; ///< "NAME=URI"
+    std::vector<std::string> attributes; ///< "KEY=VALUE"
+    RunOptions run;
+    HostOptions registration;
+};
+
+/// Adds an option that can be given several times.
+CLI::Option *addList(CLI::App *app, const std::string &name, std::vector<std::string> &values,
+                     const std::string &valueName, const std::string &help);
+
+/// Returns what is wrong with the values of --label.
+std::optional<Error> checkLabels(const std::vector<std::string> &labels);
+
+void addRunOptions(CLI::App *run, RunArguments &arguments);
+
+/// Checks the arguments and completes their member `run`. command: the words after "--".
+std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command);
+
+} // namespace nesoi

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace nesoi
+{
+
+/// A list of hosts that a template names, such as "srv/shop:http?ip".
+struct HostSelection {
+    std::string service;
+    std::string endpoint{}; ///< The hosts must have it; may be empty
+    std::string label{}; ///< The hosts must have it; may be empty
+    bool needsIp = false;
+    bool needsMaster = false;
+
+    /// text: what follows "srv/".
+    static Result<HostSelection, Error> parse(std::string_view text);
+};
+
+/// Turns the responses for one service into the hosts that templates see.
+///
+/// Whatever a host has registered, each text in the result is one word without quotes, brackets or control characters.
+/// Heartbeats do not change the result.
+class HostReader
+{
+public:
+    /// Returns an array in the order of the names, or nothing if the body is no list of hosts.
+    std::optional<ConfigValue> read(std::string_view body);
+
+private:
+    void chooseMaster(const ConfigValue &hosts);
+
+    std::set<std::string> m_claimants; ///< The hosts with `"master": true` in the last response
+    std::string m_master;
+};
+
+struct SelectedHosts {
+    ConfigValue hosts{ConfigValue::Type::Array}; ///< Each one also has the members of the selected endpoint.
+    std::string warning{}; ///< Names hosts that are left out because of their endpoint; usually empty
+};
+
+/// hosts: from HostReader.
+SelectedHosts selectHosts(const ConfigValue &hosts, const HostSelection &selection);
+
+} // namespace nesoi

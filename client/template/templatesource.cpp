@@ -1,0 +1,223 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "template/templatesource.h"
+#include "base/exitcode.h"
+#include "base/output.h"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <set>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+namespace nesoi
+{
+
+namespace
+{
+
+std::set<std::string> sourcePathsOf(const Template &source)
+{
+    std::set<std::string> paths;
+    for (const auto &[name, selection] : source.selections)
+        paths.insert("/srv/" + selection.service);
+    for (const std::string &application : source.applications)
+        paths.insert("/app/" + application);
+    return paths;
+}
+
+ExitCode failureOfResponse(const HttpResponse &response)
+{
+    return response.status == 0 || isUnavailable(response) ? NoNode : Failure;
+}
+
+} // namespace
+
+TemplateSource::TemplateSource(EventLoop &loop, Nodes &nodes, std::string path, const Instance &instance,
+                               std::function<void()> changed)
+    : m_loop(loop)
+    , m_nodes(nodes)
+    , m_path(std::move(path))
+    , m_instance(instance)
+    , m_changed(std::move(changed))
+    , m_rightsRequest(loop, nodes)
+    , m_checkAgain(loop, [this] { checkRights(); })
+{
+}
+
+void TemplateSource::start(std::optional<CacheEntry> cache, bool continues)
+{
+    m_cache = std::move(cache);
+    startWatch(m_cache && continues ? m_cache->read().value_or("") : "");
+}
+
+void TemplateSource::startWatch(const std::string &position)
+{
+    m_watch.emplace(
+        m_loop, m_nodes, m_path.starts_with("/srv/") ? m_path + "?alive=true" : m_path,
+        [this](const HttpResponse &response) { receive(response); },
+        [this] { fail(Failure, "The nodes that respond have an older version."); });
+    m_watch->setMaxResponse(maxBodyBytes);
+    m_watch->start(position);
+}
+
+void TemplateSource::receive(const HttpResponse &response)
+{
+    const bool isApplication = m_path.starts_with("/app/");
+    if (response.status == 200 && isApplication)
+        receiveApplication(response.body);
+    else if (response.status == 200)
+        receiveHosts(response.body);
+    else if (response.status == 404 && isApplication)
+        fail(Failure, "It does not exist.");
+    else
+        fail(failureOfResponse(response), problemOf(response));
+}
+
+void TemplateSource::receiveApplication(const std::string &body)
+{
+    Result<Configuration, Error> configuration = configurationFor(m_instance, body);
+    if (!configuration) {
+        fail(Failure, configuration.error().text);
+        return;
+    }
+    if (!configuration->warning.empty() && configuration->version != m_version)
+        log(m_path + ": " + configuration->warning);
+    m_version = configuration->version;
+    accept(std::move(configuration->values));
+}
+
+void TemplateSource::receiveHosts(const std::string &body)
+{
+    std::optional<ConfigValue> hosts = m_hostReader.read(body);
+    if (!hosts) {
+        fail(Failure, "The response is no list of hosts. Check --node.");
+        return;
+    }
+    m_receivedHosts = *std::move(hosts);
+    checkRights();
+}
+
+/// Asks for a host that need not exist. A node silently leaves out the hosts that a token may not read.
+void TemplateSource::checkRights()
+{
+    if (m_rightsRequest.isInFlight())
+        return;
+    if (m_value && printCompact(*m_value) == printCompact(m_receivedHosts)) { // As after a heartbeat
+        m_reason.clear();
+        return;
+    }
+    HttpRequest request;
+    request.url = m_path + "/nesoi-check-of-rights";
+    m_rightsRequest.send(std::move(request), [this, hosts = m_receivedHosts](const HttpResponse &response) {
+        processRights(response, hosts);
+    });
+}
+
+/// hosts: what had arrived before the request.
+void TemplateSource::processRights(const HttpResponse &response, const ConfigValue &hosts)
+{
+    if (response.status != 404 && response.status != 200) {
+        const bool isForbidden = response.status == 403;
+        m_lackedRights |= isForbidden;
+        m_checkAgain.start(std::chrono::seconds(2));
+        fail(failureOfResponse(response),
+             isForbidden ? "The token must be allowed to read all of its hosts. Add this right to it."
+                         : problemOf(response));
+    } else if (std::exchange(m_lackedRights, false)) { // Reads the hosts again, with the new rights.
+        m_checkAgain.stop();
+        startWatch(m_watch->position());
+    } else {
+        m_checkAgain.start({}); // Other hosts may have arrived meanwhile.
+        accept(hosts);
+    }
+}
+
+void TemplateSource::accept(ConfigValue value)
+{
+    if (m_cache) // Without a cache, only this process knows it.
+        std::ignore = m_cache->write(m_watch->position());
+    m_value = std::move(value);
+    m_failure = Success;
+    m_reason.clear();
+    m_changed();
+}
+
+void TemplateSource::fail(ExitCode failure, const std::string &reason)
+{
+    m_failure = failure;
+    if (reason != std::exchange(m_reason, reason))
+        log((m_value ? "Templates keep the last state of " : "A template needs ") + m_path + ": " + reason);
+    if (!m_value)
+        m_changed();
+}
+
+TemplateSources::TemplateSources(EventLoop &loop, Nodes &nodes, const Instance &instance, std::function<void()> changed)
+    : m_loop(loop)
+    , m_nodes(nodes)
+    , m_instance(instance)
+    , m_changed(std::move(changed))
+{
+}
+
+void TemplateSources::follow(const Template &source, const std::string &output)
+{
+    std::error_code error;
+    const std::string file = std::filesystem::absolute(output, error);
+    for (const std::string &path : sourcePathsOf(source)) {
+        const auto [entry, isNew] = m_sources.try_emplace(path, m_loop, m_nodes, path, m_instance, m_changed);
+        if (!isNew)
+            continue;
+        // Without the last file, an older state is better than none.
+        entry->second.start(output.empty() ? std::nullopt : std::optional(CacheEntry("template", {path, "to " + file})),
+                            !output.empty() && readLastFile(output));
+    }
+}
+
+bool TemplateSources::hasValuesFor(const Template &source) const
+{
+    return std::ranges::all_of(sourcePathsOf(source),
+                               [this](const std::string &path) { return m_sources.at(path).value().has_value(); });
+}
+
+ExitCode TemplateSources::failureOf(const Template &source) const
+{
+    for (const std::string &path : sourcePathsOf(source)) {
+        if (const TemplateSource &one = m_sources.at(path); !one.value() && one.failure() != Success)
+            return one.failure();
+    }
+    return Success;
+}
+
+Json TemplateSources::versionsFor(const Template &source) const
+{
+    Json versions = Json::object();
+    for (const std::string &application : source.applications)
+        versions["/app/" + application] = m_sources.at("/app/" + application).version();
+    return versions;
+}
+
+Result<std::string, Error> TemplateSources::render(const Template &source)
+{
+    TemplateValues values;
+    for (const std::string &application : source.applications)
+        values["app/" + application] = *m_sources.at("/app/" + application).value();
+    for (const auto &[name, selection] : source.selections) {
+        const ConfigValue &hosts = *m_sources.at("/srv/" + selection.service).value();
+        SelectedHosts selected = selectHosts(hosts, selection);
+        std::string warning = std::move(selected.warning);
+        if (hosts.children.empty())
+            warning = "The list is empty: no host is in service.";
+        else if (selected.hosts.children.empty() && warning.empty())
+            warning = "The list is empty: no host that is in service matches the filter.";
+        if (warning != std::exchange(m_warnings[name], warning) && !warning.empty())
+            log(std::string(name).append(": ").append(warning));
+        values[name] = std::move(selected.hosts);
+    }
+    return renderTemplate(source, values);
+}
+
+} // namespace nesoi

@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "net/nodes.h"
+
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+struct RestoreOptions {
+    std::string backup; ///< A file, a folder with scheduled backups, or "-"
+    std::vector<std::string> paths; ///< Empty: everything
+    bool isDryRun = false;
+    bool prunes = false; ///< Also deletes what is not in the backup
+    bool isConfirmed = false; ///< Does not ask on a terminal
+    bool printsJson = false;
+};
+
+/// `nesoi restore`. Returns the exit code.
+int restoreBackup(Nodes nodes, const RestoreOptions &options);
+
+} // namespace nesoi
