@@ -11,7 +11,7 @@ nesoi_options(nesoi-client)
 target_include_directories(nesoi-client PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_include_directories(nesoi-client SYSTEM PUBLIC ${NESOI_MUSTACHE_INCLUDE})
 target_link_libraries(nesoi-client
-    PUBLIC nesoi-config CURL::libcurl nlohmann_json::nlohmann_json
+    PUBLIC nesoi-config CURL::libcurl
     PRIVATE nesoi-build-version CLI11::CLI11 OpenSSL::Crypto)
 
 add_executable(nesoi main.cpp)

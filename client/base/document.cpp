@@ -15,6 +15,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <utility>
 
 namespace nesoi
 {
@@ -22,32 +23,53 @@ namespace nesoi
 namespace
 {
 
-constexpr int maxDepth = 100; ///< `nesoid` accepts documents with 64 levels.
+/// Returns how many bytes one U+FFFD replaces: the beginning of a character that is cut off, or else one byte.
+std::size_t invalidSequenceSize(std::string_view bytes)
+{
+    for (std::size_t size = std::min<std::size_t>(bytes.size(), 3); size > 1; --size) {
+        if (utf8CharacterSize(std::string(bytes.substr(0, size)) + "\x80\x80") > size)
+            return size;
+    }
+    return 1;
+}
 
 } // namespace
 
-std::optional<Json> parseJson(std::string_view text)
+ConfigValue jsonString(std::string_view bytes)
 {
-    bool isTooDeep = false;
-    const auto checkDepth = [&](int depth, Json::parse_event_t, const Json &) {
-        isTooDeep |= depth > maxDepth;
-        return !isTooDeep;
-    };
-    Json json = Json::parse(text, checkDepth, false);
-    if (json.is_discarded() || isTooDeep)
-        return std::nullopt;
-    return json;
+    std::string text;
+    while (!bytes.empty()) {
+        const std::size_t size = utf8CharacterSize(bytes);
+        text += size > 0 ? bytes.substr(0, size) : "\uFFFD";
+        bytes.remove_prefix(size > 0 ? size : invalidSequenceSize(bytes));
+    }
+    return ConfigValue::string(std::move(text));
 }
 
-std::string toText(const Json &json)
+ConfigValue jsonNumber(int number)
 {
-    return json.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
+    return {ConfigValue::Type::Number, std::to_string(number)};
 }
 
-std::string stringMember(const Json &object, std::string_view name)
+ConfigValue jsonBoolean(bool isTrue)
 {
-    const auto member = object.find(name);
-    return member != object.end() && member->is_string() ? member->get<std::string>() : std::string();
+    return {ConfigValue::Type::Boolean, isTrue ? "true" : "false"};
+}
+
+ConfigValue jsonArray(const std::vector<std::string> &strings)
+{
+    ConfigValue array{ConfigValue::Type::Array};
+    for (const std::string &string : strings)
+        array.children.push_back(jsonString(string));
+    return array;
+}
+
+ConfigValue jsonObject(const JsonMembers &members)
+{
+    ObjectBuilder object;
+    for (const auto &[key, value] : members)
+        object.set(jsonString(key).text, value);
+    return std::move(object).finish();
 }
 
 ConfigValue parseResponse(std::string_view body)
@@ -65,6 +87,12 @@ const ConfigValue &memberOf(const ConfigValue &object, std::string_view name)
     static const ConfigValue null;
     const ConfigValue *member = object.find(name);
     return member != nullptr ? *member : null;
+}
+
+std::string stringMember(const ConfigValue &object, std::string_view name)
+{
+    const ConfigValue &member = memberOf(object, name);
+    return member.type == ConfigValue::Type::String ? member.text : std::string();
 }
 
 Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize)

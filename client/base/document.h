@@ -3,13 +3,12 @@
 
 #pragma once
 
-#include "config/format.h" // Before `Json` below. Otherwise GCC warns that ConfigFormat::Json shadows it.
+#include "config/format.h"
 #include "config/value.h"
 #include "result.h"
 
-#include <nlohmann/json.hpp>
-
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,8 +17,6 @@
 namespace nesoi
 {
 
-using Json = nlohmann::json;
-
 inline constexpr std::size_t maxBodyBytes = 256U << 20U; ///< Upper limit for what is in memory at once
 
 /// Why something failed.
@@ -27,20 +24,24 @@ struct Error {
     std::string text; ///< A sentence
 };
 
-/// Returns std::nullopt if the text is not JSON, or nested too deeply.
-std::optional<Json> parseJson(std::string_view text);
+using JsonMembers = std::map<std::string, ConfigValue>;
 
-/// Returns indented JSON with a newline at its end.
-std::string toText(const Json &json);
-
-/// Returns the string member of an object, or an empty string if there is none.
-std::string stringMember(const Json &object, std::string_view name);
+/// Returns a string for JSON, which must be UTF-8. Other bytes become U+FFFD.
+ConfigValue jsonString(std::string_view bytes);
+ConfigValue jsonNumber(int number);
+ConfigValue jsonBoolean(bool isTrue);
+ConfigValue jsonArray(const std::vector<std::string> &strings);
+/// Returns an object whose members are sorted by their keys. The keys become UTF-8 as in jsonString().
+ConfigValue jsonObject(const JsonMembers &members);
 
 /// Parses the body of a response, and keeps order and spelling. Returns null if it is not JSON.
 ConfigValue parseResponse(std::string_view body);
 
 /// Returns the member of an object, or null if there is none.
 const ConfigValue &memberOf(const ConfigValue &object, std::string_view name);
+
+/// Returns the string member of an object, or an empty string if there is none.
+std::string stringMember(const ConfigValue &object, std::string_view name);
 
 /// Returns the text of a file. "-" is the standard input.
 Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize);

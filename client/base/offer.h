@@ -5,6 +5,7 @@
 
 #include "base/configuration.h"
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -34,6 +35,11 @@ struct RefusedVersion {
     std::string cause; ///< "verify", "exit", "check", "write" or "template"
     std::string detail; ///< A fixed sentence
     std::string version{};
+
+    bool operator==(const RefusedVersion &) const = default;
 };
+
+using Versions = std::map<std::string, std::string>; ///< By the paths of their applications
+using Refusals = std::map<std::string, RefusedVersion>; ///< By the paths of their applications
 
 } // namespace nesoi

@@ -62,11 +62,11 @@ std::string problemOf(const HttpResponse &response)
     if (response.status == 0 || !response.error.empty())
         return response.error;
     const std::string hint = response.hint.empty() ? "" : ' ' + response.hint;
-    const std::optional<Json> problem = parseJson(response.body);
-    const std::string detail = problem && problem->is_object() ? stringMember(*problem, "detail") : std::string();
+    const ConfigValue problem = parseResponse(response.body);
+    const std::string detail = stringMember(problem, "detail");
     if (detail.empty())
         return "The node responded with HTTP status " + std::to_string(response.status) + '.' + hint;
-    const std::string place = stringMember(*problem, "pointer");
+    const std::string place = stringMember(problem, "pointer");
     return (hasProblemType(response, "too-few-copies") ? "The change is stored, but not safe. " : "")
         + detail.substr(0, 1000) + (place.empty() ? "" : " (at " + place.substr(0, 200) + ')') + hint;
 }

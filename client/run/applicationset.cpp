@@ -115,9 +115,9 @@ std::optional<std::vector<std::string>> ApplicationSet::variablesWith(const Appl
     return environment.variablesFor(m_options.command);
 }
 
-Json ApplicationSet::versions() const
+Versions ApplicationSet::versions() const
 {
-    Json versions = Json::object();
+    Versions versions;
     for (const ApplicationWatch &watch : m_watches) {
         if (!watch.current()->version().empty())
             versions[watch.path()] = watch.current()->version();
@@ -127,13 +127,12 @@ Json ApplicationSet::versions() const
     return versions;
 }
 
-Json ApplicationSet::refusals() const
+Refusals ApplicationSet::refusals() const
 {
-    Json refusals = Json::object();
+    Refusals refusals;
     for (const ApplicationWatch &watch : m_watches) {
         if (const std::optional<RefusedVersion> refusal = watch.refusal())
-            refusals[watch.path()]
-                = {{"version", refusal->version}, {"cause", refusal->cause}, {"detail", refusal->detail}};
+            refusals[watch.path()] = *refusal;
     }
     for (const TemplateFile &file : m_templates)
         file.addRefusals(refusals);

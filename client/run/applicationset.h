@@ -42,9 +42,9 @@ public:
     /// Returns the environment variables of the current versions.
     [[nodiscard]] std::vector<std::string> variables() const;
     /// Returns the attribute `using` of the host.
-    [[nodiscard]] Json versions() const;
+    [[nodiscard]] Versions versions() const;
     /// Returns the attribute `refused` of the host.
-    [[nodiscard]] Json refusals() const;
+    [[nodiscard]] Refusals refusals() const;
 
 private:
     [[nodiscard]] std::optional<std::vector<std::string>> variablesWith(const ApplicationWatch *changed,

@@ -30,14 +30,14 @@ std::string randomInstance()
     return text.str();
 }
 
-MasterRule::Host parseElectedHost(const std::string &name, const Json &entry)
+MasterRule::Host parseElectedHost(const ConfigValue &entry)
 {
-    const auto isTrue = [](const Json &object, const char *key) { return object.value(key, Json()) == true; };
+    const auto isTrue = [](const ConfigValue &object, std::string_view key) {
+        return haveSameValues(memberOf(object, key), jsonBoolean(true));
+    };
     MasterRule::Host host;
-    host.name = name;
-    if (!entry.is_object())
-        return host;
-    const Json election = entry.value("election", Json());
+    host.name = entry.key;
+    const ConfigValue &election = memberOf(entry, "election");
     host.instance = stringMember(election, "instance");
     host.since = stringMember(election, "since");
     // If a user sets `master` in the host of an instance, the next heartbeat replaces it. So it does not count.
@@ -137,15 +137,15 @@ void MasterElection::processHosts(const HttpResponse &response, Clock::time_poin
         return;
     }
     if (response.status == 200) {
-        const std::optional<Json> hosts = parseJson(response.body);
-        if (!hosts || !hosts->is_object()) {
+        const ConfigValue hosts = parseResponse(response.body);
+        if (hosts.type != ConfigValue::Type::Object) {
             processFailure("The response is no list of hosts. Check --node.");
             return;
         }
         m_etag = response.etag;
         m_hosts.clear();
-        for (const auto &[name, entry] : hosts->items())
-            m_hosts.push_back(parseElectedHost(name, entry));
+        for (const ConfigValue &entry : hosts.children)
+            m_hosts.push_back(parseElectedHost(entry));
     }
     // Limits the requests, also if a proxy does not let the node wait.
     m_requestTimer.start(std::max<Clock::duration>(sentAt + 200ms - Clock::now(), 0s));
@@ -170,9 +170,9 @@ void MasterElection::processFailure(const std::string &problem)
 
 void MasterElection::processHeartbeat(const HttpResponse &response, Clock::time_point sentAt)
 {
-    const std::optional<Json> entry = response.status / 100 == 2 ? parseJson(response.body) : std::nullopt;
-    if (entry)
-        m_rule.confirmHeartbeat(sentAt, stringMember(*entry, "updated_at"), Clock::now());
+    const ConfigValue entry = response.status / 100 == 2 ? parseResponse(response.body) : ConfigValue();
+    if (entry.type != ConfigValue::Type::Null)
+        m_rule.confirmHeartbeat(sentAt, stringMember(entry, "updated_at"), Clock::now());
     else if (response.status != 412) // After 412, the heartbeat is repeated at once.
         m_heartbeatRetry.start(500ms);
     update();
@@ -225,16 +225,16 @@ void MasterElection::logStatus(const std::string &status)
         log(status);
 }
 
-Json MasterElection::attributes()
+JsonMembers MasterElection::attributes()
 {
     update(); // After a pause of this process, the heartbeat may come before the timer of the lease.
     const MasterRule::Host &self = m_rule.self();
-    Json election{{"instance", self.instance}};
+    JsonMembers election{{"instance", jsonString(self.instance)}};
     if (self.state == MasterRule::State::Candidate)
-        election["candidate"] = true;
+        election["candidate"] = jsonBoolean(true);
     else if (self.state == MasterRule::State::Master)
-        election["since"] = self.since;
-    return {{"master", m_isMaster}, {"election", std::move(election)}};
+        election["since"] = jsonString(self.since);
+    return {{"master", jsonBoolean(m_isMaster)}, {"election", jsonObject(election)}};
 }
 
 } // namespace nesoi

@@ -41,7 +41,7 @@ private:
     void update();
     void changeRole();
     void logStatus(const std::string &status);
-    [[nodiscard]] Json attributes();
+    [[nodiscard]] JsonMembers attributes();
 
     Registration &m_registration;
     std::string m_service; ///< "/srv/SERVICE"

@@ -4,6 +4,8 @@
 #include "run/registration.h"
 #include "base/output.h"
 #include "base/proxy.h"
+#include "config/jsonsyntax.h"
+#include "config/rolloutstate.h"
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
@@ -12,6 +14,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <cstdlib>
 #include <random>
 #include <utility>
 
@@ -57,11 +61,40 @@ std::string addressOfFirstInterface()
     return ipv4.empty() ? ipv6 : ipv4;
 }
 
-/// Returns the host in a response, or an empty object.
-Json entryOf(const HttpResponse &response)
+/// Returns the host in a response, or null.
+ConfigValue entryOf(const HttpResponse &response)
 {
-    const std::optional<Json> entry = response.status / 100 == 2 ? parseJson(response.body) : std::nullopt;
-    return entry && entry->is_object() ? *entry : Json::object();
+    return response.status / 100 == 2 ? parseResponse(response.body) : ConfigValue();
+}
+
+double toDouble(const ConfigValue &number)
+{
+    return std::strtod(number.text.c_str(), nullptr);
+}
+
+/// Returns whether a value has a number that is too large for a double, such as the commit 12e4567.
+bool hasOverflow(const ConfigValue &value)
+{
+    return value.type == ConfigValue::Type::Number ? std::isinf(toDouble(value))
+                                                   : std::ranges::any_of(value.children, hasOverflow);
+}
+
+ConfigValue versionsAttribute(const Versions &versions)
+{
+    JsonMembers members;
+    for (const auto &[path, version] : versions)
+        members[path] = jsonString(version);
+    return jsonObject(members);
+}
+
+ConfigValue refusalsAttribute(const Refusals &refusals)
+{
+    JsonMembers members;
+    for (const auto &[path, refusal] : refusals)
+        members[path] = jsonObject({{"cause", jsonString(refusal.cause)},
+                                    {"detail", jsonString(refusal.detail)},
+                                    {"version", jsonString(refusal.version)}});
+    return jsonObject(members);
 }
 
 } // namespace
@@ -79,6 +112,14 @@ std::string withAddress(const std::string &endpoint, const std::string &address)
     return endpoint.substr(0, host) + (isIpv6 ? '[' + address + ']' : address) + endpoint.substr(host);
 }
 
+ConfigValue parseAttributeValue(const std::string &text)
+{
+    const Result<ConfigValue, SyntaxError> value = parseStrictJson(text, {.maxDepth = 100});
+    const bool isJson = value && !hasOverflow(*value)
+        && (value->type != ConfigValue::Type::Number || (isJsonInteger(value->text) && isPortableNumber(value->text)));
+    return isJson ? *value : jsonString(text);
+}
+
 Registration::Registration(EventLoop &loop, Nodes &nodes, HostOptions options)
     : m_nodes(nodes)
     , m_options(std::move(options))
@@ -92,7 +133,7 @@ Registration::Registration(EventLoop &loop, Nodes &nodes, HostOptions options)
 {
 }
 
-void Registration::start(Json versions)
+void Registration::start(Versions versions)
 {
     m_versions = std::move(versions);
     m_startedAt = Clock::now();
@@ -100,7 +141,7 @@ void Registration::start(Json versions)
     check();
 }
 
-void Registration::setVersions(Json versions)
+void Registration::setVersions(Versions versions)
 {
     if (versions == m_versions)
         return;
@@ -108,7 +149,7 @@ void Registration::setVersions(Json versions)
     checkSoon();
 }
 
-void Registration::setRefusals(Json refusals)
+void Registration::setRefusals(Refusals refusals)
 {
     if (refusals == m_refusals)
         return;
@@ -251,19 +292,19 @@ void Registration::processEntry(const HttpResponse &response)
 }
 
 /// Returns whether another instance sends heartbeats for this entry, and remembers the entry for the next call.
-bool Registration::belongsToOtherInstance(const Json &entry)
+bool Registration::belongsToOtherInstance(const ConfigValue &entry)
 {
     const std::string writtenAt = stringMember(entry, "updated_at");
-    const Json ttl = entry.value("ttl", Json());
-    if (writtenAt <= m_writtenAt || !ttl.is_number()) // The host was deleted, or the node is behind.
+    const ConfigValue &ttl = memberOf(entry, "ttl");
+    if (writtenAt <= m_writtenAt || ttl.type != ConfigValue::Type::Number) // It was deleted, or the node is behind.
         return false;
     // One write with the same endpoints may be the edit of a user, or a heartbeat whose response was lost.
-    if (m_otherWrittenAt.empty() && entry.value("endpoints", Json()) == endpoints()
+    if (m_otherWrittenAt.empty() && haveSameValues(memberOf(entry, "endpoints"), endpoints())
         && (m_writtenAt.empty() || !std::exchange(m_wasOverwritten, true)))
         return false;
     if (writtenAt != std::exchange(m_otherWrittenAt, writtenAt))
         m_otherSeenAt = Clock::now();
-    return Clock::now() - m_otherSeenAt < std::chrono::duration<double>(ttl.get<double>() / 2);
+    return Clock::now() - m_otherSeenAt < std::chrono::duration<double>(toDouble(ttl) / 2);
 }
 
 void Registration::remove(std::function<void()> done)
@@ -311,9 +352,9 @@ void Registration::deleteIfOwn(const HttpResponse &response)
         finishRemoval(response.status == 404 ? std::string() : problemOf(response));
         return;
     }
-    const Json entry = entryOf(response);
+    const ConfigValue entry = entryOf(response);
     const bool isNewer = !m_writtenAt.empty() && stringMember(entry, "updated_at") > m_writtenAt;
-    if (isNewer || entry.value("endpoints", Json()) != endpoints()) {
+    if (isNewer || !haveSameValues(memberOf(entry, "endpoints"), endpoints())) {
         log("The host " + m_path + " is not deleted, because another instance or a user has written it.");
         finishRemoval({});
         return;
@@ -341,43 +382,44 @@ void Registration::logProblem(const std::string &problem)
         log(problem);
 }
 
-Json Registration::endpoints() const
+ConfigValue Registration::endpoints() const
 {
     std::string address = m_nodes.localAddress;
     if (isLoopback(address)) {
         if (std::string other = addressOfFirstInterface(); !other.empty())
             address = std::move(other);
     }
-    Json endpoints = Json::object();
-    for (const auto &[name, endpoint] : m_options.endpoints.items())
-        endpoints[name] = withAddress(endpoint.get<std::string>(), address);
-    return endpoints;
+    JsonMembers endpoints;
+    for (const auto &[name, endpoint] : m_options.endpoints)
+        endpoints[name] = jsonString(withAddress(endpoint, address));
+    return jsonObject(endpoints);
 }
 
 std::string Registration::document() const
 {
-    Json own{{"name", m_options.name}, {"ttl", m_options.ttl}, {"reap", 3600}, {"endpoints", endpoints()}};
+    JsonMembers own = m_observer ? m_observer->attributes() : JsonMembers();
+    own["name"] = jsonString(m_options.name);
+    own["ttl"] = jsonNumber(m_options.ttl);
+    own["reap"] = jsonNumber(3600);
+    own["endpoints"] = endpoints();
     if (!m_options.labels.empty())
-        own["labels"] = m_options.labels;
+        own["labels"] = jsonArray(m_options.labels);
     if (!m_versions.empty())
-        own["using"] = m_versions;
+        own[host_attribute::used] = versionsAttribute(m_versions);
     if (m_isTrial) // If a candidate gets this process killed, the next one may register before the host expires.
-        own["nesoi_trial"] = m_trialId;
-    const auto addUnlessSetByUser = [&](const char *name, const Json &value) {
+        own[host_attribute::trial] = jsonString(m_trialId);
+    const auto addUnlessSetByUser = [&](const char *name, const ConfigValue &value) {
         if (m_options.attributes.find(name) == nullptr)
             own[name] = value;
     };
-    if (!m_options.rolloutSupport.is_null()) {
-        addUnlessSetByUser("nesoi_files", 1); // `nesoi put` warns about hosts without this marker.
-        addUnlessSetByUser("nesoi_rollout", m_options.rolloutSupport);
+    if (m_options.rolloutSupport.type != ConfigValue::Type::Null) {
+        addUnlessSetByUser(host_attribute::fileSupport, jsonNumber(1)); // `nesoi put` warns about hosts without it.
+        addUnlessSetByUser(host_attribute::rolloutSupport, m_options.rolloutSupport);
     }
     if (!m_refusals.empty())
-        addUnlessSetByUser("refused", m_refusals);
-    if (m_observer)
-        own.update(m_observer->attributes());
+        addUnlessSetByUser(host_attribute::refused, refusalsAttribute(m_refusals));
     ConfigValue document = m_options.attributes;
-    if (const Result<ConfigValue, SyntaxError> members = parseStrictJson(toText(own)))
-        applyMergePatch(document, *members);
+    applyMergePatch(document, jsonObject(own));
     return printCompact(document);
 }
 

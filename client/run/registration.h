@@ -4,13 +4,15 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/format.h"
+#include "base/offer.h"
 #include "net/nodes.h"
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -19,16 +21,17 @@ struct HostOptions {
     std::string service;
     std::string name;
     std::vector<std::string> labels;
-    Json rolloutSupport; ///< The attribute `nesoi_rollout`; null if the program uses no application
+    ConfigValue rolloutSupport; ///< The attribute `nesoi_rollout`; null if the program uses no application
     ConfigValue attributes{ConfigValue::Type::Object}; ///< Those of the user
-    Json endpoints = Json::object(); ///< URIs by name. This machine's address is added to those without a host.
+    /// URIs by name. This machine's address is added to those without a host.
+    std::map<std::string, std::string> endpoints;
     std::string check; ///< URL with http, https or tcp; empty: the program is always considered healthy
     int ttl = 10; ///< In seconds
 };
 
 /// Adds attributes to the heartbeats, and gets their responses.
 struct HeartbeatObserver {
-    std::function<Json()> attributes; ///< Called for each heartbeat; returns an object
+    std::function<JsonMembers()> attributes; ///< Called for each heartbeat
     std::function<void(const HttpResponse &, Clock::time_point sentAt)> responded;
 };
 
@@ -37,6 +40,10 @@ using CheckObserver = std::function<Clock::duration(bool isHealthy)>;
 
 /// Returns an endpoint with the address if it has no host, such as "http://:8080/" or ":9100".
 std::string withAddress(const std::string &endpoint, const std::string &address);
+
+/// Returns the value of `--attribute KEY=VALUE`. It is a string unless the text is JSON. A number with a fraction stays
+/// a string, because the version 1.10 must not become 1.1.
+ConfigValue parseAttributeValue(const std::string &text);
 
 /// Registers the program as a host of a service while its check succeeds.
 ///
@@ -47,15 +54,15 @@ public:
     Registration(EventLoop &loop, Nodes &nodes, HostOptions options);
 
     /// The program has started. Checks it from now on, and registers the host after the first success.
-    void start(Json versions);
+    void start(Versions versions);
 
     /// Sets the attribute `using`: the versions of the applications that the program uses.
-    void setVersions(Json versions);
+    void setVersions(Versions versions);
 
     /// Call it before start() or setVersions(). In a trial, the attribute `nesoi_trial` identifies this process.
     void setTrial(bool isTrial) { m_isTrial = isTrial; }
     /// Sets the attribute `refused`: the versions that the program does not use, and why.
-    void setRefusals(Json refusals);
+    void setRefusals(Refusals refusals);
 
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
     void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }
@@ -74,22 +81,22 @@ private:
     void processHeartbeat(const HttpResponse &response);
     void requestEntry();
     void processEntry(const HttpResponse &response);
-    [[nodiscard]] bool belongsToOtherInstance(const Json &entry);
+    [[nodiscard]] bool belongsToOtherInstance(const ConfigValue &entry);
     void sendDeletion();
     void deleteIfOwn(const HttpResponse &response);
     void finishRemoval(const std::string &problem);
     void logProblem(const std::string &problem);
-    [[nodiscard]] Json endpoints() const;
+    [[nodiscard]] ConfigValue endpoints() const;
     [[nodiscard]] std::string document() const;
 
     Nodes &m_nodes;
     HostOptions m_options;
     std::string m_path; ///< "/srv/SERVICE/HOST"
     std::chrono::milliseconds m_interval; ///< Between two checks
-    Json m_versions;
+    Versions m_versions;
     bool m_isTrial = false;
     std::string m_trialId;
-    Json m_refusals = Json::object();
+    Refusals m_refusals;
     std::optional<HeartbeatObserver> m_observer;
     CheckObserver m_checkObserver;
     HttpTransfer m_check;

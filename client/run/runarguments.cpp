@@ -65,18 +65,12 @@ std::optional<Error> readAttributes(const std::vector<std::string> &texts, Confi
             return Error{"--attribute must be KEY=VALUE, not \"" + text + "\"."};
         if (std::find(reserved.begin(), reserved.end(), attribute->first) != reserved.end())
             return Error{"--attribute cannot set \"" + attribute->first + "\": nesoi sets it itself."};
-        const std::optional<Json> value = parseJson(attribute->second);
-        const bool isJson = value && !value->is_number_float(); // The version 1.10 must not become 1.1.
-        Result<ConfigValue, SyntaxError> exact = parseStrictJson(attribute->second); // Keeps numbers as they are
-        if (!isJson || !exact)
-            exact = parseStrictJson(toText(isJson ? *value : Json(attribute->second)));
-        if (exact)
-            attributes.set(attribute->first, *exact);
+        attributes.set(attribute->first, parseAttributeValue(attribute->second));
     }
     return std::nullopt;
 }
 
-std::optional<Error> readEndpoints(const std::vector<std::string> &texts, Json &endpoints)
+std::optional<Error> readEndpoints(const std::vector<std::string> &texts, std::map<std::string, std::string> &endpoints)
 {
     for (const std::string &text : texts) {
         const auto endpoint = splitPair(text);
@@ -261,7 +255,7 @@ std::optional<Error> readElection(RunArguments &arguments)
 }
 
 /// Returns 1 if the program tries the candidates of all its applications, 0 if of none, or else the paths of those.
-Json rolloutSupportOf(const RunOptions &run)
+ConfigValue rolloutSupportOf(const RunOptions &run)
 {
     std::set<std::string> used;
     std::set<std::string> tried;
@@ -275,10 +269,10 @@ Json rolloutSupportOf(const RunOptions &run)
             used.insert("/app/" + name);
     }
     if (used.empty())
-        return nullptr;
+        return {};
     if (tried.empty())
-        return 0;
-    return tried == used ? Json(1) : Json(tried);
+        return jsonNumber(0);
+    return tried == used ? jsonNumber(1) : jsonArray(std::vector(tried.begin(), tried.end()));
 }
 
 } // namespace

@@ -13,6 +13,18 @@ namespace nesoi
 
 using namespace std::chrono_literals;
 
+namespace
+{
+
+/// Returns an empty string if the application has no version.
+std::string versionIn(const Versions &versions, const std::string &path)
+{
+    const auto version = versions.find(path);
+    return version != versions.end() ? version->second : std::string();
+}
+
+} // namespace
+
 TemplateFile::TemplateFile(EventLoop &loop, TemplateSources &sources, const RunOptions::Rendering &rendering,
                            const RunOptions &options, Variables variables, std::function<void()> changed)
     : m_sources(sources)
@@ -47,7 +59,7 @@ void TemplateFile::update()
             useLastFile();
         return;
     }
-    Json versions = m_sources.versionsFor(source);
+    Versions versions = m_sources.versionsFor(source);
     Result<std::string, Error> bytes = m_sources.render(source);
     if (!bytes)
         refuse({"template", "The template cannot be rendered."}, bytes.error().text, std::move(versions));
@@ -96,7 +108,7 @@ void TemplateFile::accept(Content content)
     m_changed();
 }
 
-void TemplateFile::refuse(RefusedVersion refusal, const std::string &message, Json versions)
+void TemplateFile::refuse(RefusedVersion refusal, const std::string &message, Versions versions)
 {
     if (message != std::exchange(m_message, message))
         log(m_rendering.output.file + " is not replaced: " + message);
@@ -138,19 +150,19 @@ std::optional<Error> TemplateFile::apply(bool isStart)
     return std::nullopt;
 }
 
-void TemplateFile::addVersions(Json &versions) const
+void TemplateFile::addVersions(Versions &versions) const
 {
-    for (const auto &[path, version] : m_current->versions.items()) {
+    for (const auto &[path, version] : m_current->versions) {
         if (!versions.contains(path) || version < versions[path])
             versions[path] = version;
     }
 }
 
-void TemplateFile::addRefusals(Json &refusals) const
+void TemplateFile::addRefusals(Refusals &refusals) const
 {
-    for (const auto &[path, version] : m_refusedVersions.items()) {
-        if (!m_current || version != stringMember(m_current->versions, path))
-            refusals[path] = {{"version", version}, {"cause", m_refusal.cause}, {"detail", m_refusal.detail}};
+    for (const auto &[path, version] : m_refusedVersions) {
+        if (!m_current || version != versionIn(m_current->versions, path))
+            refusals[path] = {m_refusal.cause, m_refusal.detail, version};
     }
 }
 

@@ -35,21 +35,21 @@ public:
     [[nodiscard]] bool isAvailable() const { return m_chosen.has_value(); }
     [[nodiscard]] bool hasChanged() const { return !m_current || m_chosen->bytes != m_current->bytes; }
     /// Adds to the attribute `using`. If an application is named there, the older version counts.
-    void addVersions(Json &versions) const;
+    void addVersions(Versions &versions) const;
     /// Adds the applications whose present version is not in the file because of a failure.
-    void addRefusals(Json &refusals) const;
+    void addRefusals(Refusals &refusals) const;
 
 private:
     struct Content {
         std::string bytes;
-        Json versions = Json::object(); ///< Of the applications in it
+        Versions versions{}; ///< Of the applications in it
         bool isFromLastRun = false;
     };
 
     void verify(Content content);
     void processVerification(std::optional<RefusedVersion> refusal);
     void accept(Content content);
-    void refuse(RefusedVersion refusal, const std::string &message, Json versions);
+    void refuse(RefusedVersion refusal, const std::string &message, Versions versions);
     void useLastFile();
 
     TemplateSources &m_sources;
@@ -66,7 +66,7 @@ private:
     std::optional<Content> m_chosen;
     std::optional<Content> m_current;
     RefusedVersion m_refusal;
-    Json m_refusedVersions = Json::object();
+    Versions m_refusedVersions;
     std::string m_message; ///< The last failure that was logged
     bool m_hasLookedForLastFile = false;
 };

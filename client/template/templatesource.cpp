@@ -192,9 +192,9 @@ ExitCode TemplateSources::failureOf(const Template &source) const
     return Success;
 }
 
-Json TemplateSources::versionsFor(const Template &source) const
+Versions TemplateSources::versionsFor(const Template &source) const
 {
-    Json versions = Json::object();
+    Versions versions;
     for (const std::string &application : source.applications)
         versions["/app/" + application] = m_sources.at("/app/" + application).version();
     return versions;

@@ -5,6 +5,7 @@
 
 #include "base/configuration.h"
 #include "base/exitcode.h"
+#include "base/offer.h"
 #include "net/nodes.h"
 #include "net/offline.h"
 #include "net/orderedwatch.h"
@@ -77,7 +78,7 @@ public:
     /// Returns Success, or why a value of this template is missing.
     [[nodiscard]] ExitCode failureOf(const Template &source) const;
     /// Returns the versions of the applications of this template by their paths.
-    [[nodiscard]] Json versionsFor(const Template &source) const;
+    [[nodiscard]] Versions versionsFor(const Template &source) const;
     /// Needs hasValuesFor(). Logs the hosts that are left out.
     Result<std::string, Error> render(const Template &source);
 
