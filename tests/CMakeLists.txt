@@ -4,6 +4,7 @@
 include(${PROJECT_SOURCE_DIR}/cmake/NesoiTests.cmake)
 
 add_subdirectory(unit)
+add_subdirectory(clientunit)
 add_subdirectory(daemon)
 add_subdirectory(simulation)
 add_subdirectory(tsan)
