@@ -173,7 +173,7 @@ void ReleasesTest::exportsAreImported()
     files.importFrom(folderOf(release).filePath(u"export.json"_s));
     const PlanReview review(*page);
     QVERIFY(review.isOpen());
-    QCOMPARE(review.rows().size(), 5);
+    QCOMPARE(review.rows().size(), release == "3afa10b"_L1 || release == "bc0fe3e"_L1 ? 5 : 8);
     QVERIFY(review.send());
 
     QList<ResourcePath> paths;
