@@ -55,9 +55,9 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
         tellOfDead(*sender, message.range.value_or(IdRange()), message.entries);
     receiveRecords(message, *sender);
     handleComparisonStatus(message, *sender);
-    if (!hasData)
+    if (!joining.hasData())
         seekData(message, *sender);
-    const std::optional<bool> isEqual = hasData ? compareState(message, *sender) : std::nullopt;
+    const std::optional<bool> isEqual = joining.hasData() ? compareState(message, *sender) : std::nullopt;
     if (head.kind == MessageKind::Syn || (head.kind == MessageKind::Ack && !message.entries.empty()))
         respond(from, message, isEqual);
 }

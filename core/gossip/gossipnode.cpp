@@ -44,6 +44,7 @@ GossipNode::Private::Private(GossipIdentity identity, GossipSettings nodeSetting
     , store(nodeStore)
     , random(std::move(randomNumbers))
     , cluster(clusterHash(settings.cluster))
+    , joining(settings.beginAlone, {.isMarked = self.hasData, .hasRecords = store.size().stored > 0})
     , own{.id = self.id,
           .generation = self.generation,
           .revision = 1,
@@ -51,11 +52,11 @@ GossipNode::Private::Private(GossipIdentity identity, GossipSettings nodeSetting
           .priority = minPriority, // Until it is ready.
           .startedAtMs = static_cast<quint64>(self.startedAtMs),
           .isAdvertised = self.isAdvertised,
-          .version = VersionAndLevel{self.version, self.level, data}.toText()}
+          .version = VersionAndLevel{self.version, self.level, joining.state()}.toText()}
     , members(membershipSettings(settings))
 {
-    if (!hasData && store.size().stored > 0) // An earlier start has copied a part.
-        noteClusterFound();
+    if (joining.state() == DataState::Partial)
+        changeDetails();
 }
 
 GossipNode::GossipNode(GossipIdentity self, GossipSettings settings, const Store &store, Random random)
@@ -304,7 +305,7 @@ void GossipNode::Private::beginRound()
     const std::vector<NodeId> &lost = members.lost();
     if (!lost.empty() && randomBelow(peers.size() + 1) < lost.size())
         sendSynTo(lost[randomBelow(lost.size())]);
-    if (!hasData || randomBelow(peers.size() + 1) == 0)
+    if (!joining.hasData() || randomBelow(peers.size() + 1) == 0)
         sendSynsToSeeds();
 }
 
@@ -319,7 +320,7 @@ void GossipNode::Private::sendSynTo(const NetworkAddress &address, WireFormat fo
 {
     const MessageHeader head = header(MessageKind::Syn, format);
     std::optional<StoreState> state;
-    if (hasData || (proposesCluster && format != WireFormat::V2))
+    if (joining.hasData() || (joining.proposesCluster() && format != WireFormat::V2))
         state = {.period = period, .fingerprint = store.fingerprint(period, format).low, .isUrgent = isUrgent};
     std::vector<DigestPart> parts = splitDigest(digest({}), settings.mtu - encodedSize(head));
     const size_t first = parts.size() > maxDigestDatagrams ? randomBelow(parts.size()) : 0;
@@ -338,7 +339,7 @@ void GossipNode::Private::sendSynsToSeeds()
 {
     std::vector<NetworkAddress> unknown;
     std::ranges::copy_if(seeds, std::back_inserter(unknown), [this](const auto &seed) { return !isSeedKnown(seed); });
-    const size_t wanted = members.peers().empty() || !hasData ? maxSeedsTried : 1;
+    const size_t wanted = members.peers().empty() || !joining.hasData() ? maxSeedsTried : 1;
     for (size_t i = 0; i < wanted && !unknown.empty(); ++i) {
         const auto chosen = unknown.begin() + static_cast<ptrdiff_t>(randomBelow(unknown.size()));
         sendSynTo(*chosen, WireFormat::V2);
@@ -402,7 +403,7 @@ void GossipNode::Private::vote()
 /// Otherwise its vote would only disturb the election.
 bool GossipNode::Private::mayVote(const std::vector<Candidate> &candidates) const
 {
-    if (own.vote != NodeId() || now - firstTick.value_or(now) >= patienceIntervals * settings.intervalMs)
+    if (own.vote != NodeId() || runningMs() >= patienceIntervals * settings.intervalMs)
         return true;
     if (candidates.size() == 1)
         return areSeedsKnown();

@@ -6,6 +6,7 @@
 #include "gossip/datagrampacker.h"
 #include "gossip/election.h"
 #include "gossip/gossipnode.h"
+#include "gossip/joining.h"
 #include "gossip/membership.h"
 #include "gossip/message.h"
 
@@ -18,16 +19,15 @@ namespace nesoi
 {
 
 /// The implementation of GossipNode. gossipnode.cpp contains what happens at certain times (rounds, probes, votes),
-/// gossipexchange.cpp what happens when a datagram arrives, gossiprecords.cpp how records spread,
-/// gossipjoining.cpp how a new node gets the data, and gossipmajority.cpp what depends on the majority.
+/// gossipexchange.cpp what happens when a datagram arrives, gossiprecords.cpp how records spread and reach a new node,
+/// and gossipmajority.cpp what depends on the majority.
 struct GossipNode::Private {
-    static constexpr MonotonicMs patience = 5000; ///< How long a node waits for silent seeds after its start.
-
     Private(GossipIdentity identity, GossipSettings nodeSettings, const Store &nodeStore, Random randomNumbers);
 
     // ---- Time
     void setTime(MonotonicMs monotonic, qint64 wallMicroseconds);
     void setTime(MonotonicMs monotonic) { setTime(monotonic, wallUs + (monotonic - now) * 1000); }
+    [[nodiscard]] MonotonicMs runningMs() const { return now - firstTick.value_or(now); }
     [[nodiscard]] qint64 clusterOffsetUs() const;
     void discountPause();
     void beginRound();
@@ -77,11 +77,8 @@ struct GossipNode::Private {
     void endComparison(bool isFinished);
 
     // ---- Joining
-    [[nodiscard]] bool hasWaitedForSeeds() const;
-    [[nodiscard]] bool isSource(const KnownMember &member) const;
     void seekData(const Message &message, KnownMember &sender);
     void considerBeginning();
-    void noteClusterFound();
     void publishDataState();
 
     // ---- The majority
@@ -144,11 +141,7 @@ struct GossipNode::Private {
     const Random random;
     const quint64 cluster; ///< clusterHash().
 
-    DataState data = self.hasData ? DataState::Complete : DataState::None;
-    bool hasData = self.hasData; ///< The data is complete, and the data file says so.
-    bool isMarking = false; ///< Between takeDataToMark() and dataMarked().
-    bool proposesCluster = false; ///< All seeds have responded, and no member has data.
-
+    Joining joining;
     MemberDetails own;
     quint64 heartbeat = 0;
     bool hasLeft = false;

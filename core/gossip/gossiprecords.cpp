@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// How records spread: new ones are pushed from member to member; comparisons find missing ones.
+// How records spread: new ones are pushed from member to member; comparisons find missing ones, and bring
+// all of them to a new node.
 
 #include "gossip/gossipnode_p.h"
 #include "gossip/wirecodec.h"
@@ -22,6 +23,7 @@ constexpr size_t maxPushDatagrams = 64; // Per call and peer. Comparisons bring 
 constexpr size_t maxRelayed = 64;
 constexpr size_t maxRecent = 200'000;
 constexpr size_t maxAnnouncing = 64; // Members.
+constexpr size_t maxProposals = 8; // Sent at once. Other members receive the proposal in their rounds.
 constexpr int betweenComparisons = 4; // Intervals.
 constexpr int maxFailures = 5; // The node is also ready after this many failed comparisons.
 
@@ -189,7 +191,7 @@ void GossipNode::Private::handleComparisonStatus(const Message &message, KnownMe
 /// heartbeatThen: when the comparison began.
 void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format, NodeId peer)
 {
-    if (data != DataState::Complete)
+    if (!joining.isComplete())
         return;
     noteCaughtUp(heartbeatThen, peer);
     if (format == WireFormat::V2 && mayHaveFormat3Peer())
@@ -229,7 +231,7 @@ void GossipNode::Private::compareWith(NodeId peer, bool isUrgent)
 /// Fetches large records as soon as they are announced.
 void GossipNode::Private::compareAnnounced()
 {
-    if (comparison || !isHealthy || !hasData || announced.empty())
+    if (comparison || !isHealthy || !joining.hasData() || announced.empty())
         return;
     auto next = announced.extract(announced.begin());
     begin(next.key(), next.mapped());
@@ -238,7 +240,8 @@ void GossipNode::Private::compareAnnounced()
 void GossipNode::Private::begin(NodeId peer, const std::set<quint16> &parts)
 {
     const KnownMember *member = members.find(peer);
-    if (!member || !member->isLive() || !member->canBeReached() || (!hasData && !isSource(*member)))
+    if (!member || !member->isLive() || !member->canBeReached()
+        || !joining.mayCompareWith(*member, members, runningMs()))
         return;
     if (parts.empty()) {
         nextComparison = now + betweenComparisons * settings.intervalMs;
@@ -304,7 +307,7 @@ void GossipNode::Private::endComparison(bool isFinished)
         ++statistics.comparisons;
         if (ended.comparison.isComplete()) {
             const WireFormat format = ended.comparison.format();
-            data = DataState::Complete;
+            joining.noteCopied();
             noteCompared(ended.heartbeat, format, ended.peer);
             if (const KnownMember *member = members.find(ended.peer); member && !hasLeft)
                 send(member->address,
@@ -319,17 +322,71 @@ void GossipNode::Private::endComparison(bool isFinished)
 void GossipNode::Private::updateReadiness()
 {
     const auto lacksData = [this](NodeId peer) { return members.find(peer)->data != DataState::Complete; };
-    const bool hasWaited = waitsSince && now - *waitsSince >= patience
+    const bool hasWaited = waitsSince && now - *waitsSince >= Joining::patience
         && (failedComparisons >= maxFailures || std::ranges::all_of(members.peers(), lacksData));
     const bool isAlone = waitsSince && members.all().empty() && areSeedsKnown();
-    if (hasData && (hasWaited || isAlone))
+    if (joining.hasData() && (hasWaited || isAlone))
         waitsSince.reset();
-    isReady = hasData && isHealthy && firstTick && !waitsSince;
+    isReady = joining.hasData() && isHealthy && firstTick && !waitsSince;
     const int priority = isReady ? settings.priority : minPriority;
     if (own.priority == priority)
         return;
     own.priority = priority;
     votedRevision.reset();
+    changeDetails();
+}
+
+// ---- Joining
+
+bool GossipNode::hasData() const
+{
+    return d->joining.hasData();
+}
+
+bool GossipNode::takeDataToMark()
+{
+    return d->isHealthy && d->joining.takeDataToMark();
+}
+
+void GossipNode::dataMarked(bool isOnDisk)
+{
+    if (!d->joining.marked(isOnDisk))
+        return;
+    d->publishDataState();
+    d->updateReadiness();
+}
+
+/// Handles a datagram while this node lacks the data. Equal fingerprints never count: the datagram may be older than
+/// the data of its sender.
+void GossipNode::Private::seekData(const Message &message, KnownMember &sender)
+{
+    if (message.range && message.state)
+        sender.proposesCluster = true;
+    if (joining.noteSender(sender))
+        publishDataState();
+    if (!joining.isComplete())
+        compareWith(sender.id, message.state && message.state->isUrgent);
+}
+
+void GossipNode::Private::considerBeginning()
+{
+    if (joining.isComplete())
+        return;
+    const Joining::Decision decision = joining.advance(
+        members, {.runningMs = runningMs(), .areSeedsKnown = areSeedsKnown(), .hasRecords = store.size().stored > 0});
+    if (decision.publishesState)
+        publishDataState();
+    if (decision.sendsProposal) {
+        for (const NodeId peer : randomPeers(maxProposals))
+            sendSynTo(peer);
+    }
+    if (decision.beginsCluster)
+        waitsSince.reset();
+}
+
+void GossipNode::Private::publishDataState()
+{
+    own.version = VersionAndLevel{self.version, self.level, joining.state()}.toText();
     changeDetails();
 }
 
@@ -355,7 +412,7 @@ bool GossipNode::isHandedOver() const
 {
     const std::vector<NodeId> &peers = d->members.peers();
     const auto held = d->store.needsFormat3(d->period) ? &KnownMember::holdsUntil : &KnownMember::holdsFormat2Until;
-    return !d->hasData || peers.empty() || std::ranges::any_of(peers, [&](NodeId peer) {
+    return !hasData() || peers.empty() || std::ranges::any_of(peers, [&](NodeId peer) {
         return d->handsOverSince && d->members.find(peer)->*held > *d->handsOverSince;
     });
 }
