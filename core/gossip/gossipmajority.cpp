@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Which members count for the majority, and what a node does if it sees none.
+// Which members count for the majority, and what a node keeps about them. CutOffHold has the rules for a node
+// that sees no majority.
 
 #include "gossip/gossipnode_p.h"
 #include "gossip/wirecodec.h"
@@ -20,8 +21,6 @@ namespace
 
 constexpr qint64 downTimeSteps = 144; // Per forgetAfterMs. Each step changes the roster, which costs a write.
 constexpr quint64 newcomerHeartbeats = 120;
-constexpr int detectionIntervals = 20; // A node that is cut off knows it after this time.
-constexpr int catchUpIntervals = 10; // The parts of a network do not all come back at the same moment.
 constexpr size_t maxConfirmingProbes = 128;
 constexpr MonotonicMs minConfirmingPause = 100;
 constexpr MonotonicMs pausePerProbe = 5;
@@ -89,8 +88,7 @@ void GossipNode::restore(const Roster &roster, qint64 notedTime, MonotonicMs now
 {
     d->setTime(now, wallMicroseconds);
     d->past = roster.past;
-    d->connectedUntil = now;
-    d->expiredUntilAtStart = roster.expiredUntil(notedTime);
+    d->hold.restore(roster.expiredUntil(notedTime), now);
     if (roster.hasLoneWrites)
         d->lastWrite = now;
     for (const RosterEntry &entry : roster.members) {
@@ -102,11 +100,9 @@ void GossipNode::restore(const Roster &roster, qint64 notedTime, MonotonicMs now
 
 Roster GossipNode::roster() const
 {
-    Roster roster{.past = d->past, .hasLoneWrites = hasLoneWrites() && (!hasPeers() || d->hasLeft)};
-    if (!d->firstTick)
-        roster.heldSince = d->expiredUntilAtStart;
-    else if (d->isHolding())
-        roster.heldSince = d->hold->horizonClusterUs;
+    Roster roster{.past = d->past,
+                  .hasLoneWrites = hasLoneWrites() && (!hasPeers() || d->hasLeft),
+                  .heldSince = d->hold.heldSince(d->now)};
     const qint64 step = std::max<qint64>(d->settings.forgetAfterMs / downTimeSteps, 1);
     for (const auto &member : d->members.all()) {
         if (!member->canBeReached())
@@ -201,18 +197,8 @@ void GossipNode::Private::removeReplaced()
 
 ExpiryHorizon GossipNode::expiryHorizon() const
 {
-    const auto until = [](MonotonicMs time) { return time * 1000 + 999; };
-    const bool isAlone = d->majority() == 1;
-    const qint64 heard = isAlone ? ExpiryHorizon().majorityUs : until(heardFromMajority(d->members, d->majority()));
-    if (d->settings.holdMs == 0)
-        return {.majorityUs = heard};
-    if (!d->firstTick)
-        return {.untilUs = 0, .isHeld = true, .majorityUs = heard};
-    if (d->isHolding())
-        return {.untilUs = until(d->hold->horizon), .isHeld = true, .majorityUs = heard};
-    if (d->hold || isAlone)
-        return {.majorityUs = heard};
-    return {.untilUs = until(d->horizon()), .majorityUs = heard};
+    const int needed = majority();
+    return d->hold.horizon(heardFromMajority(d->members, needed), needed == 1, d->now);
 }
 
 void GossipNode::advanceHorizon(MonotonicMs now)
@@ -226,61 +212,19 @@ void GossipNode::advanceHorizon(MonotonicMs now)
     d->nextConfirming = now + std::max<MonotonicMs>(minConfirmingPause, std::ssize(peers) * pausePerProbe);
 }
 
-/// Returns the latest time after which this node is known to have been part of a majority. Heartbeats that come
-/// through other members do not show that, because they go round in a minority for some time.
-MonotonicMs GossipNode::Private::horizon() const
-{
-    return std::max(heardFromMajority(members, majority()), *connectedUntil);
-}
-
-bool GossipNode::Private::isHolding() const
-{
-    return hold && now - hold->since < settings.holdMs;
-}
-
 void GossipNode::Private::updateHold()
 {
-    if (past == Roster::Past::Unnamed && now - *firstTick >= settings.forgetAfterMs)
+    if (past == Roster::Past::Unnamed && runningMs() >= settings.forgetAfterMs)
         past = Roster::Past::Named; // The members of that time count as forgotten.
-    connectedUntil = connectedUntil.value_or(now);
     if (isCutOff()) {
-        if (!hold) {
-            const MonotonicMs until = horizon();
-            hold = {.since = now, .horizon = until, .horizonClusterUs = expiredUntilAtStart};
-            if (now != *firstTick || expiredUntilAtStart == 0)
-                hold->horizonClusterUs = wallUs + clusterOffsetUs() - (now - until) * 1000;
-        }
-        hold->lastCutOff = now;
-        hold->heartbeat = heartbeat;
-        hold->hasCompared = false;
-        hold->hasServed = hold->hasServed || isReady || hold->since != *firstTick;
-        return;
+        hold.noteCutOff({.heardAt = heardFromMajority(members, majority()),
+                         .clusterTimeUs = wallUs + clusterOffsetUs(),
+                         .heartbeat = heartbeat,
+                         .isReady = isReady},
+                        now);
+    } else {
+        hold.noteMajority(members, majority() == 1, now);
     }
-    if (isHolding() && !hasCaughtUp())
-        return;
-    hold.reset();
-    // If only other members reach the majority, no probe is answered. Then it suffices that no cut was detected.
-    const qint64 doubt
-        = majority() == 1 ? 0 : std::min<qint64>(detectionIntervals * settings.intervalMs, settings.holdMs);
-    connectedUntil = std::max(*connectedUntil, now - doubt);
-}
-
-/// Returns whether this node has the heartbeats that went to the members that it sees again.
-bool GossipNode::Private::hasCaughtUp() const
-{
-    if (hold->hasServed && now - hold->lastCutOff < catchUpIntervals * settings.intervalMs)
-        return false;
-    return hold->hasCompared || std::ranges::none_of(members.all(), [this](const auto &member) {
-               return member->isLive() && member->liveSince >= hold->lastCutOff;
-           });
-}
-
-/// Members that were cut off together with this node do not count.
-void GossipNode::Private::noteCaughtUp(quint64 heartbeatThen, NodeId peer)
-{
-    const KnownMember *member = members.find(peer);
-    if (hold && member && member->liveSince >= hold->lastCutOff && heartbeatThen >= hold->heartbeat)
-        hold->hasCompared = true;
 }
 
 // ---- Writes that only this node has

@@ -54,6 +54,7 @@ GossipNode::Private::Private(GossipIdentity identity, GossipSettings nodeSetting
           .isAdvertised = self.isAdvertised,
           .version = VersionAndLevel{self.version, self.level, joining.state()}.toText()}
     , members(membershipSettings(settings))
+    , hold({.intervalMs = settings.intervalMs, .holdMs = settings.holdMs})
 {
     if (joining.state() == DataState::Partial)
         changeDetails();

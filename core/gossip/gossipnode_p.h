@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "gossip/cutoffhold.h"
 #include "gossip/datagrampacker.h"
 #include "gossip/election.h"
 #include "gossip/gossipnode.h"
@@ -20,7 +21,7 @@ namespace nesoi
 
 /// The implementation of GossipNode. gossipnode.cpp contains what happens at certain times (rounds, probes, votes),
 /// gossipexchange.cpp what happens when a datagram arrives, gossiprecords.cpp how records spread and reach a new node,
-/// and gossipmajority.cpp what depends on the majority.
+/// and gossipmajority.cpp what depends on the majority. It carries out what Joining and CutOffHold decide.
 struct GossipNode::Private {
     Private(GossipIdentity identity, GossipSettings nodeSettings, const Store &nodeStore, Random randomNumbers);
 
@@ -87,11 +88,7 @@ struct GossipNode::Private {
     void tellOfDead(const KnownMember &to, const IdRange &range, std::span<const DigestEntry> known);
     void remove(KnownMember &member, MonotonicMs since);
     void removeReplaced();
-    [[nodiscard]] MonotonicMs horizon() const;
-    [[nodiscard]] bool isHolding() const;
     void updateHold();
-    [[nodiscard]] bool hasCaughtUp() const;
-    void noteCaughtUp(quint64 heartbeatThen, NodeId peer);
     void noteShared(MonotonicMs until, WireFormat format);
 
     // ---- Formats
@@ -122,17 +119,6 @@ struct GossipNode::Private {
         Comparison comparison;
         quint64 heartbeat; ///< Own heartbeat at its beginning.
         bool isBeingWritten = false; ///< The Writer has not finished the records of the last response.
-    };
-
-    /// The time from a cut until this node has caught up with the majority.
-    struct Hold {
-        MonotonicMs since = 0;
-        MonotonicMs horizon = 0;
-        qint64 horizonClusterUs = 0; ///< Roster::heldSince.
-        MonotonicMs lastCutOff = 0; ///< The last tick without a majority.
-        quint64 heartbeat = 0; ///< Own heartbeat at that tick.
-        bool hasCompared = false; ///< With a member that has come back since then.
-        bool hasServed = false; ///< It is more than the usual search for members after a start.
     };
 
     GossipIdentity self;
@@ -179,9 +165,7 @@ struct GossipNode::Private {
     NodeId urgentPeer; ///< A member that is about to stop and has asked for a comparison; 0: none.
     std::map<NodeId, std::set<quint16>> announced; ///< Parts with new records that are too large for a datagram.
 
-    std::optional<Hold> hold;
-    std::optional<MonotonicMs> connectedUntil; ///< No cut before this time is undetected. At first the start.
-    qint64 expiredUntilAtStart = 0; ///< Roster::expiredUntil().
+    CutOffHold hold;
     MonotonicMs nextConfirming = 0; ///< advanceHorizon() does not probe earlier.
 
     std::optional<MonotonicMs> lastWrite;

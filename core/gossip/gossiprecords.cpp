@@ -193,7 +193,8 @@ void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format,
 {
     if (!joining.isComplete())
         return;
-    noteCaughtUp(heartbeatThen, peer);
+    if (const KnownMember *member = members.find(peer))
+        hold.noteCompared(*member, heartbeatThen);
     if (format == WireFormat::V2 && mayHaveFormat3Peer())
         return turnToFormat3(peer);
     comparedHeartbeat = heartbeatThen;
