@@ -41,6 +41,7 @@ std::optional<WireFormat> getHead(Decoder &in, MessageType kind, quint64 cluster
 }
 
 /// Returns whether all of a message was read. In format 3, later versions may add more.
+/// Compat(0.1.0): In format 2, nothing may follow.
 bool hasReadAll(const Decoder &in, WireFormat format)
 {
     return !in.failed() && (in.atEnd() || format != WireFormat::V2);
@@ -120,6 +121,7 @@ QByteArray encode(const CompareResponse &response, quint64 cluster)
     }
     out.varint(response.completed);
     encodeRecordList(out, response.records, response.format);
+    // Compat(0.1.0): Format 2 has no flags.
     if (response.format != WireFormat::V2 && response.lacksData)
         out.byte(lacksDataBit);
     return out.take();
@@ -137,6 +139,7 @@ std::optional<CompareResponse> decodeCompareResponse(QByteArrayView bytes, quint
     RecordList list = decodeRecordList(in, maxComparedBodySize, *format);
     response.records = std::move(list.records);
     response.skippedRecords = list.skipped;
+    // Compat(0.1.0): Format 2 has no flags.
     response.lacksData = *format != WireFormat::V2 && !in.atEnd() && (in.byte() & lacksDataBit) != 0;
     if (!hasReadAll(in, *format) || response.parts.size() > PartIndex::partCount)
         return std::nullopt;

@@ -57,6 +57,7 @@ std::vector<quint64> listOf(const std::vector<RecordPointer> &records, WireForma
 
 CompareResponse respondToComparison(const CompareRequest &request, const Store &store, qint64 maxBytes, MonotonicMs now)
 {
+    // Compat(0.1.0): A comparison in format 2 covers only what that format carries.
     CompareResponse response{.at = now, .format = request.format};
     if (!request.groups.empty())
         response.parts = store.readParts(request.period, [&](const PartIndex &index) {

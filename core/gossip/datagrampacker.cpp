@@ -44,6 +44,7 @@ bool DatagramPacker::add(const MemberDetails &details)
 
 bool DatagramPacker::add(const RecordPointer &record)
 {
+    // Compat(0.1.0): Format 2 leaves out newer kinds of records.
     if (!carries(m_message.header.format, *record))
         return true;
     const qsizetype recordSize = encodedSize(*record, m_message.header.format);

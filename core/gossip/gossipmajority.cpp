@@ -117,6 +117,7 @@ Roster GossipNode::roster() const
 /// has not seen die may be long forgotten by all others, so only newcomers are told of it.
 void GossipNode::Private::tellOfDead(const KnownMember &to, const IdRange &range, std::span<const DigestEntry> known)
 {
+    // Compat(0.1.0): Format 2 has no list of dead members.
     if (members.lost().empty() || formatFor(to.id) != WireFormat::V3)
         return;
     std::vector<NodeId> unknown;
@@ -175,6 +176,7 @@ void GossipNode::Private::remove(KnownMember &member, MonotonicMs since)
 /// is no smaller than before. Other nodes may only have exchanged their addresses.
 void GossipNode::Private::removeReplaced()
 {
+    // Compat(0.1.0): Tests run nodes of level 0, which replace no member.
     if (self.level == 0 || members.lost().empty()
         || std::exchange(replacedRevision, members.revision()) == members.revision())
         return;
@@ -214,8 +216,9 @@ void GossipNode::advanceHorizon(MonotonicMs now)
 
 void GossipNode::Private::updateHold()
 {
+    // Compat(0.1.0): Its data file names no members. After this time, they count as forgotten.
     if (past == Roster::Past::Unnamed && runningMs() >= settings.forgetAfterMs)
-        past = Roster::Past::Named; // The members of that time count as forgotten.
+        past = Roster::Past::Named;
     if (isCutOff()) {
         hold.noteCutOff({.heardAt = heardFromMajority(members, majority()),
                          .clusterTimeUs = wallUs + clusterOffsetUs(),
@@ -236,11 +239,13 @@ void GossipNode::noteWrite(MonotonicMs at)
 
 bool GossipNode::hasLoneWrites() const
 {
+    // Compat(0.1.0): A comparison in format 2 suffices if that format carries all records.
     return d->past != Roster::Past::Alone && d->lastWrite
         && *d->lastWrite >= (d->store.needsFormat3(d->period) ? d->sharedUntil : d->sharedFormat2Until);
 }
 
-/// Records that another member has all that this node had at a time, as far as the format carries it.
+/// Records that another member has all that this node had at a time.
+/// Compat(0.1.0): Format 2 covers only what it carries.
 void GossipNode::Private::noteShared(MonotonicMs until, WireFormat format)
 {
     sharedFormat2Until = std::max(sharedFormat2Until, until);

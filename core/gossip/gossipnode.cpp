@@ -173,6 +173,7 @@ bool GossipNode::isReady() const
 std::vector<Member> GossipNode::members(MonotonicMs now) const
 {
     const qint64 ownAhead = d->wallUs - d->now * 1000;
+    // Compat(0.1.0): A comparison in format 2 suffices if that format carries all records.
     const bool needsFormat3 = d->store.needsFormat3(d->period);
     std::vector<Member> list{{.id = d->self.id,
                               .address = d->self.address,
@@ -321,6 +322,7 @@ void GossipNode::Private::sendSynTo(const NetworkAddress &address, WireFormat fo
 {
     const MessageHeader head = header(MessageKind::Syn, format);
     std::optional<StoreState> state;
+    // Compat(0.1.0): A member of level 0 would take a proposal for the fingerprint of a node with data.
     if (joining.hasData() || (joining.proposesCluster() && format != WireFormat::V2))
         state = {.period = period, .fingerprint = store.fingerprint(period, format).low, .isUrgent = isUrgent};
     std::vector<DigestPart> parts = splitDigest(digest({}), settings.mtu - encodedSize(head));
@@ -343,7 +345,7 @@ void GossipNode::Private::sendSynsToSeeds()
     const size_t wanted = members.peers().empty() || !joining.hasData() ? maxSeedsTried : 1;
     for (size_t i = 0; i < wanted && !unknown.empty(); ++i) {
         const auto chosen = unknown.begin() + static_cast<ptrdiff_t>(randomBelow(unknown.size()));
-        sendSynTo(*chosen, WireFormat::V2);
+        sendSynTo(*chosen, WireFormat::V2); // Compat(0.1.0): The level of a seed is not known.
         unknown.erase(chosen);
     }
 }
@@ -473,6 +475,7 @@ std::vector<NodeId> GossipNode::Private::randomPeers(size_t max)
 }
 
 /// Returns the best format that a member is known to speak. Another version may run at the address of a dead one.
+/// Compat(0.1.0): All later releases speak format 3.
 WireFormat GossipNode::Private::formatFor(NodeId member) const
 {
     const KnownMember *known = members.find(member);
@@ -480,7 +483,7 @@ WireFormat GossipNode::Private::formatFor(NodeId member) const
     return isNewer && self.level > 0 ? WireFormat::V3 : WireFormat::V2;
 }
 
-/// Returns the live members that speak format 3, in ascending order.
+/// Compat(0.1.0): Returns the live members that speak format 3, in ascending order.
 std::vector<NodeId> GossipNode::Private::format3Peers() const
 {
     std::vector<NodeId> peers = members.peers();
@@ -488,7 +491,7 @@ std::vector<NodeId> GossipNode::Private::format3Peers() const
     return peers;
 }
 
-/// Returns whether a live member with the data speaks format 3, or its level is not known yet.
+/// Compat(0.1.0): Returns whether a live member with the data speaks format 3, or its level is not known yet.
 bool GossipNode::Private::mayHaveFormat3Peer() const
 {
     return self.level > 0 && std::ranges::any_of(members.all(), [](const auto &member) {
@@ -529,7 +532,8 @@ DigestEntry GossipNode::Private::ownEntry() const
             .compared = comparedHeartbeat ? heartbeat - *comparedHeartbeat + 1 : 0};
 }
 
-/// Datagrams that are only about members have format 2, which all members speak.
+/// Compat(0.1.0): Datagrams that are only about members have format 2, which all members speak. Later releases send
+/// it to each other, too. So nodes must read format 2 as long as a supported release sends it.
 MessageHeader GossipNode::Private::header(MessageKind kind, WireFormat format) const
 {
     const bool isResponse = kind == MessageKind::Ack || kind == MessageKind::Ack2;

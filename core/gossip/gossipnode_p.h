@@ -170,7 +170,7 @@ struct GossipNode::Private {
 
     std::optional<MonotonicMs> lastWrite;
     MonotonicMs sharedUntil = -1; ///< Some member has had everything that this node had at this time.
-    MonotonicMs sharedFormat2Until = -1; ///< The same for all that format 2 carries.
+    MonotonicMs sharedFormat2Until = -1; ///< Compat(0.1.0): The same for all that format 2 carries.
     std::optional<MonotonicMs> handsOverSince;
     /// Fingerprints of records that were given to the Writer in the last seconds, and in the seconds before. They may
     /// not be in the Store yet.

@@ -33,7 +33,8 @@ RecordPointer withoutFields(const Record &record)
                                         record.changedAt, record.client(), record.replaces));
 }
 
-/// Records that a member has all that this node had at a time, as far as the format carries it.
+/// Records that a member has all that this node had at a time.
+/// Compat(0.1.0): Format 2 covers only what it carries.
 void noteHeld(KnownMember &member, MonotonicMs until, WireFormat format)
 {
     member.holdsFormat2Until = std::max(member.holdsFormat2Until, until);
@@ -57,12 +58,14 @@ void GossipNode::push(std::span<const RecordPointer> records, MonotonicMs now)
 void GossipNode::Private::spread(std::span<const RecordPointer> what, NodeId sender)
 {
     std::vector<NodeId> targets = pushTargets(sender);
+    // Compat(0.1.0): Members of level 0 do not pass on such records.
     if (std::ranges::any_of(what, [](const RecordPointer &record) { return needsFormat3(*record); }))
         targets = withFormat3Targets(std::move(targets), sender);
     pushTo(std::move(targets), what);
 }
 
-/// Sends each member what its format carries.
+/// Sends records to members.
+/// Compat(0.1.0): The members are grouped by format, and each group gets what its format carries.
 void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what)
 {
     while (!to.empty() && !what.empty()) {
@@ -94,7 +97,8 @@ std::vector<NodeId> GossipNode::Private::pushTargets(const std::vector<NodeId> &
     return {targets.begin(), targets.end()};
 }
 
-/// Adds targets among the members that speak format 3, if some targets do not. Old members would break the ring.
+/// Compat(0.1.0): Adds targets among the members that speak format 3, if some targets do not. Old members would break
+/// the ring.
 std::vector<NodeId> GossipNode::Private::withFormat3Targets(std::vector<NodeId> targets, NodeId sender)
 {
     if (std::ranges::all_of(targets, [this](NodeId peer) { return formatFor(peer) == WireFormat::V3; }))
@@ -135,6 +139,7 @@ bool GossipNode::Private::isNew(const RecordPointer &record, std::vector<RecordP
             && store.grace().oldFrom(*current) <= period)
             replies.push_back(withoutFields(*current));
         // An outdated version of a token may show that a secret was deleted.
+        // Compat(0.1.0): Tests run nodes of level 0, which derive no revocations.
         if (record->pathKind() != ResourceKind::Token || self.level == 0
             || deriveRevocations(store, {&record, 1}).empty())
             return false;
@@ -187,14 +192,14 @@ void GossipNode::Private::handleComparisonStatus(const Message &message, KnownMe
     }
 }
 
-/// Records a finished comparison. One in format 2 does not count if another member may have more than it covers.
-/// heartbeatThen: when the comparison began.
+/// Records a finished comparison. heartbeatThen: when the comparison began.
 void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format, NodeId peer)
 {
     if (!joining.isComplete())
         return;
     if (const KnownMember *member = members.find(peer))
         hold.noteCompared(*member, heartbeatThen);
+    // Compat(0.1.0): A comparison in format 2 does not count if another member may have more than it covers.
     if (format == WireFormat::V2 && mayHaveFormat3Peer())
         return turnToFormat3(peer);
     comparedHeartbeat = heartbeatThen;
@@ -203,7 +208,8 @@ void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format,
     updateReadiness();
 }
 
-/// Follows a comparison in format 2 by one with a newer member, which may be hard to meet among many old ones.
+/// Compat(0.1.0): Follows a comparison in format 2 by one with a newer member, which may be hard to meet among many
+/// old ones.
 void GossipNode::Private::turnToFormat3(NodeId peer)
 {
     if (comparison)
@@ -403,6 +409,7 @@ void GossipNode::askToCompare(MonotonicMs now)
 {
     d->setTime(now);
     std::vector<NodeId> targets = d->pushTargets(d->self.id);
+    // Compat(0.1.0): Members of level 0 cannot take over all records.
     if (d->store.needsFormat3(d->period))
         targets = d->withFormat3Targets(std::move(targets), d->self.id);
     for (const NodeId peer : targets)
@@ -412,6 +419,7 @@ void GossipNode::askToCompare(MonotonicMs now)
 bool GossipNode::isHandedOver() const
 {
     const std::vector<NodeId> &peers = d->members.peers();
+    // Compat(0.1.0): A comparison in format 2 suffices if that format carries all records.
     const auto held = d->store.needsFormat3(d->period) ? &KnownMember::holdsUntil : &KnownMember::holdsFormat2Until;
     return !hasData() || peers.empty() || std::ranges::any_of(peers, [&](NodeId peer) {
         return d->handsOverSince && d->members.find(peer)->*held > *d->handsOverSince;

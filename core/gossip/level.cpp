@@ -48,6 +48,7 @@ VersionAndLevel VersionAndLevel::parse(const QByteArray &text)
 
 QByteArray VersionAndLevel::toText() const
 {
+    // Compat(0.1.0): The text of level 0 has no suffix.
     QByteArray suffix = level == 0 ? QByteArray() : levelMark.toByteArray() + QByteArray::number(level);
     if (level > 0 && data != DataState::Complete)
         suffix.prepend(data == DataState::None ? noneMark : partialMark);

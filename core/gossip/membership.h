@@ -39,7 +39,7 @@ struct KnownMember {
     std::optional<quint64> comparedHeartbeat{}; ///< Its heartbeat when its last finished comparison began.
     std::optional<MonotonicMs> comparedAt{}; ///< The approximate time of that.
     MonotonicMs holdsUntil = -1; ///< It has everything that this node had at this time.
-    MonotonicMs holdsFormat2Until = -1; ///< The same for all that format 2 carries.
+    MonotonicMs holdsFormat2Until = -1; ///< Compat(0.1.0): The same for all that format 2 carries.
     int level = 0; ///< From its latest details, also if these were of an earlier generation.
     MonotonicMs heardAt = -1; ///< When its last datagram arrived.
     MonotonicMs liveSince = 0; ///< When it last joined or came back.

@@ -137,6 +137,7 @@ void put(Encoder &out, const MemberDetails &details)
 
 void put(Encoder &out, const MemberDetails &details, WireFormat format)
 {
+    // Compat(0.1.0): Format 2 puts no length before details.
     if (format == WireFormat::V2)
         return put(out, details);
     Encoder content;
@@ -159,6 +160,7 @@ qsizetype sizeWithLength(qsizetype size)
     return Encoder::varintSize(static_cast<quint64>(size)) + size;
 }
 
+/// Compat(0.1.0): Format 2 leaves out the fields of a record.
 bool sendsFields(const Record &record, WireFormat format)
 {
     return format != WireFormat::V2 && !record.fields().isEmpty();
@@ -199,6 +201,7 @@ MessageHeader getHeader(Decoder &in, quint8 kind, WireFormat format)
 {
     const bool isKnown
         = kind >= static_cast<quint8>(MessageKind::Syn) && kind <= static_cast<quint8>(MessageKind::Push);
+    // Compat(0.1.0): Format 2 refuses unknown kinds of messages.
     if (!isKnown && format == WireFormat::V2)
         in.fail();
     MessageHeader header;
@@ -245,6 +248,7 @@ quint8 getExtras(Decoder &in, Message &message)
     const quint8 bits = in.byte();
     const bool hasState = (bits & StateBit) != 0;
     const bool isAnswered = (bits & AnsweredBit) != 0;
+    // Compat(0.1.0): Format 2 refuses unknown bits.
     const bool hasUnknown = bits > (StateBit | UrgentBit | AnsweredBit | EqualBit | HoldsBit);
     if ((hasUnknown && message.header.format == WireFormat::V2) || (!hasState && (bits & UrgentBit) != 0)
         || (!isAnswered && (bits & EqualBit) != 0))
@@ -265,7 +269,7 @@ DigestEntry getEntry(Decoder &in)
     DigestEntry entry{.id = getId(in), .generation = in.number(), .heartbeat = in.number()};
     entry.revision = in.number();
     const quint64 comparedAndDown = in.varint();
-    // Release 0.1.0 may send a negative number for a member that has left.
+    // Compat(0.1.0): This release may send a negative number for a member that has left.
     entry.compared = comparedAndDown < DigestEntry::endOfNumbers ? comparedAndDown >> 1 : 0;
     entry.down = (comparedAndDown & 1) != 0;
     return entry;
@@ -310,6 +314,7 @@ MemberDetails getDetailsContent(Decoder &in, WireFormat format)
     if ((flags & voteBit) != 0)
         details.vote = getId(in);
     details.version = in.sized(MemberDetails::maxVersionSize).toByteArray();
+    // Compat(0.1.0): Format 2 refuses unknown flags.
     const bool isKnownForm = (format != WireFormat::V2 || (flags & ~(leftBit | ipv6Bit | voteBit | advertisedBit)) == 0)
         && ((flags & ipv6Bit) == 0 || !details.address.isIPv4());
     if (!isKnownForm || details.generation == 0 || details.revision == 0 || details.address.port == 0
@@ -327,6 +332,7 @@ Decoder getContent(Decoder &in)
 
 MemberDetails getDetails(Decoder &in, WireFormat format)
 {
+    // Compat(0.1.0): Format 2 puts no length before details.
     if (format == WireFormat::V2)
         return getDetailsContent(in, format);
     Decoder content = getContent(in);
@@ -351,6 +357,7 @@ RecordPointer getRecordContent(Decoder &in, qsizetype maxBody, WireFormat format
     const bool isValue = kind == Record::Kind::Value;
     const QByteArrayView body = isValue ? in.sized(maxBody) : QByteArrayView();
     const QByteArrayView fields = (flags & fieldsBit) != 0 ? in.sized(Record::maxFieldsSize) : QByteArrayView();
+    // Compat(0.1.0): Format 2 refuses unknown flags.
     const bool hasUnknown = (flags & ~(kindBits | refreshBit | clientBit | replacesBit)) != 0;
     if ((flags & kindBits) == 0 || (hasUnknown && format == WireFormat::V2) || (hasReplaced && replaces == HybridTime())
         || (isValue && body.isEmpty()) || time > HybridTime::max || time.ticks == 0 || changedAt > time
@@ -493,6 +500,7 @@ qsizetype Decoder::count(qsizetype minSize)
 std::optional<WireFormat> toWireFormat(quint8 number)
 {
     const auto format = static_cast<WireFormat>(number);
+    // Compat(0.1.0): Only this release needs format 2.
     return format == WireFormat::V2 || format == WireFormat::V3 ? std::optional(format) : std::nullopt;
 }
 
@@ -504,6 +512,7 @@ quint64 clusterHash(QByteArrayView name)
 
 void encode(Encoder &out, const Record &record, WireFormat format)
 {
+    // Compat(0.1.0): Format 2 puts no length before a record.
     if (format != WireFormat::V2)
         out.varint(static_cast<quint64>(contentSize(record, format)));
     const bool hasFields = sendsFields(record, format);
@@ -531,6 +540,7 @@ void encode(Encoder &out, const Record &record, WireFormat format)
 ResourcePath decodePath(Decoder &in, WireFormat format)
 {
     const auto path = ResourcePath::fromRecordText(in.sized(maxPathSize));
+    // Compat(0.1.0): Format 2 refuses newer kinds of records.
     if (!path || (format == WireFormat::V2 && path->traits().level > 0))
         in.fail();
     return path.value_or(ResourcePath::applications());
@@ -546,6 +556,7 @@ QByteArrayView decodeClient(Decoder &in)
 
 RecordPointer decodeRecord(Decoder &in, qsizetype maxBodySize, WireFormat format)
 {
+    // Compat(0.1.0): Format 2 puts no length before a record.
     if (format == WireFormat::V2)
         return getRecordContent(in, maxBodySize, format);
     Decoder content = getContent(in);
@@ -554,6 +565,7 @@ RecordPointer decodeRecord(Decoder &in, qsizetype maxBodySize, WireFormat format
 
 void encodeRecordList(Encoder &out, std::span<const RecordPointer> records, WireFormat format)
 {
+    // Compat(0.1.0): Format 2 leaves out newer kinds of records.
     const auto isCarried = [format](const RecordPointer &record) { return carries(format, *record); };
     out.varint(static_cast<quint64>(std::ranges::count_if(records, isCarried)));
     for (const RecordPointer &record : records) {
@@ -632,6 +644,7 @@ Result<Message, WireError> decode(QByteArrayView datagram, quint64 cluster)
     message.parts = in.list(sizeof(quint16), decodePartNumber);
     if ((extras & deadBit) != 0)
         message.dead = in.list(minDeadMemberSize, getDeadMember);
+    // Compat(0.1.0): In format 2, nothing may follow.
     if (in.failed() || (*format == WireFormat::V2 && !in.atEnd()) || !isRisingWithin(message.entries, message.range))
         return WireError::Malformed;
     return message;
@@ -662,6 +675,7 @@ qsizetype encodedSize(const MemberDetails &details, WireFormat format)
 qsizetype encodedSize(const Record &record, WireFormat format)
 {
     const qsizetype size = contentSize(record, format);
+    // Compat(0.1.0): Format 2 puts no length before a record.
     return format == WireFormat::V2 ? size : sizeWithLength(size);
 }
 
