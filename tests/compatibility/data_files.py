@@ -5,23 +5,16 @@
 
 import json
 import shutil
-import sqlite3
 import time
-from contextlib import closing
 from pathlib import Path
 
 from contents import Contents, list_paths, without
 from node import Node
 from patience import PATIENCE
-from releases import Build, ReleaseTest, for_each_release, get_json
+from releases import Build, ReleaseTest, for_each_release, get_json, read_format
 from workload import application
 
 KILL_DELAYS = (0, 0.002, 0.005, 0.01, 0.02, 0.05)  # seconds after the first file of the migration has appeared
-
-
-def read_format(file: Path) -> int:
-    with closing(sqlite3.connect(f"{file.as_uri()}?immutable=1", uri=True)) as database:
-        return database.execute("PRAGMA user_version").fetchone()[0]
 
 
 def list_files(node: Node) -> set[Path]:

@@ -5,14 +5,14 @@
 
 import json
 import os
+import sqlite3
 import subprocess
 import tempfile
-import time
 import unittest
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass
-from functools import cached_property, wraps
+from functools import cached_property
 from pathlib import Path
 
 from cluster import Cluster
@@ -30,7 +30,18 @@ SETTINGS = {"NESOI_GOSSIP_INTERVAL": "100", "NESOI_HOOK_TIMEOUT": "30", "NESOI_H
 class Build:
     sources: Path
     folder: Path
-    wire_format: int | None = None  # of a release
+    wire_format: int | None  # of a release
+    data_format: int
+    level: int  # what its nodes understand, see docs/replication.md
+
+    @staticmethod
+    def examine(sources: Path, folder: Path, wire_format: int | None = None) -> "Build":
+        """Starts a node to find the format of its data file and its level."""
+        with Cluster(folder / "daemon/nesoid", 1, SETTINGS) as cluster:
+            [node] = cluster.nodes
+            level = read_level(node)
+            node.stop()
+            return Build(sources, folder, wire_format, read_format(node.data_file), level)
 
     @property
     def nesoid(self) -> Path:
@@ -61,18 +72,30 @@ class Build:
 
 
 class ReleaseTest(unittest.TestCase):
-    """`run` sets the attributes."""
+    """`run` sets `present` and `releases`."""
 
     present: Build
     releases: list[Build]
     maxDiff = 4000
+    _release: Build | None = None
+
+    def split_by_release(self) -> list["ReleaseTest"]:
+        """Returns a test for each release that for_each_release() has chosen, or else only this one."""
+        condition = getattr(getattr(self, self._testMethodName), "condition", None)
+        if condition is None:
+            return [self]
+        tests = []
+        for release in filter(condition, self.releases):
+            tests.append(type(self)(self._testMethodName))
+            tests[-1]._release = release
+        assert tests, f"No release meets the condition of {self}."
+        return tests
+
+    def __str__(self) -> str:
+        return f"{self.id()} ({self._release})" if self._release else self.id()
 
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="nesoi-compatibility-")))
-        self._begin = time.monotonic()
-
-    def tearDown(self):
-        print(f"{time.monotonic() - self._begin:.1f} s", end=" ", flush=True)
 
     @contextmanager
     def cluster(self, build: Build, size: int, has_key: bool = False) -> Iterator[Cluster]:
@@ -137,15 +160,21 @@ class ReleaseTest(unittest.TestCase):
 def for_each_release(condition: Callable[[Build], bool] = lambda release: True):
     """Lets a test run once for each release that meets the condition. The release is its argument."""
     def decorate(test):
-        @wraps(test)
-        def run_for_each(self: ReleaseTest):
-            releases = list(filter(condition, self.releases))
-            self.assertTrue(releases, "No release meets the condition of this test.")
-            for release in releases:
-                with self.subTest(str(release)):
-                    test(self, release)
-        return run_for_each
+        def run_with_release(self: ReleaseTest):
+            test(self, self._release)
+
+        run_with_release.condition = condition
+        return run_with_release
     return decorate
+
+
+def read_format(file: Path) -> int:
+    with closing(sqlite3.connect(f"{file.as_uri()}?immutable=1", uri=True)) as database:
+        return database.execute("PRAGMA user_version").fetchone()[0]
+
+
+def read_level(node: Node) -> int:
+    return node.members()[node.id].get("level", 0)
 
 
 def plain_environment() -> dict[str, str]:
