@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Conditions and copies in a cluster with a member that knows neither."""
+"""Conditions and copies in a cluster with a node of a release."""
 
+import itertools
 import json
 import time
 
@@ -18,7 +19,7 @@ def _create(node: Node, name: str, query: str = "", fields: dict[str, str] | Non
 
 
 class Agreement(ReleaseTest):
-    @for_each_release(lambda release: release.can_join_present_nodes and "--copies" not in release.help)
+    @for_each_release(lambda release: release.joins_at_level_0)
     def test_an_old_member_decides_no_conditions_and_confirms_no_copies(self, release: Build):
         with self.cluster(release, 3) as cluster:
             old, node, other = cluster.nodes
@@ -43,3 +44,22 @@ class Agreement(ReleaseTest):
             self.assertEqual(answer.status, 503)
             self.assertEqual(json.loads(answer.body)["type"], "urn:nesoi:problem:too-few-members")
             self.assertIsNone(node.get("/app/three"))
+
+    @for_each_release(lambda release: release.joins_at_later_level)
+    def test_old_and_present_nodes_decide_conditions_and_confirm_copies_for_each_other(self, release: Build):
+        with self.cluster(release, 2) as cluster:
+            old, new = cluster.nodes
+            for name, priority, leader in ("a", "-1", old), ("b", "1", new):
+                self.restart(self.present, new, NESOI_PRIORITY=priority, **SLOW_GOSSIP)
+                cluster.await_meeting()
+                eventually("the priorities count", lambda: old.leader() == new.leader() == leader.id)
+                follower = new if leader is old else old
+                names = (f"{name}{number}" for number in itertools.count())
+
+                def is_decided_by_leader() -> bool:  # On a busy machine, a node may have to decide alone.
+                    answer = _create(follower, next(names), "?copies=2", {"If-None-Match": "*"})
+                    return (answer.status, answer.fields["Nesoi-Decided-By"], answer.fields["Nesoi-Copies"]) \
+                        == (201, "leader", "2")
+
+                eventually("the leader decides", is_decided_by_leader)
+                self.assertEqual(_create(leader, f"{name}0", fields={"If-None-Match": "*"}).status, 412)

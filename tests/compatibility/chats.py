@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The address of a chat stays a secret on members of a release, and they refuse what needs a newer one."""
+"""The address of a chat stays a secret on members of 0.1.0, and they refuse what needs a newer one."""
 
 import json
 
@@ -14,7 +14,7 @@ HIDDEN = "hooks/Zq7hidden"
 
 
 class Chats(ReleaseTest):
-    @for_each_release(lambda release: release.can_join_present_nodes)
+    @for_each_release(lambda release: release.joins_at_level_0)
     def test_old_members_neither_show_nor_use_the_address(self, release: Build):
         with self.cluster(release, 2) as cluster, Receiver(cluster.nodes[0].host) as receiver:
             new, old = cluster.nodes
@@ -39,7 +39,7 @@ class Chats(ReleaseTest):
             eventually("the change is told after the upgrade", lambda: receiver.of(HIDDEN))
             self.assertIn("changed `/app/shop`", receiver.of(HIDDEN)[0].body["text"])
 
-    @for_each_release(lambda release: release.can_join_present_nodes)
+    @for_each_release(lambda release: release.joins_at_level_0)
     def test_no_host_is_taken_out_of_service_while_an_old_member_would_list_it(self, release: Build):
         with self.cluster(release, 2) as cluster:
             new, old = cluster.nodes

@@ -5,14 +5,11 @@
 
 import json
 import re
-import subprocess
-from collections.abc import Iterator
-from contextlib import contextmanager
 
-from contents import SECRETS, Contents, without
-from node import Node
-from patience import PATIENCE, eventually
-from releases import Build, ReleaseTest, for_each_release, get_json, plain_environment, run
+from contents import SCHEMA, SECRETS, Contents, start_rollout, without
+from node import PORT, Node
+from patience import eventually
+from releases import Build, ReleaseTest, for_each_release, get_json, run
 from workload import application
 
 
@@ -33,6 +30,8 @@ class Clients(ReleaseTest):
             self._use_commands(release, cluster.nodes[0])
             self._export_and_import(release, cluster.nodes[0])
             self._run_a_program(release, cluster.nodes[0])
+            if release.level >= 1:
+                self._follow_a_template(release, cluster.nodes[0])
 
     @for_each_release()
     def test_the_present_client_works_with_an_old_node(self, release: Build):
@@ -42,7 +41,76 @@ class Clients(ReleaseTest):
             if "/export" in get_json(node, "/")["resources"]:
                 self._export_and_import(self.present, node)
             self._run_a_program(self.present, node)
-            self._follow_a_template(node)
+            self._follow_a_template(self.present, node)
+
+    @for_each_release(lambda release: release.level >= 1)
+    def test_an_old_client_applies_a_folder_and_rolls_it_out_on_a_present_node(self, release: Build):
+        with self.cluster(self.present, 1, has_key=True) as cluster:
+            self._apply_and_roll_out(release, self.present, cluster.nodes[0])
+
+    @for_each_release(lambda release: release.level >= 1)
+    def test_the_present_client_applies_a_folder_and_rolls_it_out_on_an_old_node(self, release: Build):
+        with self.cluster(release, 1, has_key=True) as cluster:
+            self._apply_and_roll_out(self.present, release, cluster.nodes[0])
+
+    @for_each_release(lambda release: release.level >= 1)
+    def test_old_and_present_instances_elect_one_master(self, release: Build):
+        def run_instance(client: Build):
+            return self.running(client, node, "run", "--srv", f"jobs/{names[client]}", "--elect", "--",
+                                "sleep", "infinity")
+
+        def read_roles() -> dict[str, bool]:
+            return {name: host["master"] for name, host in get_json(node, "/srv/jobs").items()}
+
+        names = {release: "old", self.present: "new"}
+        with self.cluster(self.present, 1) as cluster:
+            [node] = cluster.nodes
+            for first, second in (release, self.present), (self.present, release):
+                with run_instance(first) as master:
+                    self.await_equal("the first one is elected", read_roles, {names[first]: True})
+                    with run_instance(second):
+                        self.await_equal("it stays", read_roles, {names[first]: True, names[second]: False})
+                        master.terminate()
+                        self.await_equal("the second one takes over", read_roles, {names[second]: True})
+
+    @for_each_release(lambda release: release.level >= 1)
+    def test_run_starts_with_the_files_and_the_cache_of_an_old_run(self, release: Build):
+        def read_variables(client: Build, *nodes: Node) -> list[str]:
+            variables = {"XDG_CACHE_HOME": str(self.folder / "cache"),
+                         "NESOI_NODE": ",".join(f"http://{node.host.address}:{PORT}" for node in nodes)}
+            return [self.nesoi(client, nodes[0], "run", "--app", source, "--env", "SHOP_", "--", "printenv",
+                               "SHOP_COUNT", **variables) for source in ("shop", f"shop={self.folder}/shop.conf")]
+
+        with self.cluster(self.present, 1) as cluster:
+            behind, ahead = cluster.nodes[0], cluster.add()
+            ahead.seeds = []
+            self.restart(self.present, ahead)
+            # Without the record of its format, such a file would be read as YAML, in which # begins a comment.
+            behind.put("/app/shop/config?format=properties", b"count: 1 # one\n")
+            ahead.put("/app/shop/config?format=properties", b"count: 2 # two\n")
+            expected = ["2 # two\n"] * 2
+            self.assertEqual(read_variables(release, ahead, behind), expected)
+
+            for node in cluster.nodes:
+                self.assertEqual(node.stop(), 0)
+            self.assertEqual(read_variables(self.present, behind, ahead), expected)
+            self.restart(self.present, behind, ahead)
+            self.assertEqual(read_variables(self.present, behind, ahead), expected, "It uses an older version.")
+
+    @for_each_release(lambda release: release.level >= 1)
+    def test_run_puts_the_good_file_back_that_an_old_run_has_kept(self, release: Build):
+        file = self.folder / "shop.json"
+        with self.cluster(self.present, 1) as cluster:
+            [node] = cluster.nodes
+            node.put("/app/shop/config", b"1")
+            with self.running(release, node, "run", "--app", f"shop={file}", "--srv", "shop/one", "--",
+                              "sleep", "infinity") as instance:
+                eventually("the instance runs", lambda: node.get("/srv/shop/one"))
+                start_rollout(node, "shop", file=b"2")
+                eventually("it tries the candidate", lambda: file.read_bytes() == b"2")
+                instance.kill()
+            self.assertEqual(node.stop(), 0)
+            self.assertEqual(self.nesoi(self.present, node, "run", "--app", f"shop={file}", "--", "cat", file), "1")
 
     @for_each_release(lambda release: release.has_client)
     def test_the_export_of_an_old_node_is_imported(self, release: Build):
@@ -79,7 +147,7 @@ class Clients(ReleaseTest):
         self.assertIn(node.host.address, self.nesoi(client, node, "members"))
 
         file = self.folder / f"{client}-{node.id}.json"
-        with self._running(client, node, "watch", "/app/shop", "--", "sh", "-c", 'cat >"$0"', file):
+        with self.running(client, node, "watch", "/app/shop", "--", "sh", "-c", 'cat >"$0"', file):
             for count in (2, 3):
                 stored = node.put("/app/shop", application("shop", count))
                 eventually("watch passes the change on", lambda: file.exists() and file.read_bytes() == stored)
@@ -98,8 +166,8 @@ class Clients(ReleaseTest):
 
     def _run_a_program(self, client: Build, node: Node) -> None:
         file = self.folder / f"{client}-{node.id}.config"
-        with self._running(client, node, "run", "--app", f"shop={file}", "--srv", "shop/one", "--endpoint",
-                           "http=http://:8080/", "--", "sleep", "infinity"):
+        with self.running(client, node, "run", "--app", f"shop={file}", "--srv", "shop/one", "--endpoint",
+                          "http=http://:8080/", "--", "sleep", "infinity"):
             for count in (1, 2):
                 node.put("/app/shop", application("shop", count))
                 eventually("run writes the file",
@@ -107,22 +175,35 @@ class Clients(ReleaseTest):
             eventually("run registers its host", lambda: "one" in get_json(node, "/srv/shop?alive=true"))
         self.assertIsNone(node.get("/srv/shop/one"))
 
-    def _follow_a_template(self, node: Node) -> None:
+    def _apply_and_roll_out(self, client: Build, instance: Build, node: Node) -> None:
+        folder, file = self.folder / "config", self.folder / "shop.yaml"
+        folder.mkdir()
+        source = folder / "shop.yaml"
+        source.write_text("count: 1 # one\n")
+        (folder / "shop.schema.json").write_text(json.dumps(SCHEMA))
+        node.put("/app/stale", application("stale", 1))
+        changes = {"/app/shop": "created", "/app/shop/schema": "created", "/app/stale": "deleted"}
+        arguments = [folder, "--json", "--prune", "/app/s"]
+        self.assertEqual(json.loads(self.nesoi(client, node, "diff", *arguments, exit_code=1)), changes)
+        self.assertEqual(json.loads(self.nesoi(client, node, "apply", *arguments)), changes)
+        self.assertEqual(json.loads(self.nesoi(client, node, "diff", *arguments)), {})
+        source.write_text("count: -1\n")
+        self.nesoi(client, node, "apply", folder, exit_code=1)
+
+        with self.running(instance, node, "run", "--app", f"shop={file}", "--srv", "shop/one", "--verify",
+                          """sh -c 'grep -q "#" "$0" || exit 7'""", "--", "sleep", "infinity"):
+            eventually("the instance runs", lambda: node.get("/srv/shop/one"))
+            source.write_text("count: 2 # two\n")
+            self.nesoi(client, node, "apply", folder, "--rollout", "--bake", "0")
+            self.assertEqual(get_json(node, "/app/shop/rollout")["state"], "promoted")
+            source.write_text("count: 3\n")
+            self.assertIn("exit code 7", self.nesoi(client, node, "rollout", "/app/shop", source, exit_code=1))
+            self.assertEqual({file.read_bytes(), node.get("/app/shop/config")}, {b"count: 2 # two\n"})
+
+    def _follow_a_template(self, client: Build, node: Node) -> None:
         source, file = self.folder / "template", self.folder / f"{node.id}.rendered"
         source.write_text("{{app/shop/count}}{{#srv/db:sql}} {{address}}:{{port}}{{/srv/db:sql}}")
-        with self._running(self.present, node, "run", "--template", f"{source}={file}", "--", "sleep", "infinity"):
+        with self.running(client, node, "run", "--template", f"{source}={file}", "--", "sleep", "infinity"):
             eventually("run renders the file", lambda: file.exists() and file.read_text() == "2")
             node.put("/srv/db/one", {"name": "one", "endpoints": {"sql": "tcp://127.0.0.1:5432"}})
             eventually("the file has the host", lambda: file.read_text() == "2 127.0.0.1:5432")
-
-    @contextmanager
-    def _running(self, client: Build, node: Node, *arguments) -> Iterator[None]:
-        process = subprocess.Popen(self.client_command(client, node, *arguments), env=plain_environment(),
-                                   stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        try:
-            yield
-            process.terminate()
-            process.wait(PATIENCE)
-        finally:
-            process.kill()
-            process.wait()

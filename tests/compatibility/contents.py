@@ -10,12 +10,25 @@ from cluster import Cluster
 from node import LOOPBACK, Node, ask_from
 from patience import eventually
 from receiver import Receiver
-from releases import ReleaseTest, get_json
+from releases import ReleaseTest, get_json, read_level
 from workload import application, host
 
 SECRETS = {"/app/shop/web-hooks/signed": "the secret of the shop", "/srv/web/web-hooks/signed": "another long secret"}
 FILES = {"/app/yaml/config?format=yaml": "port: 8080 # behind the proxy\r\ncity: Zürich\r\n".encode(),
          "/app/latin/config?format=properties": "city = Zürich\n".encode("latin-1")}
+# Nodes of level 1 also store the following.
+FILES_BY_FORMAT = {"json": b'{"port": 8080, /* behind the proxy */ "rate": 1.10,}\n',
+                   "yaml": b"base: &base {port: 8080}\nshop: *base # the same\n",
+                   "toml": b"\xef\xbb\xbf[server]\r\nport = 8080\r\n",
+                   "properties": "city = Zürich\n".encode("latin-1"),
+                   "env": b'export PORT=8080\nNAME="the shop"',
+                   "ini": "[server]\ncity = Zürich\n".encode("utf-16"),
+                   "text": b"server {\n\tlisten 8080;\n}\n"}
+SCHEMA = {"type": "object", "properties": {"count": {"type": "integer", "minimum": 0}}}
+CHAT = "/app/shop/web-hooks/chat"
+CHAT_ADDRESS = "hooks/Zq7chat"
+ROLLOUT_STATES = ("promoted", "taken-back", "aborted", "superseded", "running")
+SLOW_ROLLOUT = "?bake=86400&timeout=86400"  # Such a rollout stays in its first step.
 DELIVERY_STATE = {"failing", "failures", "last_delivery", "last_status", "next_try"}
 
 
@@ -40,9 +53,33 @@ def without(document: dict, members: set[str]) -> dict:
     return {key: value for key, value in document.items() if key not in members}
 
 
+def report(node: Node, name: str, version: str, **attributes) -> None:
+    """Sends the heartbeat of an instance that uses a version of /app/NAME."""
+    node.put(f"/srv/{name}/one", instance(name, version) | attributes)
+
+
+def instance(name: str, version: str) -> dict:
+    return host("one", 1) | {"nesoi_rollout": 1, "using": {f"/app/{name}": version}}
+
+
+def start_rollout(node: Node, name: str, query: str = SLOW_ROLLOUT, file: bytes = b'{"count": 2}') -> str:
+    """Returns the version of the candidate."""
+    answer = node.ask("POST", f"/app/{name}/rollout{query}", file, {"Nesoi-Reason": "a trial"})
+    assert answer.status == 201, f"{node} starts no rollout of {name}: {answer.body!r}"
+    return json.loads(answer.body)["version"]
+
+
+def await_rollout(node: Node, name: str, state: str) -> dict:
+    path = f"/app/{name}/rollout"
+    eventually(f"{path} is {state} on {node}", lambda: (get_json(node, path) or {}).get("state") == state)
+    return get_json(node, path)
+
+
 def list_paths(node: Node) -> set[str]:
-    """Returns the paths of all resources."""
-    return {*(f"/app/{name}" for name in get_json(node, "/app")), *get_json(node, "/web-hooks"),
+    """Returns the paths of all resources but rollouts."""
+    exported = get_json(node, "/export")["resources"] if read_level(node) >= 1 else ()
+    return {*(path for path in exported if path.endswith(("/schema", "/maintenance"))),
+            *(f"/app/{name}" for name in get_json(node, "/app")), *get_json(node, "/web-hooks"),
             *(f"/srv/{name}/{one}" for name, service in get_json(node, "/srv").items() for one in service["hosts"]),
             *(f"/tokens/{name}" for name in (get_json(node, "/tokens") if node.token else ()))}
 
@@ -55,6 +92,19 @@ def read_history(node: Node) -> list[dict]:
         versions += page
         before = "&before=" + page[-1]["etag"].strip('"')
     return versions
+
+
+def _send_test(node: Node, hook: str) -> str:
+    """Returns the id of a test notification that the receiver has accepted."""
+    attempts = []
+
+    def send() -> bool:  # It fails while there is no leader, or another delivery is in flight.
+        answer = node.ask("POST", f"{hook}/test")
+        attempts.append(json.loads(answer.body))
+        return answer.status == 200 and attempts[-1]["outcome"] == "received"
+
+    eventually(f"{node} has a test sent to {hook}", send)
+    return attempts[-1]["id"]
 
 
 class Moment:
@@ -81,10 +131,13 @@ class Contents:
         self.replaced: list[tuple[str, Version]] = []  # with their paths
         self.tokens: dict[str, str] = {}  # secrets by path
         self.files: dict[str, bytes] = {}
+        self.reasons: dict[str, str] = {}  # by the path whose history has them
+        self.rollouts: dict[str, Version] = {}  # by path. A restore leaves them out.
         self._test = test
         self._cluster = cluster
         self._receiver: Receiver = test.receiver
         self._writes = 0
+        self._level = read_level(cluster.nodes[0])
 
     def fill(self) -> "Contents":
         for count in range(3):
@@ -110,14 +163,14 @@ class Contents:
         self.put("/app/again", application("again", 1))
         self.delete("/app/again")
         self.put("/app/again", application("again", 2))
+        if self._level >= 1:
+            self._fill_level_1()
         return self
 
     def add_files(self, node: Node) -> None:
         """node: one that knows configuration files."""
         for target, content in FILES.items():
-            node.put(target, content)
-            self.files[target.split("?")[0]] = content
-            self._note(node, target.split("/config")[0])
+            self._put_file(node, target, content)
 
     def put(self, path: str, document: dict | bytes) -> None:
         node = self._next_node()
@@ -140,18 +193,13 @@ class Contents:
                                lambda: {path: read_version(node, path) for path in self.current}, self.current)
         self.check_secrets(node)
         self.check_tokens(node, self.paths())
+        if self._level >= 1:
+            self._check_level_1(node)
 
     def check_secrets(self, node: Node) -> None:
         for path, secret in SECRETS.items():
-            attempts = []
-
-            def send_test() -> bool:  # It fails while there is no leader, or another delivery is in flight.
-                answer = node.ask("POST", f"{path}/test")
-                attempts.append(json.loads(answer.body))
-                return answer.status == 200 and attempts[-1]["outcome"] == "received"
-
-            eventually(f"{node} has a test sent to {path}", send_test)
-            [received] = [one for one in self._receiver.of(path[1:]) if one.id == attempts[-1]["id"]]
+            sent = _send_test(node, path)
+            [received] = [one for one in self._receiver.of(path[1:]) if one.id == sent]
             self._test.assertTrue(received.is_signed_with(secret), f"The test of {path} is not signed with its secret.")
 
     def check_tokens(self, node: Node, valid: set[str]) -> None:
@@ -178,6 +226,74 @@ class Contents:
                                    version.text)
         for path in self.current.keys() - self.paths():
             self._test.assertEqual(get_json(node, f"{path}/history")[0]["event"], "deleted", path)
+        for path, reason in self.reasons.items():
+            eventually(f"{node} has the reason of {path}",
+                       lambda: reason in [version.get("reason") for version in get_json(node, f"{path}/history")])
+
+    def _fill_level_1(self) -> None:
+        for name, content in FILES_BY_FORMAT.items():
+            self._put_file(self._next_node(), f"/app/file.{name}/config?format={name}", content)
+        self.put(CHAT, {"name": "chat", "endpoint": "mattermost+" + self._receiver.url(CHAT_ADDRESS)})
+        self.put("/app/labels", application("labels", 1) | {"for": {"canary": {"count": 2}}})
+        self._change("PATCH", "/app/labels", {"config": {"more": True}}, "a patch from Zürich")
+        self.put("/app/shop/schema", {"type": "object"})
+        self._change("PUT", "/app/shop/schema", SCHEMA, "stricter")
+        self.put("/app/again/schema", SCHEMA)
+        self._change("DELETE", "/app/again/schema", None, "too strict")
+        self.put("/srv/web/repaired", host("repaired", 1))
+        self._change("PUT", "/srv/web/repaired/maintenance", {"ticket": 7}, "new disk")
+        self.put("/srv/web/timed/maintenance", {})
+        self.delete("/srv/web/timed/maintenance")
+        for state in ROLLOUT_STATES:
+            self._add_rollout(state)
+
+    def _add_rollout(self, state: str) -> None:
+        """The application and its service have the name of the state."""
+        path = f"/app/{state}"
+        self.put(path, application(state, 1))
+        used = instance(state, json.loads(self.current[path].text)["updated_at"])
+        self.put(f"/srv/{state}/one", used)
+        node = self._next_node()
+        version = start_rollout(node, state)
+        if state == "taken-back":
+            refusal = {"version": version, "cause": "check", "detail": "The check fails."}
+            self.put(f"/srv/{state}/one", used | {"refused": {path: refusal}})
+        elif state == "superseded":
+            self.put(path, application(state, 3))
+        elif state != "running":
+            node.ask("POST", f"{path}/rollout/" + ("promote" if state == "promoted" else "abort"))
+        await_rollout(node, state, state)
+        if state == "promoted":
+            eventually("the application has the candidate", lambda: read_version(node, path) != self.current[path])
+            self._note(node, path)
+        self.rollouts[f"{path}/rollout"] = read_version(node, f"{path}/rollout")
+        for other in self._cluster.running():
+            self._check_rollouts(other)
+
+    def _check_level_1(self, node: Node) -> None:
+        """Checks that files and rollouts are there, and that schema, maintenance and chat have their effects."""
+        self.check_files(node)
+        self._check_rollouts(node)
+        self._test.assertEqual(node.ask("PUT", "/app/shop", application("shop", -1)).status, 422)
+        self._test.assertEqual(get_json(node, "/srv/web?alive=true").keys() & {"timed", "repaired"}, {"timed"})
+        sent = _send_test(node, CHAT)
+        self._test.assertIn(sent, [one.id for one in self._receiver.of(CHAT_ADDRESS) if "text" in one.body])
+
+    def _check_rollouts(self, node: Node) -> None:
+        self._test.await_equal(f"{node} has all rollouts",
+                               lambda: {path: read_version(node, path) for path in self.rollouts}, self.rollouts)
+
+    def _put_file(self, node: Node, target: str, content: bytes) -> None:
+        node.put(target, content)
+        self.files[target.split("?")[0]] = content
+        self._note(node, target.split("/config")[0])
+
+    def _change(self, method: str, path: str, document: dict | None, reason: str) -> None:
+        node = self._next_node()
+        answer = node.ask(method, path, document, {"Nesoi-Reason": reason.encode()})
+        self._test.assertLess(answer.status, 300, answer.body)
+        self.reasons[path] = reason
+        self._note(node, path)
 
     def _hook(self, path: str) -> dict:
         return {"name": path.split("/")[-1], "endpoint": self._receiver.url(path[1:])}

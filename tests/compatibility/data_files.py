@@ -5,12 +5,14 @@
 
 import json
 import shutil
+import sqlite3
 import time
+from contextlib import closing
 from pathlib import Path
 
 from contents import Contents, list_paths, without
 from node import Node
-from patience import PATIENCE
+from patience import PATIENCE, eventually
 from releases import Build, ReleaseTest, for_each_release, get_json, read_format
 from workload import application
 
@@ -31,6 +33,20 @@ def remove_files(node: Node) -> None:
         file.unlink()
 
 
+def go_back(test: ReleaseTest, release: Build, node: Node) -> None:
+    """Restarts a present node with a release. It gets the copy of its data file if that was converted."""
+    test.assertEqual(node.stop(), 0)
+    if release.has_old_data_file:
+        [copy] = list_extra_files(node)
+        test.assertIn(copy.name, node.log())
+        test.assertEqual(copy.stat().st_mode & 0o077, 0)
+        test.assertLess(read_format(copy), read_format(node.data_file))
+        node.replace_data_file(copy)
+    else:
+        test.assertEqual(list_extra_files(node), set())
+    test.restart(release, node)
+
+
 class DataFiles(ReleaseTest):
     @for_each_release()
     def test_a_single_node_keeps_everything_and_can_go_back(self, release: Build):
@@ -47,16 +63,10 @@ class DataFiles(ReleaseTest):
                 contents.check(node)
                 contents.check_history(node)
 
-            self.assertEqual(node.stop(), 0)
-            [copy] = list_extra_files(node)
-            self.assertIn(copy.name, node.log())
-            self.assertEqual(copy.stat().st_mode & 0o077, 0)
-            self.assertLess(read_format(copy), read_format(node.data_file))
-            node.replace_data_file(copy)
-            self.restart(release, node)
+            go_back(self, release, node)
             contents.check(node)
 
-    @for_each_release()
+    @for_each_release(lambda release: release.has_old_data_file)
     def test_a_node_that_is_killed_while_it_converts_loses_nothing(self, release: Build):
         with self.cluster(release, 1) as cluster:
             [node] = cluster.nodes
@@ -109,8 +119,48 @@ class DataFiles(ReleaseTest):
             self.restart(self.present, node)
             answer = node.ask("POST", "/restore", backup.read_bytes())
             self.assertEqual(json.loads(answer.body), dict.fromkeys(contents.paths(), "created"))
+            contents.rollouts.clear()
             contents.check(node)
             contents.check_history(node)
+
+    @for_each_release(lambda release: "--backup-dir" in release.help)
+    def test_a_scheduled_backup_replaces_a_data_file_and_is_restored_by_both_clients(self, release: Build):
+        with self.cluster(release, 1, has_key=True) as cluster:
+            [node] = cluster.nodes
+            contents = Contents(self, cluster).fill()
+            backups = self.folder / "backups"
+            self.restart(release, node, NESOI_BACKUP_DIR=str(backups), NESOI_BACKUP_EVERY="1s")
+            eventually("there is a backup", lambda: any(backups.glob("nesoi-*.db")))
+            self.assertEqual(node.stop(), 0)
+
+            node.replace_data_file(max(backups.glob("nesoi-*.db")))
+            self.restart(self.present, node)
+            contents.check(node)
+            contents.rollouts.clear()
+            for client in release, self.present:
+                node.kill()
+                remove_files(node)
+                self.restart(self.present, node)
+                self.nesoi(client, node, "restore", backups, "--yes")
+                self.assertEqual(list_paths(node), contents.paths())
+                contents.check(node)
+                contents.check_history(node)
+
+    @for_each_release(lambda release: release.level >= 1)
+    def test_a_node_still_knows_which_members_count_for_the_majority(self, release: Build):
+        with self.cluster(release, 3) as cluster:
+            node = cluster.nodes[0]
+            members = node.members().keys()
+            with closing(sqlite3.connect(f"{node.data_file.as_uri()}?mode=ro", uri=True, timeout=PATIENCE)) as file:
+                eventually("the roster is saved", lambda: len(file.execute("SELECT id FROM roster").fetchall()) == 2)
+            for one in cluster.nodes:
+                one.kill()
+
+            node.program = self.present.nesoid
+            node.launch(self.settings)
+            node.await_readiness()
+            eventually("the node is cut off", lambda: node.view()["cut_off"])
+            self.assertEqual(node.members().keys(), members)
 
     @for_each_release()
     def test_the_largest_documents_can_be_put_back_exported_and_imported(self, release: Build):

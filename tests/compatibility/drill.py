@@ -62,6 +62,7 @@ class Drill(ReleaseTest):
     def _delete_everything(self, cluster: Cluster) -> None:
         for path in list_paths(cluster.nodes[1]):
             cluster.nodes[1].delete(path)
+        self.contents.rollouts.clear()
         for node in cluster.nodes:
             self.await_equal(f"{node} is empty", lambda: list_paths(node), set())
             self.contents.check_tokens(node, set())

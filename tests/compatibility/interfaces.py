@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
-from contents import Contents
+from contents import CHAT, SCHEMA, SLOW_ROLLOUT, Contents, await_rollout, report
 from network import inside
 from node import LOOPBACK, PORT, Answer, Node
 from patience import PATIENCE, eventually
@@ -22,7 +22,20 @@ SEEN_ONLY_BY_CHANCE = {"status", "version"}  # labels of metrics whose values ar
 FRAMING = {"content-length", "transfer-encoding", "connection"}  # HTTP lets a server choose among these fields.
 # Values for the placeholders of the manual: for paths, and for parameters.
 PLACEHOLDERS = {"/app/NAME": "/app/shop", "/srv/NAME": "/srv/web", "HOST": "timed", "HOOK": "signed", "PATH": "/app",
-                "TEXT": "count", "TIME": "2100-01-01T00:00:00Z"}
+                "TEXT": "count", "TIME": "2100-01-01T00:00:00Z", "FORMAT": "yaml"}
+OPENAPI_PLACEHOLDERS = {"/app/{name}": "/app/NAME", "/srv/{name}": "/srv/NAME", "/tokens/{name}": "/tokens/NAME",
+                        "{host}": "HOST", "{hook}": "HOOK", "{version}": "previous", "{id}": "0000000000000001",
+                        "{path}": "status/leader"}
+# _write_level_1() writes to these paths.
+WRITTEN_AT_LEVEL_1 = re.compile(r"/(config|schema|check|rollout|maintenance|batch|restore|v1)\b")
+READS_AT_LEVEL_1 = ["/app/file.yaml", "/app/file.ini/config", "/app/taken-back/rollout", "/app/running/rollout",
+                    "/app/promoted/rollout/history", "/srv/web/repaired/maintenance", "/v1/agent/self", CHAT]
+CONSUL_READS = ["catalog/services", "catalog/service/web", "catalog/nodes", "catalog/datacenters", "health/service/web",
+                "health/service/web?passing", "health/service/db?tag=main", "health/checks/web", "health/state/any",
+                "kv/?keys", "kv/app/shop", "kv/app/shop/count?raw", "kv/app/file.yaml?recurse", "kv/app/none",
+                "status/leader", "status/peers", "session/list"]
+DNS_QUESTIONS = ["_sql._tcp.db.srv SRV", "_http._tcp.web.srv SRV", "_sql._tcp.db.master SRV", "db.srv A", "db.srv AAAA",
+                 "db.master A", "db.master AAAA", "running.srv CNAME", "0a000007.addr A", "ns A", "none.srv A"]
 FAULTY_REQUESTS = [
     ("GET", "/nothing"), ("GET", "/app/nothing"), ("GET", "/app/a%20b"), ("GET", "/app?limit=x"), ("PATCH", "/app"),
     ("PUT", "/app/a", b"{"), ("PUT", "/app/a", b"[]"), ("PUT", "/app/a", {"name": "a"}),
@@ -65,13 +78,22 @@ class Settings(ReleaseTest):
         self.assertEqual(result.returncode, 0, result.stderr)
 
     @for_each_release()
+    def test_errors_have_the_same_exit_codes(self, release: Build):
+        (self.folder / "damaged.db").write_text("no database" * 100)
+        valid = ["--check", "--address", LOOPBACK, "--port", str(PORT), "--data-file"]
+        for exit_code, arguments in (2, []), (2, ["--no-such-option"]), (1, [*valid, self.folder / "damaged.db"]):
+            for build in release, self.present:
+                self.assertEqual(run(build.nesoid, *arguments).returncode, exit_code, f"{build}: {arguments}")
+
+    @for_each_release()
     def test_the_version_differs(self, release: Build):
         self.assertNotEqual(*(run(build.nesoid, "--version").stdout for build in (release, self.present)))
 
     def _make_settings(self, release: Build) -> dict[str, str]:
         """Returns a valid value for each setting in the help."""
         samples = {"IP": LOOPBACK, "PORT": "6553", "HOST:PORT": "127.0.0.1:6554", "ADDRESS": LOOPBACK,
-                   "NETWORK": "10.0.0.0/8", "URL": "https://nesoi.example", "ORIGIN": "https://page.example"}
+                   "NETWORK": "10.0.0.0/8", "URL": "https://nesoi.example", "ORIGIN": "https://page.example",
+                   "FOLDER": str(self.folder), "N": "3", "SECONDS": "60", "HOURS": "24"}
         settings = {}
         for name, kind, text in re.findall(r"^  --([\w-]+) ([A-Z:]+)(.*\n(?:   .*\n)*)", release.help, re.MULTILINE):
             if default := re.search(r"Default: (\S+)\.$", text, re.MULTILINE):
@@ -94,6 +116,7 @@ class Api(ReleaseTest):
             contents.check_secrets(node)  # Now there are deliveries.
             routes = find_routes(release, node)
             self.assertGreater(len(routes), 20)
+            self._level = release.level
             missing = set(self._observe(node, routes))
             self.assertGreater(len(missing), 500)
 
@@ -111,14 +134,42 @@ class Api(ReleaseTest):
                 self.assertEqual((answer.status, json.loads(answer.body)), (202, {"status": "leaving"}))
                 self.assertEqual(node.exit_code(), 0)
 
+    @for_each_release(lambda release: release.level >= 1)
+    def test_dns_prometheus_and_consuls_clients_get_the_same_responses(self, release: Build):
+        def read_all() -> dict[str, object]:
+            return {**{question: ask_dns(node, question) for question in DNS_QUESTIONS},
+                    **{target: read_consul(node, target) for target in CONSUL_READS},
+                    "prometheus": get_json(node, "/discovery/prometheus")}
+
+        with self.cluster(release, 1) as cluster:
+            [node] = cluster.nodes
+            Contents(self, cluster).fill()
+            for name, address, is_master in ("one", "10.0.0.7", True), ("two", "[fd00::7]", False):
+                node.put(f"/srv/db/{name}", {"name": name, "endpoints": {"sql": f"tcp://{address}:5432"},
+                                             "master": is_master, "tags": ["main"], "labels": [name], "zone": "a"})
+            self.restart(release, node, NESOI_DNS_PORT="53")
+            cluster.await_leader()
+            expected = read_all()
+            self.assertIn("10.0.0.7", str(expected["db.master A"]))
+            self.restart(self.present, node, NESOI_DNS_PORT="53")
+            cluster.await_leader()
+            self.assertEqual(set(list_values(expected)) - set(list_values(read_all())), set())
+
     def _observe(self, node: Node, routes: dict[str, list[str]]) -> Iterator[tuple]:
         """Uses each route, and yields facts about the responses. Afterwards the same resources exist as before."""
         for target, methods in routes.items():
             yield from ((target, "allows", method) for method in read_methods(node, target))
             for method in methods:
                 # The routes below /cluster end the node, or are for other nodes.
-                if not target.startswith("/cluster/") and (method, target) != ("GET", "/events"):
+                if target.startswith("/cluster/") or (method, target) == ("GET", "/events"):
+                    continue
+                if method in ("GET", "HEAD", "OPTIONS") or not (method == "PATCH" or WRITTEN_AT_LEVEL_1.search(target)):
                     yield from self._use(node, method, target)
+        if self._level >= 1:
+            for target in READS_AT_LEVEL_1:
+                yield from self._use(node, "GET", target)
+            for number, answer in enumerate(self._write_level_1(node)):
+                yield from describe(f"write {number} of level 1", answer)
         for number, request in enumerate(FAULTY_REQUESTS):
             answer = node.ask(*request)
             yield from describe(f"{request[:2]} {number}", answer)
@@ -151,6 +202,43 @@ class Api(ReleaseTest):
             eventually(what, is_answered)
             yield from describe(what, answer)
 
+    def _write_level_1(self, node: Node) -> Iterator[Answer]:
+        """Uses each write that level 1 has added, with and without success."""
+        def ask(status: int, *request) -> Answer:
+            answer = node.ask(*request)
+            self.assertEqual(answer.status, status, f"{request}: {answer.body}")
+            return answer
+
+        path, maintenance = "/app/scratch", "/srv/scratch/one/maintenance"
+        yield ask(201, "PUT", f"{path}/schema", SCHEMA)
+        yield ask(400, "PUT", f"{path}/schema", {"type": 1})
+        yield ask(400, "PUT", f"{path}/config?format=yaml", b"[")
+        yield ask(422, "PUT", f"{path}/config?format=yaml", b"count: -1")
+        yield ask(201, "PUT", f"{path}/config?format=yaml&copies=2", b"count: 1", {"Nesoi-Reason": "why"})
+        yield ask(200, "POST", f"{path}/check", application("scratch", 1))
+        yield ask(409, "PATCH", path, {"config": {"count": 2}})
+        yield ask(200, "PATCH", path, {"owner": "me"})
+        yield ask(409, "POST", f"{path}/rollout", {"count": 2})
+        report(node, "scratch", get_json(node, path)["updated_at"])
+        for end, status, state in ("abort", 200, "aborted"), ("promote", 202, "promoted"):
+            yield ask(201, "POST", f"{path}/rollout{SLOW_ROLLOUT}", {"count": 2})
+            yield ask(409, "POST", f"{path}/rollout", {"count": 3})
+            yield ask(status, "POST", f"{path}/rollout/{end}")
+            await_rollout(node, "scratch", state)
+        yield ask(409, "POST", f"{path}/rollout/abort")
+        yield ask(200, "PATCH", "/srv/scratch/one", {"zone": 1})
+        yield ask(201, "PUT", maintenance, {"reason": "new disk"})
+        yield ask(204, "DELETE", maintenance)
+        yield ask(204, "DELETE", f"{path}/schema")
+        yield ask(200, "POST", "/batch", {"requests": [
+            {"method": "GET", "path": "/app/shop"}, {"method": "DELETE", "path": "/srv/scratch/one"},
+            {"method": "DELETE", "path": path, "if_match": "*"}]})
+        file = {"nesoi_export": 1, "resources": {path: application("scratch", 1)}}
+        yield ask(200, "POST", "/import?dry_run=true", file, {"Accept": "application/x-ndjson"})
+        yield ask(400, "POST", "/restore", b"no backup")
+        yield ask(400, "PUT", "/v1/kv/app/scratch", b"1")
+        yield ask(409, "DELETE", f"/cluster/members/{next(iter(node.members().keys() - {node.id}))}")
+
     def _make_document(self, path: str) -> dict:
         if "/web-hooks/" in path:
             return {"name": "scratch", "endpoint": self.receiver.url("scratch"), "secret": "s" * 32}
@@ -163,7 +251,11 @@ def find_routes(release: Build, node: Node) -> dict[str, list[str]]:
     """Returns the methods of each target. The manual of the release names targets; its node says what they allow."""
     manual = (release.sources / "docs/rest-api.md").read_text("utf-8")
     targets = set(get_json(node, "/")["resources"])
-    for target in re.findall(r"`(?:GET|HEAD|PUT|POST|DELETE) ([/…][^` ]*)`", manual):
+    named = re.findall(r"`(?:GET|HEAD|PUT|POST|DELETE) ([/…][^` ]*)`", manual)
+    if release.level >= 1:
+        named += [re.sub("|".join(OPENAPI_PLACEHOLDERS), lambda found: OPENAPI_PLACEHOLDERS[found[0]], path)
+                  for path in get_json(node, "/openapi.json")["paths"]]
+    for target in named:
         target = target.replace("/tokens/NAME", "/tokens/reader")
         if "ETAG" in target:
             target = target.replace("ETAG", get_json(node, "/app/shop/history")[1]["etag"].strip('"'))
@@ -180,8 +272,17 @@ def read_methods(node: Node, target: str) -> list[str]:
 def describe(what: str, answer: Answer) -> Iterator[tuple]:
     yield what, answer.status, answer.fields.get_content_type()
     yield from ((what, "field", name.lower()) for name in answer.fields if name.lower() not in FRAMING)
-    if answer.body and answer.fields.get_content_type().endswith("json"):
-        yield from ((what, *member) for member in describe_json(json.loads(answer.body)))
+    if not answer.body or not answer.fields.get_content_type().endswith("json"):
+        return
+    is_lines = answer.fields.get_content_type() == "application/x-ndjson"
+    for value in map(json.loads, answer.body.splitlines() if is_lines else [answer.body]):
+        if what == "GET /openapi.json":  # Its texts and the names of its components may change.
+            value = {path: dict.fromkeys(operations) for path, operations in value["paths"].items()}
+        if is_lines and "phase" in value:  # A quick import reports no progress.
+            continue
+        yield from ((what, *member) for member in describe_json(value))
+        if answer.fields.get_content_type() == "application/problem+json":
+            yield what, value["type"]
 
 
 def describe_json(value, pointer: str = "") -> Iterator[tuple[str, str]]:
@@ -195,6 +296,32 @@ def describe_json(value, pointer: str = "") -> Iterator[tuple[str, str]]:
     elif isinstance(value, list):
         for element in value:
             yield from describe_json(element, f"{pointer}/*")
+
+
+def list_values(value, pointer: str = "") -> Iterator[tuple]:
+    """Yields the place and the value of each scalar. Consul's indexes count from the start of a node."""
+    if isinstance(value, dict | list):
+        yield pointer, len(value) if isinstance(value, list) else "object"
+        for key, member in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from list_values(member, f"{pointer}/{key}")
+    else:
+        yield pointer, "an index" if pointer.endswith("Index") else value
+
+
+def read_consul(node: Node, target: str) -> dict:
+    answer = node.ask("GET", f"/v1/{target}")
+    is_json = answer.fields.get_content_type() == "application/json"
+    return {"status": answer.status, "fields": {name: None for name in answer.fields if name.startswith("X-Consul")},
+            "body": None if answer.status != 200 else json.loads(answer.body) if is_json else answer.body}
+
+
+def ask_dns(node: Node, question: str) -> dict:
+    name, kind = question.split()
+    result = run(*node.host.command("dig", "+tcp", "+noall", "+comments", "+answer", f"@{LOOPBACK}",
+                                    f"{name}.nesoi.internal", kind))
+    result.check_returncode()
+    return {"status": re.search(r"status: (\w+)", result.stdout)[1],
+            "records": sorted(re.findall(r"^[^;\n].*", result.stdout, re.MULTILINE))}
 
 
 def describe_event(node: Node) -> Iterator[tuple]:

@@ -67,6 +67,18 @@ class Build:
     def can_join_present_nodes(self) -> bool:
         return self.wire_format >= OLDEST_SPOKEN_WIRE_FORMAT
 
+    @property
+    def joins_at_level_0(self) -> bool:
+        return self.can_join_present_nodes and self.level == 0
+
+    @property
+    def joins_at_later_level(self) -> bool:
+        return self.can_join_present_nodes and self.level >= 1
+
+    @property
+    def has_old_data_file(self) -> bool:
+        return self.data_format < ReleaseTest.present.data_format
+
     def __str__(self) -> str:
         return self.sources.name if self.wire_format else "the present code"
 
@@ -126,15 +138,30 @@ class ReleaseTest(unittest.TestCase):
         options = []
         if node.token:
             file = self.folder / "admin.token"
-            file.write_text(node.token)
+            if not file.exists() or file.read_text() != node.token:  # A client may be reading it.
+                file.write_text(node.token)
             options = ["--token-file", file]
         return node.host.command(*map(str, [build.nesoi, *options, *arguments]))
 
-    def nesoi(self, build: Build, node: Node, *arguments: str | Path, text: str = "", exit_code: int = 0) -> str:
+    def nesoi(self, build: Build, node: Node, *arguments: str | Path, text: str = "", exit_code: int = 0,
+              **variables: str) -> str:
         """Runs nesoi, and returns its output."""
-        result = run(*self.client_command(build, node, *arguments), text=text)
+        result = run(*self.client_command(build, node, *arguments), text=text, variables=variables)
         self.assertEqual(result.returncode, exit_code, f"nesoi {arguments} of {build}: {result.stderr}")
         return result.stdout
+
+    @contextmanager
+    def running(self, build: Build, node: Node, *arguments: str | Path, **variables: str) -> Iterator[subprocess.Popen]:
+        """Runs nesoi in the background."""
+        process = subprocess.Popen(self.client_command(build, node, *arguments), env=plain_environment() | variables,
+                                   stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        try:
+            yield process
+            process.terminate()
+            process.wait(PATIENCE)
+        finally:
+            process.kill()
+            process.wait()
 
     def await_equal(self, what: str, read: Callable[[], object], expected: object) -> None:
         """Like eventually(), but shows the difference."""

@@ -13,7 +13,7 @@ from revocations import accepts, await_equal_tokens, await_revoked, await_valid,
 
 
 class Tokens(ReleaseTest):
-    @for_each_release(lambda release: release.can_join_present_nodes)
+    @for_each_release(lambda release: release.joins_at_level_0)
     def test_old_members_cannot_bring_a_secret_back(self, release: Build):
         with self.cluster(release, 3, has_key=True) as cluster:
             new, old, cut_off = nodes = cluster.nodes
@@ -69,7 +69,7 @@ class Tokens(ReleaseTest):
                 await_revoked([new], "t")
             eventually("no node accepts the secret", lambda: not any(accepts(node, secret) for node in nodes))
 
-    @for_each_release(lambda release: release.can_join_present_nodes)
+    @for_each_release(lambda release: release.joins_at_level_0)
     def test_an_upgrade_revokes_the_secrets_that_the_data_file_shows_as_deleted(self, release: Build):
         with self.cluster(release, 2, has_key=True) as cluster:
             first, second = nodes = cluster.nodes
@@ -92,3 +92,29 @@ class Tokens(ReleaseTest):
             await_revoked([first], "deleted")
             eventually("the old member accepts only the valid secret",
                        lambda: [accepts(second, secret) for secret in secrets.values()] == [False, False, True])
+
+    @for_each_release(lambda release: release.joins_at_later_level)
+    def test_a_revocation_survives_an_upgrade_and_counts_for_both_releases(self, release: Build):
+        with self.cluster(release, 2, has_key=True) as cluster:
+            new, old = nodes = cluster.nodes
+            deleters = {"before": new, "by-new": new, "by-old": old}
+            secrets = {name: put_token(new, name) for name in (*deleters, "valid")}
+            for secret in secrets.values():
+                await_valid(nodes, secret)
+
+            cluster.split([new], [old])
+            new.delete("/tokens/before")
+            self.restart(self.present, new)
+            new.delete("/tokens/by-new")
+            old.delete("/tokens/by-old")
+            for name, deleter in deleters.items():
+                other = old if deleter is new else new
+                await_later_time(other, [deleter])
+                self.assertIsNone(put_token(other, name))
+            cluster.split(nodes)
+            for name in deleters:
+                await_revoked(nodes, name)
+
+            self.restart(self.present, old)
+            for node in nodes:
+                self.assertEqual([accepts(node, secret) for secret in secrets.values()], [False, False, False, True])

@@ -5,13 +5,15 @@
 
 import json
 import random
+from contextlib import ExitStack
+from pathlib import Path
 
 from cluster import Cluster
-from contents import SECRETS, Contents, Moment
-from data_files import list_extra_files
-from node import Node
+from contents import SECRETS, Contents, Moment, await_rollout, start_rollout
+from data_files import go_back
+from node import PORT, Node
 from patience import eventually
-from releases import Build, ReleaseTest, for_each_release
+from releases import Build, ReleaseTest, for_each_release, get_json
 from workload import Writer, application
 
 HOOK = "/app/shop/web-hooks/signed"
@@ -76,11 +78,41 @@ class Upgrades(ReleaseTest):
             self._change_everything(contents, cluster.nodes[0])
 
             for node in cluster.nodes:
-                self.assertEqual(node.stop(), 0)
-                [copy] = list_extra_files(node)
-                node.replace_data_file(copy)
-                self.restart(release, node)
+                go_back(self, release, node)
                 contents.check(node)
+
+    @for_each_release(lambda release: release.joins_at_later_level)
+    def test_a_rollout_runs_across_an_upgrade_and_across_the_way_back(self, release: Build):
+        with self.cluster(release, 3, has_key=True) as cluster, ExitStack() as instances:
+            first = cluster.nodes[0]
+            first.put("/app/shop/config", b"1")
+            files = {}
+            for number, client in enumerate((release, self.present, release)):
+                file = files[f"/srv/shop/web{number}"] = self.folder / f"web{number}.json"
+                instances.enter_context(self._run_instance(client, cluster, file))
+            eventually("all instances run", lambda: len(get_json(first, "/srv/shop")) == len(files))
+
+            # Each node in turn changes its release, and then leads the rollout through one step.
+            for text, build in (b"2", self.present), (b"3", release):
+                cluster.await_equality()
+                start_rollout(first, "shop", "?steps=1,2&bake=0&timeout=600", text)
+                steps = get_json(first, "/app/shop/rollout")["steps"]
+                for step, (node, [path]) in enumerate(zip(cluster.nodes, steps, strict=True), 1):
+                    eventually(f"step {step} has begun", lambda: await_rollout(node, "shop", "running")["step"] == step)
+                    self.settings["NESOI_PRIORITY"] = str(10 * int(text) + step)
+                    if build is release:
+                        go_back(self, release, node)
+                    else:
+                        self.restart(build, node)
+                    cluster.await_meeting()
+                    eventually(f"{node} leads", lambda: node.leader() == node.id)
+                    self.assertEqual([file.read_bytes() for file in files.values()].count(text), step - 1)
+                    files[path].with_suffix(".accepted").write_bytes(text)
+                for node in cluster.nodes:
+                    await_rollout(node, "shop", "promoted")
+                    self.await_equal(f"{node} has the change", lambda: node.get("/app/shop/config"), text)
+                self.assertEqual({file.read_bytes() for file in files.values()}, {text})
+            self._check_that_nothing_was_dropped(cluster)
 
     @for_each_release(lambda release: release.can_join_present_nodes)
     def test_old_and_present_nodes_get_the_history_from_each_other(self, release: Build):
@@ -102,7 +134,7 @@ class Upgrades(ReleaseTest):
             self.restart(release, empty_old)
             moment.check(empty_old)
 
-    @for_each_release(lambda release: release.can_join_present_nodes)
+    @for_each_release(lambda release: release.joins_at_level_0)
     def test_no_schema_or_rollout_is_stored_beside_an_old_member(self, release: Build):
         with self.cluster(self.present, 1) as cluster:
             [new] = cluster.nodes
@@ -120,6 +152,31 @@ class Upgrades(ReleaseTest):
                             ("POST", "/restore", backup.read_bytes()), ("POST", "/app/shop/rollout", b"{}")):
                 self.assertIn(b"problem:old-member", new.ask(*request).body)
             self.assertIn(b"problem:bad-export", old.ask("POST", "/import", export).body)
+
+    @for_each_release(lambda release: release.joins_at_later_level)
+    def test_a_mixed_cluster_stores_all_that_the_release_knows(self, release: Build):
+        with self.cluster(release, 2, has_key=True) as cluster:
+            self.restart(self.present, cluster.nodes[1])
+            cluster.await_meeting()
+            contents = Contents(self, cluster).fill()
+            for node in cluster.nodes:
+                contents.check(node)
+                contents.check_history(node)
+            self.await_end_of_comparisons(cluster)
+            self._check_that_nothing_was_dropped(cluster)
+
+    def test_nodes_of_all_releases_that_can_join_share_one_cluster(self):
+        oldest, *later = [release for release in self.releases if release.can_join_present_nodes] + [self.present]
+        with self.cluster(oldest, 1 + len(later), has_key=True) as cluster:
+            for build, node in zip(later, cluster.nodes[1:]):
+                self.restart(build, node)
+            cluster.await_meeting()
+            contents = Contents(self, cluster).fill()
+            self._check_notifications(cluster, contents)
+            for node in cluster.nodes:
+                contents.check(node)
+            self.await_end_of_comparisons(cluster)
+            self._check_that_nothing_was_dropped(cluster)
 
     @for_each_release(lambda release: not release.can_join_present_nodes)
     def test_a_node_says_that_it_meets_an_old_wire_format(self, release: Build):
@@ -156,6 +213,15 @@ class Upgrades(ReleaseTest):
                 once.check(node)
                 contents.check(node)
             contents.check_history(cluster.nodes[0])
+
+    def _run_instance(self, client: Build, cluster: Cluster, file: Path):
+        """The instance waits with each version until a file with the suffix .accepted has the same text."""
+        accepted = file.with_suffix(".accepted")
+        accepted.write_bytes(b"1")
+        return self.running(client, cluster.nodes[0], "run", "--app", f"shop={file}", "--srv", f"shop/{file.stem}",
+                            "--verify", f"""sh -c 'until cmp -s "$0" "$1"; do sleep 0.1; done' {accepted}""",
+                            "--verify-timeout", "600", "--ttl", "60", "--", "sleep", "infinity",
+                            NESOI_NODE=",".join(f"http://{node.host.address}:{PORT}" for node in cluster.nodes))
 
     def _change_everything(self, contents: Contents, present_node: Node) -> None:
         contents.add_files(present_node)

@@ -1,0 +1,132 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Each command line that the client of a release accepts still works, and has the same exit code."""
+
+import json
+import re
+import shlex
+
+from contents import instance
+from node import LOOPBACK, PORT, Node
+from releases import Build, ReleaseTest, for_each_release, run
+from workload import application, host
+
+RUN = "run --app shop={folder}/run.json --srv run/one --endpoint http=http://:80/"
+WRITE = "--reason why --copies 1"
+STEPS = "--bake 600 --timeout 600"
+# Exit codes and arguments, in the order of their use. A release skips the lines with a command or option that it lacks.
+LINES = [
+    (0, "--help"), (0, "-h"), (0, "--help-all"), (0, "--version"), (0, "get --help"),
+    (0, "--node {node} --token-file {token} --ca {folder}/ca.pem --json members"),
+    (0, "members --node http://127.0.0.1:1 --node {node} --token-file {token} --ca {folder}/ca.pem --json"),
+    (2, ""), (2, "no-such-command"), (2, "get"), (2, "get /app --no-such-option"), (2, "put /app/a {folder}/none"),
+    (3, "get /app --node http://127.0.0.1:1"), (1, "get /app/none"), (1, "put /app/other {folder}/shop.json"),
+    (0, "put /app/shop {folder}/shop.json"),
+    (0, f"put /app/mail/config {{folder}}/config/mail.yaml --format yaml {WRITE}"),
+    (0, "get /app/shop --label a --label b --host one"),
+    (0, f"{RUN} --env SHOP_ --on-change HUP --splay 0.1 --label a --attribute zone=1 --check tcp://127.0.0.1:{PORT} "
+        "--ttl 5 --drain 0 -- true"),
+    (0, f"{RUN} --on-change restart --template {{folder}}/template={{folder}}/rendered --verify true "
+        "--verify-timeout 5 --elect --role-file {folder}/role --on-role USR1 -- true"),
+    (0, "run --app shop --env '' --verify shop=true -- true"),
+    (7, "run --srv run -- sh -c 'exit 7'"), (127, "run --srv run -- {folder}/none"),
+    (0, "render {folder}/template --label a --host one"),
+    (0, f"edit /app/mail --format yaml {WRITE}"), (0, "edit /app/draft --resume {draft}"),
+    (0, f"set /app/shop count=5 --show-secrets {WRITE}"),
+    (0, "history /app/shop --diff --limit 5 --show-secrets"),
+    (0, "undo /app/shop --dry-run"), (0, f"undo /app/shop --show-secrets {WRITE}"),
+    (0, f"disable /srv/web/one {WRITE}"), (0, f"enable /srv/web/one {WRITE}"),
+    (0, f"rollout /app/tried {{folder}}/config/mail.yaml --format yaml --steps 1,100% {STEPS} --no-wait --reason why "
+        "--show-secrets"),
+    (0, "rollout /app/tried --abort --no-wait"), (1, "rollout /app/tried --promote"),
+    (0, "rollout /app/tried {folder}/config/mail.yaml --format yaml --label canary --no-wait"),
+    (0, "rollout /app/tried --promote"),
+    (1, "diff {folder}/config --prune /app/mail --show-secrets"),
+    (0, f"apply {{folder}}/config --prune /app/mail --show-secrets {WRITE}"),
+    (0, f"apply {{folder}}/config --rollout --steps 1 --label canary {STEPS}"), (0, "diff {folder}/config"),
+    (0, "export /app /srv"), (0, "import {folder}/export.json --dry-run"),
+    (0, f"import {{folder}}/export.json {WRITE}"), (0, "import {folder}/consul.json --partial --replace"),
+    (0, "restore {folder}/backup.db /app/shop --dry-run"), (0, f"restore {{folder}}/backup.db --prune --yes {WRITE}"),
+    (0, "delete /app/shop"), (1, "delete /app/shop"), (0, f"delete /srv/web/one {WRITE}"), (2, "watch")]
+FILES = {"shop.json": json.dumps(application("shop", 2)), "config/mail.yaml": "count: 2\n",
+         "template": "{{app/shop/count}}",
+         "export.json": json.dumps({"nesoi_export": 1, "resources": {"/app/new": application("new", 1)}}),
+         "consul.json": json.dumps([{"key": "consul/count", "flags": 0, "value": "MQ=="}])}
+
+
+def list_options(release: Build) -> dict[str, set[str]]:
+    """Returns the options in the help of each command. Those of all commands have the key ""."""
+    commands = re.findall(r"^  ([a-z]+)  ", run(release.nesoi, "--help").stdout, re.MULTILINE)
+    return {command: set(re.findall(r"^  (?:-\w, )?(--[\w-]+)", run(release.nesoi, *command.split(), "--help").stdout,
+                                    re.MULTILINE)) for command in ("", *commands)}
+
+
+def split_line(line: str) -> tuple[str, set[str]]:
+    """Returns the command, or "" if the line begins with an option, and the options."""
+    line = line.split(" -- ")[0]
+    return re.match(r"[a-z]*(?= |$)|", line)[0], set(re.findall(r"--(?!no-such)[a-z][\w-]*", line))
+
+
+class CommandLines(ReleaseTest):
+    @for_each_release(lambda release: release.has_client)
+    def test_an_old_client_on_a_present_node(self, release: Build):
+        self._run_lines(release, release, self.present)
+
+    @for_each_release(lambda release: release.has_client)
+    def test_the_present_client_on_an_old_node(self, release: Build):
+        self._run_lines(release, self.present, release)
+
+    @for_each_release(lambda release: release.has_client)
+    def test_the_present_client_on_a_present_node(self, release: Build):
+        self._run_lines(release, self.present, self.present)
+
+    def _choose_lines(self, release: Build) -> list[tuple[int, str]]:
+        """Returns the lines that the release knows, which must have all of its commands and options."""
+        known = list_options(release)
+        unused = {(command, option) for command, options in known.items() for option in ("", *options)
+                  if not command or option not in known[""]}
+        lines = []
+        for exit_code, line in LINES:
+            command, options = split_line(line)
+            if command in known and options <= known[command] | known[""]:
+                lines.append((exit_code, line))
+                unused -= {(command, option) for option in ("", *options)}
+        self.assertEqual(unused, set(), "Add these to LINES.")
+        return lines
+
+    def _run_lines(self, release: Build, client: Build, nodes: Build) -> None:
+        with self.cluster(nodes, 1, has_key=True) as cluster:
+            [node] = cluster.nodes
+            self._prepare(nodes, node)
+            values = {"folder": self.folder, "node": f"http://{LOOPBACK}:{PORT}", "token": self.folder / "token"}
+            variables = {"NESOI_TOKEN_FILE": str(values["token"]), "EDITOR": "sed -i s/count/amount/",
+                         "TMPDIR": str(self.folder)}
+            if release.level >= 1:
+                values["draft"] = self._keep_draft(release, node, variables)
+            for exit_code, line in self._choose_lines(release):
+                arguments = [word.format(**values) for word in shlex.split(line)]
+                result = run(*node.host.command(str(client.nesoi), *arguments), variables=variables)
+                self.assertEqual(result.returncode, exit_code, f"nesoi {line}: {result.stderr}")
+
+    def _keep_draft(self, release: Build, node: Node, variables: dict[str, str]) -> str:
+        """Returns the file in which `nesoi edit` of the release has kept a text, because a schema refused it."""
+        node.put("/app/draft", application("draft", 1))
+        node.put("/app/draft/schema", {"required": ["count"]})
+        refused = run(*node.host.command(str(release.nesoi), "edit", "/app/draft"), variables=variables)
+        node.delete("/app/draft/schema")
+        return re.search(r"--resume '(.+)'", refused.stderr)[1]
+
+    def _prepare(self, build: Build, node: Node) -> None:
+        (self.folder / "config").mkdir()
+        for name, text in (FILES | {"token": node.token}).items():
+            (self.folder / name).write_text(text)
+        run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-subj",
+            "/CN=nesoi", "-keyout", self.folder / "ca.key", "-out", self.folder / "ca.pem").check_returncode()
+        node.put("/app/shop", application("shop", 1))
+        node.put("/srv/web/one", host("one", 1))
+        version = json.loads(node.put("/app/tried", application("tried", 1)))["updated_at"]
+        node.put("/srv/tried/one", instance("tried", version) | {"labels": ["canary"]})
+        self.assertEqual(node.stop(), 0)
+        node.copy_data_file(self.folder / "backup.db")
+        self.restart(build, node)
