@@ -68,6 +68,8 @@ public:
     Timer &operator=(const Timer &) = delete;
 
     void start(Clock::duration delay) { m_due = Clock::now() + delay; }
+    /// Starts the timer for this time, or stops it if there is none.
+    void setDue(std::optional<Clock::time_point> time) { m_due = time; }
     void stop() { m_due.reset(); }
     [[nodiscard]] bool isActive() const { return m_due.has_value(); }
 

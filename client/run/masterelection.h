@@ -4,8 +4,8 @@
 #pragma once
 
 #include "net/nodes.h"
+#include "rules/masterrule.h"
 #include "run/filewriter.h"
-#include "run/masterrule.h"
 #include "run/registration.h"
 
 #include <functional>

@@ -6,9 +6,9 @@
 #include "process/changesignal.h"
 #include "process/jobcontrol.h"
 #include "process/processtree.h"
+#include "rules/trialrule.h"
 #include "run/applicationset.h"
 #include "run/masterelection.h"
-#include "run/trialcheck.h"
 
 #include <sys/signalfd.h>
 #include <unistd.h>
@@ -65,6 +65,7 @@ private:
     void processChange();
     void applyChange();
     void restartProgram();
+    Clock::duration processCheck(bool isHealthy);
     void processFailedTrial();
     void publishVersions();
     void noteCandidate();
@@ -82,7 +83,8 @@ private:
     ApplicationSet m_applications;
     std::optional<Registration> m_registration;
     std::optional<MasterElection> m_election;
-    std::optional<TrialCheck> m_trialCheck;
+    std::optional<TrialRule> m_trialRule;
+    Timer m_trialFailure;
     ProcessTree m_tree;
     Timer m_splay;
     ChangeSignal m_changeSignal;
@@ -101,6 +103,7 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
     : m_nodes(std::move(nodes))
     , m_options(std::move(options))
     , m_applications(m_loop, m_nodes, m_options, [this] { processChange(); })
+    , m_trialFailure(m_loop, [this] { processFailedTrial(); })
     , m_tree(
           m_loop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); })
     , m_splay(m_loop, [this] { applyChange(); })
@@ -111,8 +114,8 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
     if (!m_options.host)
         return;
     Registration &registration = m_registration.emplace(m_loop, m_nodes, *m_options.host);
-    m_trialCheck.emplace(m_loop, m_options.host->ttl, [this] { processFailedTrial(); });
-    registration.setCheckObserver([this](bool isHealthy) { return m_trialCheck->processCheck(isHealthy); });
+    m_trialRule.emplace(std::chrono::seconds(m_options.host->ttl));
+    registration.setCheckObserver([this](bool isHealthy) { return processCheck(isHealthy); });
     if (m_options.elects)
         m_election.emplace(m_loop, m_nodes, registration, *m_options.host, m_options.roleFile,
                            [this] { signalRole(); });
@@ -270,9 +273,17 @@ void Supervisor::restartProgram()
     stopProgram();
 }
 
+/// Returns an upper limit for the time until the next check.
+Clock::duration Supervisor::processCheck(bool isHealthy)
+{
+    const Clock::duration interval = m_trialRule->processCheck(isHealthy, Clock::now());
+    m_trialFailure.setDue(m_trialRule->failsAt());
+    return interval;
+}
+
 void Supervisor::processFailedTrial()
 {
-    m_trialCheck->setCandidate(nullptr);
+    m_trialRule->setCandidate(nullptr, Clock::now());
     if (m_state == State::Running && !m_isAskedToEnd
         && m_applications.refuseTriedCandidates({"check", "The check fails since the change."}))
         applyChange();
@@ -290,7 +301,8 @@ void Supervisor::publishVersions()
 void Supervisor::noteCandidate()
 {
     const SharedOffer candidate = m_applications.triedCandidate();
-    m_trialCheck->setCandidate(candidate);
+    m_trialRule->setCandidate(candidate, Clock::now());
+    m_trialFailure.setDue(m_trialRule->failsAt());
     m_registration->setTrial(candidate != nullptr);
 }
 
@@ -336,7 +348,7 @@ void Supervisor::startProgram()
     m_changeSignal.forgetLast();
     m_roleSignal.forgetLast();
     if (m_registration) {
-        m_trialCheck->programStarted();
+        m_trialRule->programStarted(Clock::now());
         noteCandidate();
         m_registration->start(m_applications.versions());
     }

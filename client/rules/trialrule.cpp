@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "run/trialcheck.h"
+#include "rules/trialrule.h"
 
 #include <algorithm>
-#include <utility>
+#include <cstddef>
 
 namespace nesoi
 {
@@ -18,59 +18,57 @@ constexpr std::size_t maxCheckLapses = 2; ///< A reload or a frozen machine can 
 
 } // namespace
 
-TrialCheck::TrialCheck(EventLoop &loop, int ttl, std::function<void()> failed)
-    : m_ttl(std::chrono::seconds(ttl))
-    , m_failureTimer(loop, std::move(failed))
+TrialRule::TrialRule(std::chrono::seconds ttl)
+    : m_ttl(ttl)
 {
 }
 
-void TrialCheck::programStarted()
+void TrialRule::programStarted(Time now)
 {
-    setCandidate(nullptr);
-    m_startedAt = Clock::now();
+    setCandidate(nullptr, now);
+    m_startedAt = now;
     m_healthyAt.reset();
 }
 
-void TrialCheck::setCandidate(const SharedOffer &candidate)
+void TrialRule::setCandidate(const SharedOffer &candidate, Time now)
 {
     if (candidate == m_candidate)
         return;
     m_candidate = candidate;
     m_failures = 0;
     m_lapses.reset();
-    m_failureTimer.stop();
-    m_recoveryEnd = Clock::now() + m_ttl;
+    m_failsAt.reset();
+    m_recoveryEnd = now + m_ttl;
 }
 
-Clock::duration TrialCheck::processCheck(bool isHealthy)
+TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
 {
-    const Clock::time_point now = Clock::now();
     m_lapses <<= 1;
     m_lapses[0] = m_candidate && !isHealthy && m_healthyAt && m_failures == 0;
     if (m_lapses.count() > maxCheckLapses) { // The successes in between would keep the host alive.
-        m_failureTimer.start(0s);
+        m_failsAt = now;
     } else if (isHealthy) {
         if (!m_healthyAt)
             m_startTime = now - m_startedAt;
         m_healthyAt = now;
         m_failures = 0;
-        m_failureTimer.stop();
+        m_failsAt.reset();
     } else if (m_candidate && ++m_failures >= 2) { // One failure changes nothing: this machine may have been frozen.
-        m_failureTimer.start(deadline() - now);
+        m_failsAt = deadline();
     }
     if (m_candidate)
         return 1s;
     return !isHealthy && now < m_recoveryEnd ? 250ms : m_ttl; // The refusal should arrive before the host expires.
 }
 
-Clock::time_point TrialCheck::deadline() const
+TrialRule::Time TrialRule::deadline() const
 {
     if (m_healthyAt)
         return *m_healthyAt + m_ttl * 3 / 4;
     if (m_candidate->timeout)
-        return m_startedAt + std::chrono::ceil<Clock::duration>(std::chrono::duration<double>(*m_candidate->timeout));
+        return m_startedAt + std::chrono::ceil<Duration>(std::chrono::duration<double>(*m_candidate->timeout));
     // Without a measured start, the program gets as much time as the leader gives it.
-    return m_startedAt + std::max<Clock::duration>(m_ttl, m_startTime ? 3 * *m_startTime : 60s);
+    return m_startedAt + std::max<Duration>(m_ttl, m_startTime ? 3 * *m_startTime : 60s);
 }
 
 } // namespace nesoi

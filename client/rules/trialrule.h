@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/offer.h"
+
+#include <bitset>
+#include <chrono>
+#include <optional>
+
+namespace nesoi
+{
+
+/// Decides from the results of --check when a candidate has failed, and how often to check meanwhile. It has no I/O and
+/// no clock.
+class TrialRule
+{
+public:
+    using Time = std::chrono::steady_clock::time_point;
+    using Duration = std::chrono::steady_clock::duration;
+
+    /// ttl: that of the host.
+    explicit TrialRule(std::chrono::seconds ttl);
+
+    void programStarted(Time now);
+    /// candidate: what the program tries from now on, or null.
+    void setCandidate(const SharedOffer &candidate, Time now);
+    /// Returns an upper limit for the time until the next check.
+    Duration processCheck(bool isHealthy, Time now);
+
+    /// Returns when the candidate has failed unless a check succeeds before. Returns nothing if it is not in doubt.
+    [[nodiscard]] std::optional<Time> failsAt() const { return m_failsAt; }
+
+private:
+    [[nodiscard]] Time deadline() const;
+
+    Duration m_ttl;
+    std::optional<Time> m_failsAt;
+    SharedOffer m_candidate;
+    int m_failures = 0; ///< Checks with the candidate since the last success
+    std::bitset<60> m_lapses; ///< Which of the last checks with the candidate have failed right after a success
+    Time m_startedAt;
+    std::optional<Time> m_healthyAt; ///< The last success since the start
+    std::optional<Duration> m_startTime; ///< From a start to its first success, the last time there was one
+    Time m_recoveryEnd; ///< Until then, the program may be on its way back from a candidate.
+};
+
+} // namespace nesoi
