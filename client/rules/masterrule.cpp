@@ -4,6 +4,7 @@
 #include "rules/masterrule.h"
 
 #include <algorithm>
+#include <string_view>
 #include <tuple>
 #include <utility>
 
@@ -15,6 +16,34 @@ MasterRule::MasterRule(std::string name, std::string instance, std::chrono::seco
     : m_self{.name = std::move(name), .instance = std::move(instance), .state = State::Standby, .since = {}}
     , m_lease(std::chrono::milliseconds(ttl) * 3 / 4)
 {
+}
+
+MasterRule::Host MasterRule::parseHost(const ConfigValue &entry)
+{
+    const auto isTrue = [](const ConfigValue &object, std::string_view key) {
+        return haveSameValues(memberOf(object, key), jsonBoolean(true));
+    };
+    Host host;
+    host.name = entry.key;
+    const ConfigValue &election = memberOf(entry, "election");
+    host.instance = stringMember(election, "instance");
+    host.since = stringMember(election, "since");
+    // If a user sets `master` in the host of an instance, the next heartbeat replaces it. So it does not count.
+    if (host.instance.empty() ? isTrue(entry, "master") : !host.since.empty())
+        host.state = State::Master;
+    else if (!host.instance.empty() && isTrue(election, "candidate"))
+        host.state = State::Candidate;
+    return host;
+}
+
+JsonMembers MasterRule::attributes() const
+{
+    JsonMembers election{{"instance", jsonString(m_self.instance)}};
+    if (m_self.state == State::Candidate)
+        election["candidate"] = jsonBoolean(true);
+    else if (isMaster())
+        election["since"] = jsonString(m_self.since);
+    return {{"master", jsonBoolean(isMaster())}, {"election", jsonObject(election)}};
 }
 
 void MasterRule::advanceTo(Time now)
@@ -77,6 +106,19 @@ bool MasterRule::yieldsTo(const Host &other) const
 void MasterRule::holdBack(Time now)
 {
     m_waitEnd = now + recoveryTime;
+}
+
+void MasterRule::programStops(Time now)
+{
+    if (isMaster()) // Otherwise a program that is restarted again and again could win each election.
+        holdBack(now);
+    resign("The program stops.");
+}
+
+void MasterRule::declineRole(std::string reason, Time now)
+{
+    resign(std::move(reason));
+    holdBack(now);
 }
 
 void MasterRule::resign(std::string reason)

@@ -3,8 +3,9 @@
 
 #pragma once
 
+#include "base/document.h"
+
 #include <chrono>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -37,8 +38,13 @@ public:
 
     MasterRule(std::string name, std::string instance, std::chrono::seconds ttl);
 
-    /// Returns what the heartbeats must say.
+    /// Returns what a host says about the election. entry: a member of the list of a service.
+    [[nodiscard]] static Host parseHost(const ConfigValue &entry);
+
     [[nodiscard]] const Host &self() const { return m_self; }
+    [[nodiscard]] bool isMaster() const { return m_self.state == State::Master; }
+    /// Returns what the heartbeats must say.
+    [[nodiscard]] JsonMembers attributes() const;
     /// Returns a sentence that says why this instance has last become a standby.
     [[nodiscard]] const std::string &reason() const { return m_reason; }
     /// Returns when a candidate or a master becomes a standby, unless a heartbeat is confirmed.
@@ -54,9 +60,12 @@ public:
     void observe(const std::vector<Host> &hosts, Time sentAt, Time now);
     /// Delays the next step towards the role of the master by `recoveryTime`.
     void holdBack(Time now);
-    void resign(std::string reason);
+    void programStops(Time now);
+    /// The program cannot be told that it is the master. Leaves the role to another instance.
+    void declineRole(std::string reason, Time now);
 
 private:
+    void resign(std::string reason);
     [[nodiscard]] bool yieldsTo(const Host &other) const;
 
     Host m_self;

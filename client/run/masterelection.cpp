@@ -30,24 +30,6 @@ std::string randomInstance()
     return text.str();
 }
 
-MasterRule::Host parseElectedHost(const ConfigValue &entry)
-{
-    const auto isTrue = [](const ConfigValue &object, std::string_view key) {
-        return haveSameValues(memberOf(object, key), jsonBoolean(true));
-    };
-    MasterRule::Host host;
-    host.name = entry.key;
-    const ConfigValue &election = memberOf(entry, "election");
-    host.instance = stringMember(election, "instance");
-    host.since = stringMember(election, "since");
-    // If a user sets `master` in the host of an instance, the next heartbeat replaces it. So it does not count.
-    if (host.instance.empty() ? isTrue(entry, "master") : !host.since.empty())
-        host.state = MasterRule::State::Master;
-    else if (!host.instance.empty() && isTrue(election, "candidate"))
-        host.state = MasterRule::State::Candidate;
-    return host;
-}
-
 } // namespace
 
 MasterElection::MasterElection(EventLoop &loop, Nodes &nodes, Registration &registration, const HostOptions &host,
@@ -76,7 +58,7 @@ std::optional<Error> MasterElection::writeRole()
 {
     if (m_roleFile.empty())
         return std::nullopt;
-    return m_writer.write(m_rule.self().state == MasterRule::State::Master ? "master\n" : "standby\n");
+    return m_writer.write(m_rule.isMaster() ? "master\n" : "standby\n");
 }
 
 void MasterElection::start()
@@ -90,9 +72,7 @@ void MasterElection::stop()
     m_isStarted = false;
     m_request.cancel();
     m_requestTimer.stop();
-    if (m_isMaster) // Otherwise a program that is restarted again and again could win each election.
-        m_rule.holdBack(Clock::now());
-    m_rule.resign("The program stops.");
+    m_rule.programStops(Clock::now());
     update();
 }
 
@@ -145,7 +125,7 @@ void MasterElection::processHosts(const HttpResponse &response, Clock::time_poin
         m_etag = response.etag;
         m_hosts.clear();
         for (const ConfigValue &entry : hosts.children)
-            m_hosts.push_back(parseElectedHost(entry));
+            m_hosts.push_back(MasterRule::parseHost(entry));
     }
     // Limits the requests, also if a proxy does not let the node wait.
     m_requestTimer.start(std::max<Clock::duration>(sentAt + 200ms - Clock::now(), 0s));
@@ -182,7 +162,7 @@ void MasterElection::processHeartbeat(const HttpResponse &response, Clock::time_
 void MasterElection::update()
 {
     m_rule.advanceTo(Clock::now());
-    if (m_isMaster != (m_rule.self().state == MasterRule::State::Master))
+    if (m_isMaster != m_rule.isMaster())
         changeRole();
     const MasterRule::State state = m_rule.self().state;
     if (state != std::exchange(m_announced, state))
@@ -205,8 +185,7 @@ void MasterElection::changeRole()
     const std::optional<Error> problem = writeRole();
     if (problem && !m_isMaster) { // Another instance can do better.
         logStatus("This instance cannot become the master of " + m_service + ": " + problem->text);
-        m_rule.resign(problem->text);
-        m_rule.holdBack(Clock::now());
+        m_rule.declineRole(problem->text, Clock::now());
         return;
     }
     if (problem) {
@@ -228,13 +207,7 @@ void MasterElection::logStatus(const std::string &status)
 JsonMembers MasterElection::attributes()
 {
     update(); // After a pause of this process, the heartbeat may come before the timer of the lease.
-    const MasterRule::Host &self = m_rule.self();
-    JsonMembers election{{"instance", jsonString(self.instance)}};
-    if (self.state == MasterRule::State::Candidate)
-        election["candidate"] = jsonBoolean(true);
-    else if (self.state == MasterRule::State::Master)
-        election["since"] = jsonString(self.since);
-    return {{"master", jsonBoolean(m_isMaster)}, {"election", jsonObject(election)}};
+    return m_rule.attributes();
 }
 
 } // namespace nesoi

@@ -26,6 +26,7 @@ struct Voter {
     MasterRule::Time now{1h};
 
     [[nodiscard]] State state() const { return rule.self().state; }
+    [[nodiscard]] std::string heartbeat() const { return printCompact(jsonObject(rule.attributes())); }
     void wait(std::chrono::milliseconds time) { rule.advanceTo(now += time); }
     void sendHeartbeat(const std::string &updatedAt = "10:00") { rule.confirmHeartbeat(now, updatedAt, now); }
     /// Receives its own host and these others.
@@ -46,6 +47,11 @@ struct Voter {
 Host other(const std::string &name, State state, const std::string &since = {})
 {
     return {.name = name, .instance = "instance-" + name, .state = state, .since = since};
+}
+
+State stateOf(const std::string &entry)
+{
+    return MasterRule::parseHost(parseResponse(entry)).state;
 }
 
 } // namespace
@@ -215,14 +221,77 @@ private Q_SLOTS:
         QCOMPARE(b.state(), State::Candidate);
     }
 
+    void masterWhoseProgramStopsLeavesTheRoleToOthersForAWhile()
+    {
+        Voter b;
+        b.win();
+        b.rule.programStops(b.now);
+        QCOMPARE(b.state(), State::Standby);
+        QCOMPARE(b.rule.waitEnd(), b.now + 3s);
+    }
+
+    void standbyWhoseProgramRestartsIsNotHeldBack()
+    {
+        Voter b;
+        b.rule.programStops(b.now);
+        b.see();
+        QCOMPARE(b.state(), State::Candidate);
+    }
+
+    void instanceThatDeclinesTheRoleLeavesItToOthersForAWhile()
+    {
+        Voter b;
+        b.win();
+        b.rule.declineRole("The role file cannot be written.", b.now);
+        QCOMPARE(b.state(), State::Standby);
+        QCOMPARE(b.rule.waitEnd(), b.now + 3s);
+    }
+
     void reasonIsThatOfTheLostRole()
     {
         Voter b;
         b.win();
-        b.rule.resign("First.");
-        b.rule.resign("Second.");
-        QCOMPARE(b.rule.reason(), "First.");
-        QVERIFY(b.rule.self().since.empty());
+        b.rule.programStops(b.now);
+        b.see({other("a", State::Master, "10:01")});
+        QCOMPARE(b.rule.reason(), "The program stops.");
+    }
+
+    void heartbeatsAnnounceEachState()
+    {
+        Voter b;
+        QCOMPARE(b.heartbeat(), R"({"election":{"instance":"instance-b"},"master":false})");
+        b.see();
+        QCOMPARE(b.heartbeat(), R"({"election":{"candidate":true,"instance":"instance-b"},"master":false})");
+        b.win();
+        QCOMPARE(b.heartbeat(), R"({"election":{"instance":"instance-b","since":"10:00"},"master":true})");
+    }
+
+    void othersReadTheStateFromAHeartbeat()
+    {
+        Voter b;
+        QCOMPARE(stateOf(b.heartbeat()), State::Standby);
+        b.see();
+        QCOMPARE(stateOf(b.heartbeat()), State::Candidate);
+        b.win();
+        const Host host = MasterRule::parseHost(memberOf(jsonObject({{"b", jsonObject(b.rule.attributes())}}), "b"));
+        QCOMPARE(host.state, State::Master);
+        QCOMPARE(host.name, "b");
+        QCOMPARE(host.instance, "instance-b");
+        QCOMPARE(host.since, "10:00");
+    }
+
+    void attributeMasterCountsOnlyForAHostWithoutElection()
+    {
+        QCOMPARE(stateOf(R"({"master": true})"), State::Master);
+        QCOMPARE(stateOf(R"({"master": true, "election": {"instance": "a"}})"), State::Standby);
+    }
+
+    void hostWithUnexpectedAttributesIsAStandby()
+    {
+        for (const char *entry :
+             {"7", R"({"master": "true"})", R"({"election": [1]})", R"({"election": {"candidate": true}})",
+              R"({"election": {"instance": 1, "since": "9"}})"})
+            QCOMPARE(stateOf(entry), State::Standby);
     }
 };
 
