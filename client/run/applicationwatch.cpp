@@ -108,7 +108,7 @@ void ApplicationWatch::choose()
 
     // The next version of the application may be the promoted candidate. The good one must not come in between.
     const bool awaitsApplication
-        = m_unverified || (m_rollout && m_application && m_rollout->base() > m_application->version());
+        = m_unverified || (m_rollout && m_application && m_rollout->rule().base() > m_application->version());
     if (isAccepted)
         m_chosen = candidate;
     else if (!awaitsApplication || !m_chosen || !m_chosen->isCandidate())
@@ -118,9 +118,9 @@ void ApplicationWatch::choose()
 
 SharedOffer ApplicationWatch::usableCandidate() const
 {
-    if (!m_rollout || !m_good || !m_application || m_unverified || m_rollout->base() != m_application->version())
+    if (!m_rollout || !m_good || !m_application || m_unverified || m_rollout->rule().base() != m_application->version())
         return nullptr;
-    const SharedOffer &candidate = m_rollout->candidate();
+    const SharedOffer &candidate = m_rollout->rule().candidate();
     return candidate && m_candidateRefusal && candidate->version() == m_candidateRefusal->version ? nullptr : candidate;
 }
 

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <tuple>
 #include <utility>
 
 namespace nesoi
@@ -16,19 +17,7 @@ namespace
 
 /// Between two requests that a node refuses at once. It is well below the time that the leader waits for a host.
 constexpr std::chrono::seconds refusedRolloutPause{15};
-/// A node that is behind has the known state after this time. A node that was restored from a backup has not.
-constexpr std::chrono::seconds lostRolloutDelay{10};
 constexpr double maxRolloutTimeout = 1e7;
-
-bool isHostInSteps(const std::string &host, const ConfigValue &steps, std::size_t count)
-{
-    for (std::size_t step = 0; step < std::min(count, steps.children.size()); ++step) {
-        const std::vector<ConfigValue> &hosts = steps.children[step].children;
-        if (std::ranges::find(hosts, host, &ConfigValue::text) != hosts.end())
-            return true;
-    }
-    return false;
-}
 
 } // namespace
 
@@ -41,9 +30,9 @@ CandidateWatch::CandidateWatch(EventLoop &loop, Nodes &nodes, const std::string 
     , m_instance(options.instance)
     , m_changed(std::move(changed))
     , m_pause(loop, [this] { start(); })
-    , m_lossTimer(loop, [this] { dropCandidate(); })
+    , m_lossTimer(loop, [this] { processLoss(); })
     , m_lastFailure("rollout", {CacheEntry(application + m_host, nodes.urls).path()})
-    , m_progress(m_lastFailure.read().value_or(""), true, 0)
+    , m_rule(m_host, m_lastFailure.read().value_or(""))
 {
 }
 
@@ -59,7 +48,8 @@ void CandidateWatch::receive(const HttpResponse &response)
     if (response.status == 200)
         receiveRollout(parseResponse(response.body));
     else if (response.status == 404)
-        noteMissingState();
+        m_rule.observeAbsence(Clock::now());
+    m_lossTimer.setDue(m_rule.lossTime());
     if (isUnknownRoute(response) || response.status == 401 || response.status == 403) {
         m_watch->stop();
         m_pause.start(refusedRolloutPause);
@@ -68,24 +58,13 @@ void CandidateWatch::receive(const HttpResponse &response)
 
 void CandidateWatch::receiveRollout(const ConfigValue &rollout)
 {
-    const std::string &version = memberOf(rollout, "version").text;
-    const std::string &state = memberOf(rollout, "state").text;
-    const bool hasFailed = state != "running" && state != "promoting" && state != "promoted";
-    const std::size_t step = std::strtoul(memberOf(rollout, "step").text.c_str(), nullptr, 10);
-    Progress progress(version, hasFailed, hasFailed ? 0 : step);
-    if (progress < m_progress) {
-        noteMissingState();
+    const CandidateRule::Action action = m_rule.observe(rollout, Clock::now());
+    if (action == CandidateRule::Action::Ignore)
         return;
-    }
-    m_lossTimer.stop();
-    m_progress = std::move(progress);
-    m_base = memberOf(rollout, "base").text;
-    if (hasFailed && m_candidate)
-        std::ignore = m_lastFailure.write(version);
-    if (hasFailed || !isHostInSteps(m_host, memberOf(rollout, "steps"), step))
-        m_candidate.reset();
-    else if (!m_candidate || m_candidate->version() != version)
-        m_candidate = parseCandidate(rollout);
+    if (action == CandidateRule::Action::ParseCandidate)
+        m_rule.setCandidate(parseCandidate(rollout));
+    else if (action == CandidateRule::Action::StoreFailure)
+        std::ignore = m_lastFailure.write(memberOf(rollout, "version").text);
     m_changed();
 }
 
@@ -104,17 +83,9 @@ SharedOffer CandidateWatch::parseCandidate(const ConfigValue &rollout) const
     return std::make_shared<const Offer>(std::move(offer));
 }
 
-void CandidateWatch::noteMissingState()
+void CandidateWatch::processLoss()
 {
-    if (!m_base.empty() && !m_lossTimer.isActive())
-        m_lossTimer.start(lostRolloutDelay);
-}
-
-/// Without its rollout, a candidate would be neither promoted nor taken back.
-void CandidateWatch::dropCandidate()
-{
-    m_candidate.reset();
-    m_base.clear();
+    m_rule.advanceTo(Clock::now());
     m_changed();
 }
 

@@ -6,20 +6,19 @@
 #include "base/offer.h"
 #include "net/nodes.h"
 #include "net/offline.h"
+#include "rules/candidaterule.h"
 #include "run/run.h"
 
-#include <cstddef>
 #include <functional>
 #include <optional>
 #include <string>
-#include <tuple>
 
 namespace nesoi
 {
 
-/// Follows the rollout of an application, and tells whether this host is to try its candidate.
+/// Follows the rollout of an application for a CandidateRule.
 ///
-/// It never steps back to an earlier state. It logs no failed request, because the watch of the application does that.
+/// It logs no failed request, because the watch of the application does that.
 class CandidateWatch
 {
 public:
@@ -29,20 +28,13 @@ public:
 
     void start();
 
-    /// Returns null unless the rollout has reached this host, and has not failed.
-    [[nodiscard]] const SharedOffer &candidate() const { return m_candidate; }
-    /// Returns the version of the application that the last rollout changes, or an empty string.
-    [[nodiscard]] const std::string &base() const { return m_base; }
+    [[nodiscard]] const CandidateRule &rule() const { return m_rule; }
 
 private:
-    /// The version of a rollout, whether it has failed, and its step. A later state is greater.
-    using Progress = std::tuple<std::string, bool, std::size_t>;
-
     void receive(const HttpResponse &response);
     void receiveRollout(const ConfigValue &rollout);
     [[nodiscard]] SharedOffer parseCandidate(const ConfigValue &rollout) const;
-    void noteMissingState();
-    void dropCandidate();
+    void processLoss();
 
     EventLoop &m_loop;
     Nodes &m_nodes;
@@ -52,11 +44,9 @@ private:
     std::function<void()> m_changed;
     std::optional<ResourceWatch> m_watch;
     Timer m_pause;
-    Timer m_lossTimer; ///< Active while the node lacks the known state
+    Timer m_lossTimer;
     CacheEntry m_lastFailure; ///< The version of the last failed rollout that had reached this host
-    Progress m_progress;
-    std::string m_base;
-    SharedOffer m_candidate;
+    CandidateRule m_rule;
 };
 
 } // namespace nesoi
