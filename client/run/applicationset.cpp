@@ -45,12 +45,12 @@ ApplicationSet::Applied ApplicationSet::apply(bool isStart)
 {
     Applied applied;
     for (ApplicationWatch &watch : m_watches) {
-        const SharedOffer before = watch.current();
+        const SharedOffer before = watch.rule().current();
         if (const std::optional<Error> problem = watch.apply(isStart)) {
             log(problem->text);
             applied.isWritten = false;
         } else {
-            applied.hasChanged |= !before || watch.differ(*before, *watch.current());
+            applied.hasChanged |= !before || watch.rule().differ(*before, *watch.rule().current());
         }
     }
     for (TemplateFile &file : m_templates) {
@@ -81,14 +81,14 @@ bool ApplicationSet::isAvailable() const
 
 bool ApplicationSet::hasChanged() const
 {
-    return std::ranges::any_of(m_watches, &ApplicationWatch::hasChanged)
+    return std::ranges::any_of(m_watches, &VersionRule::hasChanged, &ApplicationWatch::rule)
         || std::ranges::any_of(m_templates, &TemplateFile::hasChanged);
 }
 
 SharedOffer ApplicationSet::triedCandidate() const
 {
-    const auto watch = std::ranges::find_if(m_watches, &ApplicationWatch::isTrying);
-    return watch != m_watches.end() ? watch->current() : nullptr;
+    const auto watch = std::ranges::find_if(m_watches, &VersionRule::isTrying, &ApplicationWatch::rule);
+    return watch != m_watches.end() ? watch->rule().current() : nullptr;
 }
 
 std::vector<std::string> ApplicationSet::variables() const
@@ -97,7 +97,7 @@ std::vector<std::string> ApplicationSet::variables() const
         return {};
     Environment environment(*m_options.environmentPrefix);
     for (const ApplicationWatch &watch : m_watches)
-        environment.add(watch.path(), watch.current()->configuration);
+        environment.add(watch.path(), watch.rule().current()->configuration);
     return environment.variablesFor(m_options.command);
 }
 
@@ -107,11 +107,11 @@ std::optional<std::vector<std::string>> ApplicationSet::variablesWith(const Appl
 {
     if (!m_options.environmentPrefix)
         return std::vector<std::string>();
-    if (std::ranges::any_of(m_watches, [](const ApplicationWatch &watch) { return !watch.expected(); }))
+    if (std::ranges::any_of(m_watches, [](const ApplicationWatch &watch) { return !watch.rule().expected(); }))
         return std::nullopt;
     Environment environment(*m_options.environmentPrefix);
     for (const ApplicationWatch &watch : m_watches)
-        environment.add(watch.path(), (&watch == changed ? *offer : *watch.expected()).configuration);
+        environment.add(watch.path(), (&watch == changed ? *offer : *watch.rule().expected()).configuration);
     return environment.variablesFor(m_options.command);
 }
 
@@ -119,8 +119,8 @@ Versions ApplicationSet::versions() const
 {
     Versions versions;
     for (const ApplicationWatch &watch : m_watches) {
-        if (!watch.current()->version().empty())
-            versions[watch.path()] = watch.current()->version();
+        if (!watch.rule().current()->version().empty())
+            versions[watch.path()] = watch.rule().current()->version();
     }
     for (const TemplateFile &file : m_templates)
         file.addVersions(versions);
@@ -131,7 +131,7 @@ Refusals ApplicationSet::refusals() const
 {
     Refusals refusals;
     for (const ApplicationWatch &watch : m_watches) {
-        if (const std::optional<RefusedVersion> refusal = watch.refusal())
+        if (const std::optional<RefusedVersion> refusal = watch.rule().refusal())
             refusals[watch.path()] = *refusal;
     }
     for (const TemplateFile &file : m_templates)

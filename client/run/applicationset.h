@@ -15,8 +15,8 @@
 namespace nesoi
 {
 
-/// All applications and templates of a program. The functions of ApplicationWatch with the same names apply to each of
-/// them.
+/// All applications and templates of a program. The functions of ApplicationWatch and VersionRule with the same names
+/// apply to each of them.
 class ApplicationSet
 {
 public:

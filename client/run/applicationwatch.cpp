@@ -19,6 +19,10 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
     , m_options(options)
     , m_variables(std::move(variables))
     , m_changed(std::move(changed))
+    , m_rule({.usesFile = m_hasFile,
+              .usesValues = !m_hasFile || options.environmentPrefix,
+              .verifies = !application.verifyCommand.empty(),
+              .reloadTime = ProcessTree::maxStopTime})
     , m_watch(
           loop, nodes, m_path, [this](const HttpResponse &response) { receive(response); },
           [this] {
@@ -27,13 +31,15 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
           })
     , m_copy(loop, nodes, application, options)
     , m_verifyAgain(loop, [this] {
-        if (m_good != m_application)
-            m_unverified = m_application;
+        m_rule.retryApplication();
         choose();
     })
 {
     if (options.host && options.triesCandidates(application))
-        m_rollout.emplace(loop, nodes, m_path, options, [this] { choose(); });
+        m_rollout.emplace(loop, nodes, m_path, options, [this] {
+            m_rule.setRollout(m_rollout->rule().base(), m_rollout->rule().candidate());
+            choose();
+        });
     if (!application.verifyCommand.empty())
         m_verifier.emplace(loop, application, options.verifyTimeout,
                            [this](std::optional<RefusedVersion> refusal) { processVerification(std::move(refusal)); });
@@ -74,59 +80,37 @@ void ApplicationWatch::receiveDocument(const std::string &text)
         log(m_path + " is ignored: " + configuration.error().text);
         return;
     }
-    if (!configuration->warning.empty() && (!m_application || configuration->version != m_application->version()))
+    const SharedOffer &last = m_rule.application();
+    if (!configuration->warning.empty() && (!last || configuration->version != last->version()))
         log(m_path + ": " + configuration->warning);
     m_verifyAgain.stop();
-    m_application = m_unverified = std::make_shared<const Offer>(
-        Offer{.configuration = *std::move(configuration), .document = text, .position = m_watch.position()});
+    m_rule.setApplication(std::make_shared<const Offer>(
+        Offer{.configuration = *std::move(configuration), .document = text, .position = m_watch.position()}));
     choose();
 }
 
 /// reason: continues a sentence that begins with the path.
 void ApplicationWatch::useLocalCopy(const std::string &reason)
 {
-    m_good = m_copy.read();
-    if (!m_good) {
+    const SharedOffer copy = m_copy.read();
+    if (!copy) {
         log("The program starts when it has a configuration. " + m_path + ' ' + reason);
         return;
     }
     log("The program uses " + m_copy.source() + " as it is, because " + m_path + ' ' + reason);
-    if (!m_good->configuration.warning.empty() && m_options.environmentPrefix)
-        log(m_good->configuration.warning);
+    if (!copy->configuration.warning.empty() && m_options.environmentPrefix)
+        log(copy->configuration.warning);
+    m_rule.setLocalCopy(copy);
     choose();
 }
 
 void ApplicationWatch::choose()
 {
-    if (m_unverified && !needsVerification(*m_unverified))
-        accept(m_unverified);
-    const SharedOffer candidate = usableCandidate();
-    if (candidate && candidate != m_acceptedCandidate && !needsVerification(*candidate))
-        accept(candidate);
-    const bool isAccepted = candidate && candidate == m_acceptedCandidate;
-    verify(m_unverified ? m_unverified : isAccepted ? nullptr : candidate);
-
-    // The next version of the application may be the promoted candidate. The good one must not come in between.
-    const bool awaitsApplication
-        = m_unverified || (m_rollout && m_application && m_rollout->rule().base() > m_application->version());
-    if (isAccepted)
-        m_chosen = candidate;
-    else if (!awaitsApplication || !m_chosen || !m_chosen->isCandidate())
-        m_chosen = m_good;
+    const VersionRule::Choice choice = m_rule.choose();
+    for (const SharedOffer &offer : choice.accepted)
+        processAccepted(*offer);
+    verify(choice.toVerify);
     m_changed();
-}
-
-SharedOffer ApplicationWatch::usableCandidate() const
-{
-    if (!m_rollout || !m_good || !m_application || m_unverified || m_rollout->rule().base() != m_application->version())
-        return nullptr;
-    const SharedOffer &candidate = m_rollout->rule().candidate();
-    return candidate && m_candidateRefusal && candidate->version() == m_candidateRefusal->version ? nullptr : candidate;
-}
-
-bool ApplicationWatch::needsVerification(const Offer &offer) const
-{
-    return m_verifier && (!m_good || differ(offer, *m_good)) && (!m_chosen || differ(offer, *m_chosen));
 }
 
 /// Lets this version overtake the one in verification. offer: null if none needs it.
@@ -151,135 +135,88 @@ void ApplicationWatch::processVerification(std::optional<RefusedVersion> refusal
     const SharedOffer offer = std::exchange(m_inVerification, nullptr);
     if (refusal)
         refusal->version = offer->version();
-    if (!refusal)
-        accept(offer);
-    else if (offer->isCandidate())
-        refuseCandidate(*std::move(refusal));
-    else
-        refuseApplication(*std::move(refusal));
+    if (!refusal) {
+        m_rule.accept(offer);
+        processAccepted(*offer);
+    } else if (offer->isCandidate()) {
+        refuseCandidate(*refusal);
+    } else {
+        refuseApplication(*refusal);
+    }
     choose();
 }
 
-void ApplicationWatch::accept(SharedOffer offer)
+void ApplicationWatch::processAccepted(const Offer &offer)
 {
-    if (m_candidateRefusal && m_candidateRefusal->version < offer->version())
-        m_candidateRefusal.reset();
-    if (offer->isCandidate()) {
-        if (!offer->configuration.warning.empty())
-            log(m_path + ": " + offer->configuration.warning);
-        m_acceptedCandidate = std::move(offer);
-        return;
-    }
-    m_copy.cache(*offer);
-    m_unverified.reset();
-    m_applicationRefusal.reset();
-    m_good = std::move(offer);
+    if (!offer.isCandidate())
+        m_copy.cache(offer);
+    else if (!offer.configuration.warning.empty())
+        log(m_path + ": " + offer.configuration.warning);
 }
 
-void ApplicationWatch::refuseApplication(RefusedVersion refusal)
+void ApplicationWatch::refuseApplication(const RefusedVersion &refusal)
 {
-    const bool isRepeated = m_applicationRefusal && m_applicationRefusal->version == refusal.version;
+    const bool isNew = m_rule.refuseApplication(refusal);
     const std::string reason = "of " + refusal.version + " is refused: " + refusal.detail;
-    m_unverified.reset();
-    m_applicationRefusal = std::move(refusal);
-    if (!isRepeated && m_good)
+    if (isNew && m_rule.good())
         log(m_path + ' ' + reason + " The program keeps its configuration.");
-    else if (!isRepeated)
+    else if (isNew)
         useLocalCopy(reason);
-    if (!m_good || m_applicationRefusal->cause == "write") // The cause may lie outside the configuration, and go away.
+    if (m_rule.needsRetry())
         m_verifyAgain.start(10s);
 }
 
-void ApplicationWatch::refuseCandidate(RefusedVersion refusal)
+void ApplicationWatch::refuseCandidate(const RefusedVersion &refusal)
 {
-    if (m_chosen && m_chosen->isCandidate() && m_chosen->version() == refusal.version)
-        m_chosen = m_good;
-    if (m_candidateRefusal && m_candidateRefusal->version >= refusal.version)
-        return;
-    log("The rollout of " + m_path + " of " + refusal.version + " is refused: " + refusal.detail
-        + " The program gets the last good version.");
-    m_candidateRefusal = std::move(refusal);
+    if (m_rule.refuseCandidate(refusal))
+        log("The rollout of " + m_path + " of " + refusal.version + " is refused: " + refusal.detail
+            + " The program gets the last good version.");
 }
 
 bool ApplicationWatch::refuseTriedCandidate(RefusedVersion refusal)
 {
-    if (Clock::now() >= m_trialEnd)
+    const std::optional<std::string> version = m_rule.versionToBlame(Clock::now());
+    if (!version)
         return false;
-    refusal.version = m_triedVersion;
-    refuseCandidate(std::move(refusal));
+    refusal.version = *version;
+    refuseCandidate(refusal);
     return true;
 }
 
 std::optional<Error> ApplicationWatch::apply(bool isStart)
 {
-    if (isStart) // If the good version cannot be written now, the next end of the program is final.
-        m_trialEnd = {};
+    if (isStart)
+        m_rule.prepareStart();
+    const SharedOffer chosen = m_rule.chosen();
     std::optional<Error> problem = write(isStart);
-    const RefusedVersion failure{"write", "The file cannot be written.", m_chosen->version()};
-    if (problem && m_chosen->isCandidate()) {
-        log(problem->text);
-        refuseCandidate(failure);
-        if (!hasChanged()) // A part of the file may be overwritten.
-            m_copy.restoreGoodFile();
-        return apply(isStart);
+    if (!problem) {
+        if (chosen->isCandidate() && chosen != m_rule.current())
+            log("The program tries the rollout of " + m_path + " of " + chosen->version() + '.');
+        m_rule.confirmDelivery(isStart, Clock::now());
+        return std::nullopt;
     }
-    if (m_chosen == m_application)
-        m_applicationRefusal = problem ? std::optional(failure) : std::nullopt;
-    if (problem)
+    const RefusedVersion failure{"write", "The file cannot be written.", chosen->version()};
+    if (!chosen->isCandidate()) {
+        m_rule.failDelivery(failure);
         return problem;
-    noteTrial(isStart);
-    m_current = m_chosen;
-    return std::nullopt;
+    }
+    log(problem->text);
+    refuseCandidate(failure);
+    if (!m_rule.hasChanged()) // A part of the file may be overwritten.
+        m_copy.restoreGoodFile();
+    return apply(isStart);
 }
 
 std::optional<Error> ApplicationWatch::write(bool isStart)
 {
-    if (m_chosen->source == Offer::Source::File && (!m_current || m_current == m_chosen))
+    const SharedOffer &chosen = m_rule.chosen();
+    if (chosen->source == Offer::Source::File && (!m_rule.current() || m_rule.current() == chosen))
         return std::nullopt;
     // A stream is read once, so it is not written for a program that is about to be stopped.
     const bool waitsForStart = m_hasFile && m_copy.isStream() && m_options.onChange == RunOptions::OnChange::Restart;
-    const bool isNeeded = isStart || (hasChanged() && !waitsForStart);
-    return m_chosen->isCandidate() ? m_copy.writeCandidate(*m_chosen, *m_good, isNeeded)
-                                   : m_copy.write(*m_chosen, isNeeded);
-}
-
-/// Notes how long the program may run a candidate, now that it gets the chosen version.
-void ApplicationWatch::noteTrial(bool isStart)
-{
-    if (m_chosen->isCandidate()) {
-        if (m_chosen != m_current)
-            log("The program tries the rollout of " + m_path + " of " + m_chosen->version() + '.');
-        m_triedVersion = m_chosen->version();
-        m_trialEnd = Clock::time_point::max();
-    } else if (!isStart && m_current->isCandidate()) { // A program does not say when it has reloaded its file.
-        m_trialEnd = hasChanged() ? Clock::now() + ProcessTree::maxStopTime : Clock::time_point();
-    }
-}
-
-bool ApplicationWatch::isTrying() const
-{
-    return m_current && m_current->isCandidate()
-        && (!m_candidateRefusal || m_candidateRefusal->version != m_current->version());
-}
-
-std::optional<RefusedVersion> ApplicationWatch::refusal() const
-{
-    if (m_candidateRefusal && (!m_applicationRefusal || m_applicationRefusal->version < m_candidateRefusal->version))
-        return m_candidateRefusal;
-    const bool isOvertaken = m_applicationRefusal && isTrying() && m_applicationRefusal->version < m_current->version();
-    return isOvertaken ? std::nullopt : m_applicationRefusal;
-}
-
-bool ApplicationWatch::differ(const Offer &a, const Offer &b) const
-{
-    if (&a == &b)
-        return false;
-    if (m_hasFile && a.configuration.bytes != b.configuration.bytes)
-        return true;
-    const bool usesValues = !m_hasFile || m_options.environmentPrefix;
-    return usesValues
-        && (a.configuration.storedFormat != b.configuration.storedFormat
-            || printCompact(a.configuration.values) != printCompact(b.configuration.values));
+    const bool isNeeded = isStart || (m_rule.hasChanged() && !waitsForStart);
+    return chosen->isCandidate() ? m_copy.writeCandidate(*chosen, *m_rule.good(), isNeeded)
+                                 : m_copy.write(*chosen, isNeeded);
 }
 
 } // namespace nesoi

@@ -16,7 +16,8 @@
 namespace nesoi
 {
 
-/// Keeps the file of one --template up to date. Functions with the names of those of ApplicationWatch do the same.
+/// Keeps the file of one --template up to date. Functions with the names of those of ApplicationWatch and VersionRule
+/// do the same.
 class TemplateFile
 {
 public:

@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rules/versionrule.h"
+
+#include <utility>
+
+namespace nesoi
+{
+
+VersionRule::VersionRule(Options options)
+    : m_options(options)
+{
+}
+
+void VersionRule::setApplication(SharedOffer application)
+{
+    m_application = m_unverified = std::move(application);
+}
+
+void VersionRule::setRollout(std::string base, SharedOffer candidate)
+{
+    m_base = std::move(base);
+    m_candidate = std::move(candidate);
+}
+
+void VersionRule::setLocalCopy(SharedOffer copy)
+{
+    m_good = std::move(copy);
+}
+
+void VersionRule::retryApplication()
+{
+    if (m_good != m_application)
+        m_unverified = m_application;
+}
+
+VersionRule::Choice VersionRule::choose()
+{
+    Choice choice;
+    if (m_unverified && !needsVerification(*m_unverified))
+        accept(choice.accepted.emplace_back(m_unverified));
+    const SharedOffer candidate = usableCandidate();
+    if (candidate && candidate != m_acceptedCandidate && !needsVerification(*candidate))
+        accept(choice.accepted.emplace_back(candidate));
+    const bool isAccepted = candidate && candidate == m_acceptedCandidate;
+    choice.toVerify = m_unverified ? m_unverified : isAccepted ? nullptr : candidate;
+
+    // The next version of the application may be the promoted candidate. The good one must not come in between.
+    const bool awaitsApplication = m_unverified || (m_application && m_base > m_application->version());
+    if (isAccepted)
+        m_chosen = candidate;
+    else if (!awaitsApplication || !m_chosen || !m_chosen->isCandidate())
+        m_chosen = m_good;
+    return choice;
+}
+
+SharedOffer VersionRule::usableCandidate() const
+{
+    if (!m_candidate || !m_good || !m_application || m_unverified || m_base != m_application->version())
+        return nullptr;
+    return isRefused(*m_candidate) ? nullptr : m_candidate;
+}
+
+bool VersionRule::needsVerification(const Offer &offer) const
+{
+    return m_options.verifies && (!m_good || differ(offer, *m_good)) && (!m_chosen || differ(offer, *m_chosen));
+}
+
+bool VersionRule::isRefused(const Offer &candidate) const
+{
+    return m_candidateRefusal && m_candidateRefusal->version == candidate.version();
+}
+
+void VersionRule::accept(SharedOffer offer)
+{
+    if (m_candidateRefusal && m_candidateRefusal->version < offer->version())
+        m_candidateRefusal.reset();
+    if (offer->isCandidate()) {
+        m_acceptedCandidate = std::move(offer);
+        return;
+    }
+    m_unverified.reset();
+    m_applicationRefusal.reset();
+    m_good = std::move(offer);
+}
+
+bool VersionRule::refuseApplication(RefusedVersion refusal)
+{
+    const bool isRepeated = m_applicationRefusal && m_applicationRefusal->version == refusal.version;
+    m_unverified.reset();
+    m_applicationRefusal = std::move(refusal);
+    return !isRepeated;
+}
+
+bool VersionRule::refuseCandidate(RefusedVersion refusal)
+{
+    if (m_chosen && m_chosen->isCandidate() && m_chosen->version() == refusal.version)
+        m_chosen = m_good;
+    if (m_candidateRefusal && m_candidateRefusal->version >= refusal.version)
+        return false;
+    m_candidateRefusal = std::move(refusal);
+    return true;
+}
+
+void VersionRule::prepareStart()
+{
+    m_trialEnd = {}; // If the good version cannot be written now, the next exit of the program is final.
+}
+
+void VersionRule::confirmDelivery(bool isStart, Time now)
+{
+    if (m_chosen == m_application)
+        m_applicationRefusal.reset();
+    if (m_chosen->isCandidate()) {
+        m_triedVersion = m_chosen->version();
+        m_trialEnd = Time::max();
+    } else if (!isStart && m_current->isCandidate()) { // A program does not say when it has reloaded its file.
+        m_trialEnd = hasChanged() ? now + m_options.reloadTime : Time();
+    }
+    m_current = m_chosen;
+}
+
+void VersionRule::failDelivery(RefusedVersion refusal)
+{
+    if (m_chosen == m_application)
+        m_applicationRefusal = std::move(refusal);
+}
+
+bool VersionRule::differ(const Offer &a, const Offer &b) const
+{
+    if (&a == &b)
+        return false;
+    if (m_options.usesFile && a.configuration.bytes != b.configuration.bytes)
+        return true;
+    return m_options.usesValues
+        && (a.configuration.storedFormat != b.configuration.storedFormat
+            || printCompact(a.configuration.values) != printCompact(b.configuration.values));
+}
+
+bool VersionRule::isTrying() const
+{
+    return m_current && m_current->isCandidate() && !isRefused(*m_current);
+}
+
+std::optional<std::string> VersionRule::versionToBlame(Time now) const
+{
+    return now < m_trialEnd ? std::optional(m_triedVersion) : std::nullopt;
+}
+
+bool VersionRule::needsRetry() const
+{
+    // The cause may lie outside the configuration, and go away.
+    return m_applicationRefusal && (!m_good || m_applicationRefusal->cause == "write");
+}
+
+std::optional<RefusedVersion> VersionRule::refusal() const
+{
+    if (m_candidateRefusal && (!m_applicationRefusal || m_applicationRefusal->version < m_candidateRefusal->version))
+        return m_candidateRefusal;
+    const bool isOvertaken = m_applicationRefusal && isTrying() && m_applicationRefusal->version < m_current->version();
+    return isOvertaken ? std::nullopt : m_applicationRefusal;
+}
+
+} // namespace nesoi

@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/offer.h"
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Decides which version of an application the program gets, and which one is blamed if the program fails. It has no
+/// I/O and no clock.
+///
+/// The program gets the candidate of a rollout, or else the good version: the last one of the application that was not
+/// refused. A version is first *accepted*, by --verify if there is one, then *chosen*, and *current* once the program
+/// has it. Versions are compared by their names, which are times.
+///
+/// Call choose() after the events that bring a version or the result of a verification.
+class VersionRule
+{
+public:
+    using Time = std::chrono::steady_clock::time_point;
+
+    struct Options {
+        bool usesFile = false; ///< The program gets the bytes of the file.
+        bool usesValues = false; ///< The program gets the values, as variables.
+        bool verifies = false; ///< A new configuration needs the command of --verify.
+        std::chrono::seconds reloadTime{}; ///< How long a running program may keep a version that was replaced
+    };
+
+    struct Choice {
+        std::vector<SharedOffer> accepted; ///< The versions that choose() has accepted without a verification
+        SharedOffer toVerify; ///< The version that --verify must check from now on; null if there is none
+    };
+
+    explicit VersionRule(Options options);
+
+    // Where versions come from
+
+    /// A node has sent this version of the application.
+    void setApplication(SharedOffer application);
+    /// base: the version of the application that the rollout changes. candidate: null unless this host is to try it.
+    void setRollout(std::string base, SharedOffer candidate);
+    /// Makes the configuration of the last run the good version. Call it only if there is no good version.
+    void setLocalCopy(SharedOffer copy);
+    /// Lets choose() consider the application again if it was refused.
+    void retryApplication();
+
+    [[nodiscard]] Choice choose();
+
+    // What has become of a version
+
+    /// --verify has succeeded.
+    void accept(SharedOffer offer);
+    /// --verify has refused the application. Returns false if it has refused this version before.
+    bool refuseApplication(RefusedVersion refusal);
+    /// Returns to the good version if this candidate is chosen. Returns false if the refusal is known or outdated.
+    bool refuseCandidate(RefusedVersion refusal);
+    /// The program is about to start, so it runs no earlier candidate.
+    void prepareStart();
+    /// The program has got the chosen version. isStart: it starts next.
+    void confirmDelivery(bool isStart, Time now);
+    /// The chosen version, which is no candidate, cannot be written. It stays chosen.
+    void failDelivery(RefusedVersion refusal);
+
+    // Decisions
+
+    /// Returns the last version of the application that a node has sent, or null.
+    [[nodiscard]] const SharedOffer &application() const { return m_application; }
+    /// Returns the version to which the program returns from a candidate, or null.
+    [[nodiscard]] const SharedOffer &good() const { return m_good; }
+    /// Returns the version that the program must get, or null if it cannot start yet.
+    [[nodiscard]] const SharedOffer &chosen() const { return m_chosen; }
+    /// Returns the version that the program will probably get next, or null.
+    [[nodiscard]] const SharedOffer &expected() const { return m_chosen ? m_chosen : m_unverified; }
+    /// Returns null before the first confirmDelivery().
+    [[nodiscard]] const SharedOffer &current() const { return m_current; }
+
+    /// Returns whether two versions differ for the program.
+    [[nodiscard]] bool differ(const Offer &a, const Offer &b) const;
+    /// Returns whether the chosen version changes something for the program.
+    [[nodiscard]] bool hasChanged() const { return !m_current || differ(*m_chosen, *m_current); }
+    /// Returns whether the current version is a candidate that is not refused.
+    [[nodiscard]] bool isTrying() const;
+    /// Returns the version to refuse if the program fails now. Returns nothing if there is none to return from.
+    [[nodiscard]] std::optional<std::string> versionToBlame(Time now) const;
+    /// Returns whether the refused application needs retryApplication() after a while.
+    [[nodiscard]] bool needsRetry() const;
+    /// Returns what the host reports.
+    [[nodiscard]] std::optional<RefusedVersion> refusal() const;
+
+private:
+    [[nodiscard]] SharedOffer usableCandidate() const;
+    [[nodiscard]] bool needsVerification(const Offer &offer) const;
+    [[nodiscard]] bool isRefused(const Offer &candidate) const;
+
+    Options m_options;
+    SharedOffer m_application;
+    SharedOffer m_unverified; ///< m_application, until it is accepted or refused
+    std::optional<RefusedVersion> m_applicationRefusal;
+    SharedOffer m_good;
+
+    std::string m_base;
+    SharedOffer m_candidate;
+    SharedOffer m_acceptedCandidate;
+    std::optional<RefusedVersion> m_candidateRefusal;
+
+    SharedOffer m_chosen;
+    SharedOffer m_current;
+    std::string m_triedVersion; ///< Of the last candidate that the program got
+    Time m_trialEnd; ///< Until then, the program may be running m_triedVersion.
+};
+
+} // namespace nesoi
