@@ -6,6 +6,7 @@
 #include "process/changesignal.h"
 #include "process/jobcontrol.h"
 #include "process/processtree.h"
+#include "rules/restartrule.h"
 #include "rules/trialrule.h"
 #include "run/applicationset.h"
 #include "run/masterelection.h"
@@ -50,11 +51,7 @@ public:
     int exec();
 
 private:
-    enum class State {
-        Waiting, ///< For the configuration
-        Running,
-        Stopping, ///< From the deletion of the host until all processes have ended
-    };
+    using State = RestartRule::State;
 
     void handleSignal(const signalfd_siginfo &info);
     void forwardSignal(const signalfd_siginfo &info);
@@ -90,10 +87,8 @@ private:
     ChangeSignal m_changeSignal;
     ChangeSignal m_roleSignal;
     Timer m_drain;
-    State m_state = State::Waiting;
-    bool m_restarts = false; ///< Whether the program starts again when it has ended
+    RestartRule m_restartRule;
     bool m_isTerminating = false; ///< SIGTERM has come.
-    bool m_isAskedToEnd = false; ///< The program has got a signal such as SIGINT since its last change.
     bool m_hasPendingChange = false; ///< A configuration was applied, and --on-change has not happened yet.
     int m_programExitCode = 0;
     std::optional<int> m_exitCode;
@@ -155,11 +150,10 @@ void Supervisor::handleSignal(const signalfd_siginfo &info)
     // SIGXFSZ comes from this process. A script with `trap 'kill 0' EXIT` returns the SIGTERM that it has received.
     if (sender == getpid() || (signal == SIGTERM && m_tree.isBeingTerminated(sender)))
         return;
-    const bool isHangUp = signal == SIGHUP && (m_state == State::Waiting || info.ssi_code == SI_KERNEL);
+    const bool isHangUp = signal == SIGHUP && (m_restartRule.state() == State::Waiting || info.ssi_code == SI_KERNEL);
     const bool asksToEnd = signal == SIGINT || signal == SIGQUIT || (isHangUp && !isSignalIgnored(SIGHUP));
     if (asksToEnd) {
-        m_isAskedToEnd = true;
-        m_restarts = false;
+        m_restartRule.askedToExit();
         m_changeSignal.forgetLast();
         m_roleSignal.forgetLast();
     }
@@ -199,10 +193,10 @@ void Supervisor::suspend(bool hasProgramSignal)
 void Supervisor::terminate()
 {
     const bool isRepeated = std::exchange(m_isTerminating, true);
-    m_restarts = false;
-    if (m_state == State::Waiting)
+    m_restartRule.cancelRestart();
+    if (m_restartRule.state() == State::Waiting)
         exitWith(128 + SIGTERM);
-    else if (m_state == State::Running)
+    else if (m_restartRule.isRunning())
         stopProgram();
     else if (isRepeated) // Waits no longer for clients.
         m_drain.start(0s);
@@ -210,18 +204,19 @@ void Supervisor::terminate()
 
 void Supervisor::processEndOfProgram(int code)
 {
-    if (m_state == State::Running && m_changeSignal.mayHaveCaused(code)) {
+    if (m_restartRule.isRunning() && m_changeSignal.mayHaveCaused(code)) {
         log("The signal for the change has ended the program, so it is restarted. Use --on-change restart for it.");
-        m_restarts = true;
-    } else if (m_state == State::Running && m_roleSignal.mayHaveCaused(code)) {
+        m_restartRule.restart();
+    } else if (m_restartRule.isRunning() && m_roleSignal.mayHaveCaused(code)) {
         log("The signal for the role has ended the program, so it is restarted. Handle it, or omit --on-role.");
-        m_restarts = true;
-    } else if (m_state == State::Running && !m_isAskedToEnd) {
-        m_restarts = m_applications.refuseTriedCandidates(
-            {"exit", "The program has ended with exit code " + std::to_string(code) + '.'});
+        m_restartRule.restart();
+    } else if (m_restartRule.blamesConfiguration()
+               && m_applications.refuseTriedCandidates(
+                   {"exit", "The program has ended with exit code " + std::to_string(code) + '.'})) {
+        m_restartRule.restart();
     }
     m_programExitCode = code;
-    m_state = State::Stopping;
+    m_restartRule.stop();
     m_drain.stop();
     removeHost([] {});
 }
@@ -229,7 +224,7 @@ void Supervisor::processEndOfProgram(int code)
 void Supervisor::restartOrExit()
 {
     removeHost([this] {
-        if (m_restarts)
+        if (m_restartRule.restarts())
             startProgram();
         else
             m_exitCode = m_programExitCode;
@@ -240,11 +235,11 @@ void Supervisor::restartOrExit()
 void Supervisor::processChange()
 {
     publishRefusals();
-    if (m_state == State::Waiting && m_applications.isAvailable()) {
+    if (m_restartRule.state() == State::Waiting && m_applications.isAvailable()) {
         startProgram();
-    } else if (m_state == State::Running && !m_applications.hasChanged()) {
+    } else if (m_restartRule.isRunning() && !m_applications.hasChanged()) {
         applyChange(); // Only versions change, as at the promotion of a candidate.
-    } else if (m_state == State::Running && !m_splay.isActive()) {
+    } else if (m_restartRule.isRunning() && !m_splay.isActive()) {
         std::uniform_real_distribution<double> delay(0, m_options.splay);
         std::random_device device;
         m_splay.start(seconds(delay(device)));
@@ -253,10 +248,11 @@ void Supervisor::processChange()
 
 void Supervisor::applyChange()
 {
-    if (m_state != State::Running || !writeFiles(false))
+    if (!m_restartRule.isRunning() || !writeFiles(false))
         return;
     const bool hasChanged = std::exchange(m_hasPendingChange, false);
-    m_isAskedToEnd &= !hasChanged;
+    if (hasChanged)
+        m_restartRule.configurationChanged();
     if (hasChanged && m_options.onChange == RunOptions::OnChange::Restart)
         restartProgram();
     else if (hasChanged && m_options.onChange == RunOptions::OnChange::Signal)
@@ -268,7 +264,7 @@ void Supervisor::applyChange()
 void Supervisor::restartProgram()
 {
     log("The configuration has changed. The program is restarted.");
-    m_restarts = true;
+    m_restartRule.restart();
     m_tree.killAfter(seconds(m_options.drain) + ProcessTree::maxStopTime);
     stopProgram();
 }
@@ -284,7 +280,7 @@ Clock::duration Supervisor::processCheck(bool isHealthy)
 void Supervisor::processFailedTrial()
 {
     m_trialRule->setCandidate(nullptr, Clock::now());
-    if (m_state == State::Running && !m_isAskedToEnd
+    if (m_restartRule.blamesConfiguration()
         && m_applications.refuseTriedCandidates({"check", "The check fails since the change."}))
         applyChange();
 }
@@ -316,7 +312,7 @@ void Supervisor::signalRole()
 {
     if (m_options.roleSignal == 0)
         return;
-    if (m_state == State::Running)
+    if (m_restartRule.isRunning())
         m_roleSignal.send();
     else // Without a handler, the signal would end the program before its SIGTERM.
         std::ignore = m_tree.sendToHandlers(m_options.roleSignal);
@@ -324,7 +320,7 @@ void Supervisor::signalRole()
 
 void Supervisor::startProgram()
 {
-    if (!writeFiles(true) && m_state == State::Waiting) { // A restart can use the files that exist.
+    if (!writeFiles(true) && m_restartRule.state() == State::Waiting) { // A restart can use the files that exist.
         exitWith(1);
         return;
     }
@@ -341,9 +337,7 @@ void Supervisor::startProgram()
             exitWith(*failure);
         return;
     }
-    m_state = State::Running;
-    m_restarts = false;
-    m_isAskedToEnd = false;
+    m_restartRule.programStarted();
     m_hasPendingChange = false;
     m_changeSignal.forgetLast();
     m_roleSignal.forgetLast();
@@ -359,13 +353,13 @@ void Supervisor::startProgram()
 /// Deletes the host, waits until clients have noticed this, and ends the program.
 void Supervisor::stopProgram()
 {
-    m_state = State::Stopping;
+    m_restartRule.stop();
     removeHost([this] { m_drain.start(seconds(m_options.drain)); });
 }
 
 void Supervisor::exitWith(int code)
 {
-    m_state = State::Stopping;
+    m_restartRule.stop();
     removeHost([this, code] { m_exitCode = code; });
 }
 
