@@ -4,10 +4,12 @@
 #include "net/hosts.h"
 #include "base/apipath.h"
 #include "base/output.h"
+#include "config/rolloutstate.h"
 
 #include <fnmatch.h>
 
 #include <set>
+#include <utility>
 
 namespace nesoi
 {
@@ -50,7 +52,7 @@ bool isVersionOfApplication(const std::string &path, const std::string &version)
 std::map<std::string, std::string> usedApplications(const ConfigValue &host)
 {
     std::map<std::string, std::string> versions;
-    for (const ConfigValue &used : memberOf(host, "using").children) {
+    for (const ConfigValue &used : memberOf(host, host_attribute::used).children) {
         if (isVersionOfApplication(used.key, used.text))
             versions[used.key] = used.text;
     }
@@ -61,7 +63,7 @@ std::map<std::string, RefusedVersion> refusedApplications(const ConfigValue &hos
 {
     constexpr std::size_t maxDetail = 200;
     std::map<std::string, RefusedVersion> refusals;
-    for (const ConfigValue &refused : memberOf(host, "refused").children) {
+    for (const ConfigValue &refused : memberOf(host, host_attribute::refused).children) {
         const std::string &version = memberOf(refused, "version").text;
         if (isVersionOfApplication(refused.key, version))
             refusals[refused.key]
@@ -79,7 +81,7 @@ void warnOfOldHosts(EventLoop &loop, Nodes &nodes, const std::string &applicatio
         const ConfigValue hosts = fetchValue(loop, nodes, "/srv/" + service + "?alive=true");
         for (const ConfigValue &host : hosts.children) {
             const bool isOld = usedApplications(host).contains("/app/" + application)
-                && printCompact(memberOf(host, "nesoi_files")) != "1";
+                && printCompact(memberOf(host, host_attribute::fileSupport)) != "1";
             if (isOld && ++count <= maxNamed)
                 names += (names.empty() ? "/srv/" : ", /srv/") + service + '/' + host.key;
         }
