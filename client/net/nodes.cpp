@@ -48,8 +48,13 @@ bool isUnavailable(const HttpResponse &response)
 
 bool isUnknownRoute(const HttpResponse &response)
 {
-    return response.status == 404
-        && memberOf(parseResponse(response.body), "detail").text.starts_with("Nothing is here");
+    if (response.status != 404)
+        return false;
+    const ConfigValue problem = parseResponse(response.body);
+    if (const ConfigValue *subtype = problem.find("subtype"))
+        return subtype->text == "unknown-path";
+    // Compat(0.2.0): These nodes send no subtype.
+    return memberOf(problem, "detail").text.starts_with("Nothing is here");
 }
 
 bool hasProblemType(const HttpResponse &response, const std::string &type)
