@@ -36,17 +36,40 @@ std::string escapeControls(std::string_view text)
     return result;
 }
 
+/// Returns the size of the C0 or C1 control character or DEL at the start of a text, or 0.
+std::size_t controlSize(std::string_view text)
+{
+    const auto byte = static_cast<unsigned char>(text[0]);
+    if (byte == 0xc2 && text.size() > 1 && static_cast<unsigned char>(text[1]) < 0xa0)
+        return 2;
+    return byte < 0x20 || byte == 0x7f ? 1 : 0;
+}
+
+/// Returns the size of the character with Unicode's property Bidi_Control at the start of a text, or 0.
+std::size_t bidiControlSize(std::string_view text)
+{
+    const std::size_t size = utf8CharacterSize(text);
+    const char32_t c = size > 1 ? toUtf32(text.substr(0, size))[0] : U' ';
+    const bool isMark = c == 0x061c || c == 0x200e || c == 0x200f;
+    return isMark || (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069) ? size : 0;
+}
+
 } // namespace
+
+bool hasControlCharacter(std::string_view text)
+{
+    while (!text.empty() && controlSize(text) == 0)
+        text.remove_prefix(1);
+    return !text.empty();
+}
 
 std::string printable(std::string_view text)
 {
     std::string result;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const auto byte = static_cast<unsigned char>(text[i]);
-        const bool isC1 = byte == 0xc2 && i + 1 < text.size() && static_cast<unsigned char>(text[i + 1]) < 0xa0;
-        result += byte < 0x20 || byte == 0x7f || isC1 ? '?' : text[i];
-        if (isC1)
-            ++i;
+    while (!text.empty()) {
+        const std::size_t size = std::max(controlSize(text), bidiControlSize(text));
+        result += size > 0 ? '?' : text[0];
+        text.remove_prefix(std::max<std::size_t>(size, 1));
     }
     return result;
 }

@@ -10,7 +10,11 @@
 namespace nesoi
 {
 
-/// Returns a text without control characters, which could change the terminal. It may come from the network.
+/// Returns whether a text has a control character of ASCII or Latin-1, such as a line end.
+bool hasControlCharacter(std::string_view text);
+
+/// Returns a text without characters that could control the terminal or the direction of the line. The text may come
+/// from the network.
 std::string printable(std::string_view text);
 
 /// Prints JSON or a file byte for byte. A terminal gets UTF-8, with control characters escaped as in JSON.
