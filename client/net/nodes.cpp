@@ -95,6 +95,7 @@ void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
     m_acceptsCutOff = m_nodes.urls.size() == 1;
     m_isRepeated = false;
     m_hasMetOldNode = false;
+    m_hasMetUnavailableNode = false;
     m_errors.clear();
     tryNode(m_firstNode);
 }
@@ -203,6 +204,7 @@ void NodeRequest::skipNode(HttpResponse response)
     const std::string &url = m_nodes.urls[m_node];
     const bool isOld = isUnknownRoute(response);
     m_hasMetOldNode |= isOld;
+    m_hasMetUnavailableNode |= isUnavailable(response) && isFromNode(response);
     m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
         + (isOld ? "too old" : problemOf(response));
     if (response.status == 401 && !m_refusal)
@@ -229,7 +231,7 @@ void NodeRequest::skipNode(HttpResponse response)
         result.error = "No node knows configuration files (" + m_errors
             + "). Upgrade nesoid, or use the JSON document /app/" + nameInPath(m_request.url) + '.';
     } else {
-        result.error = "No node responds (" + m_errors + ").";
+        result.error = (m_hasMetUnavailableNode ? "No node is available (" : "No node responds (") + m_errors + ").";
     }
     finish(std::move(result));
 }

@@ -5,7 +5,13 @@
 
 #include <QTest>
 
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <array>
 #include <string>
+#include <thread>
 #include <utility>
 
 namespace tst_clientnodes
@@ -21,6 +27,38 @@ HttpResponse responseWith(int status, std::string body)
     HttpResponse response;
     response.status = status;
     response.body = std::move(body);
+    return response;
+}
+
+/// Sends a request to a server on this machine that responds with 503 and this body.
+HttpResponse requestFromUnavailableServer(const std::string &body)
+{
+    const int listener = socket(AF_INET, SOCK_STREAM, 0);
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    auto *generic = reinterpret_cast<sockaddr *>(&address);
+    socklen_t size = sizeof address;
+    if (bind(listener, generic, size) != 0 || listen(listener, 1) != 0 || getsockname(listener, generic, &size) != 0)
+        qFatal("No port is free.");
+    std::thread server([&] {
+        const int connection = accept(listener, nullptr, nullptr);
+        const std::string response = "HTTP/1.1 503 Unavailable\r\nConnection: close\r\n\r\n" + body;
+        std::array<char, 4096> request{};
+        if (recv(connection, request.data(), request.size(), 0) > 0)
+            send(connection, response.data(), response.size(), MSG_NOSIGNAL);
+        close(connection);
+    });
+
+    EventLoop loop;
+    Nodes nodes;
+    nodes.urls = {"http://127.0.0.1:" + std::to_string(ntohs(address.sin_port))};
+    HttpRequest request;
+    request.url = "/app/shop";
+    HttpResponse response = sendAndWait(loop, nodes, request);
+    shutdown(listener, SHUT_RDWR);
+    server.join();
+    close(listener);
     return response;
 }
 
@@ -47,6 +85,20 @@ private Q_SLOTS:
     {
         QVERIFY(!isUnknownRoute(responseWith(200, R"({"subtype": "unknown-path"})")));
         QVERIFY(!isUnknownRoute(responseWith(404, "<html>Nothing is here</html>")));
+    }
+
+    void nodeWithAFullDiskIsUnavailableAndNotSilent()
+    {
+        const HttpResponse response
+            = requestFromUnavailableServer(R"({"type": "urn:nesoi:problem:storage", "detail": "The disk is full."})");
+        QCOMPARE(response.status, 0);
+        QVERIFY2(response.error.starts_with("No node is available ("), response.error.c_str());
+        QVERIFY(response.error.ends_with("The disk is full.)."));
+    }
+
+    void responseOfAProxyIsNoResponseOfANode()
+    {
+        QVERIFY(requestFromUnavailableServer("<html>No backend</html>").error.starts_with("No node responds ("));
     }
 };
 
