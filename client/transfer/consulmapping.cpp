@@ -3,6 +3,7 @@
 
 #include "transfer/consulmapping.h"
 #include "config/configfile.h"
+#include "config/consulwalk.h"
 #include "config/guessformat.h"
 #include "config/names.h"
 
@@ -19,30 +20,12 @@ namespace
 {
 
 using KeyValues = MappedApplication::Values;
-using KeyVisitor = std::function<void(const std::string &rest, const std::string &value)>;
 
 constexpr std::size_t maxMappedDepth = 63; ///< What nodes accept in `config` by default
 constexpr std::size_t maxMappedBytes = maxFileDocumentBytes - 4096; ///< Leaves room for `name` and `updated_at`.
 constexpr std::string_view configRoot = "config/";
 constexpr std::string_view fileRoot = "app/";
 constexpr const char *springDataKey = "/data";
-
-void visitLeaves(std::string &rest, const ConfigValue &value, const KeyVisitor &visit)
-{
-    const bool isArray = value.type == ConfigValue::Type::Array;
-    if (!isArray && value.type != ConfigValue::Type::Object) {
-        visit(rest, value.text);
-        return;
-    }
-    const std::size_t size = rest.size();
-    if (value.children.empty())
-        visit(rest + '/', {});
-    for (std::size_t i = 0; i < value.children.size(); ++i) {
-        rest += '/' + (isArray ? std::to_string(i) : value.children[i].key);
-        visitLeaves(rest, value.children[i], visit);
-        rest.resize(size);
-    }
-}
 
 /// Returns the keys that /v1/kv shows below config/NAME for an application.
 KeyValues shownValues(const ConfigValue &document)
@@ -51,9 +34,8 @@ KeyValues shownValues(const ConfigValue &document)
     const std::optional<EffectiveFile> stored = effectiveFile(document);
     if (!stored)
         return values;
-    std::string rest;
-    visitLeaves(rest, memberOf(document, "config"),
-                [&](const std::string &key, const std::string &value) { values.try_emplace(key, value); });
+    visitConsulKeys({}, memberOf(document, "config"),
+                    [&](const std::string &key, const std::string &value) { values.try_emplace(key, value); });
     if (stored->file.format == ConfigFormat::Yaml || stored->file.format == ConfigFormat::Properties)
         values.try_emplace(springDataKey, stored->file.bytes());
     return values;
@@ -311,8 +293,7 @@ std::vector<std::string> MappedApplication::lossesOf(const ConfigValue &document
     if (!getsFile && !hasOnlyStrings(memberOf(document, "config")))
         losses.emplace_back("the types of its values, which become strings");
     const KeyValues kept = shownValues(members);
-    std::string rest;
-    visitLeaves(rest, memberOf(document, "config"), [&](const std::string &key, const std::string &value) {
+    visitConsulKeys({}, memberOf(document, "config"), [&](const std::string &key, const std::string &value) {
         const auto next = kept.lower_bound(key);
         const bool isFilledFolder
             = key.ends_with('/') && value.empty() && next != kept.end() && next->first.starts_with(key);

@@ -4,6 +4,7 @@
 #include "rest/consul/consulkeys.h"
 
 #include "config/configfile.h"
+#include "config/consulwalk.h"
 #include "resource/canonicaljson.h"
 
 #include <algorithm>
@@ -44,7 +45,6 @@ public:
     [[nodiscard]] const std::map<std::string, Entry> &entries() const { return m_entries; }
 
 private:
-    void addValues(std::string &key, const ConfigValue &value);
     void add(std::string_view key, std::string_view value);
     /// Returns whether keys that begin with this text may match.
     [[nodiscard]] bool mayMatch(std::string_view start) const
@@ -70,8 +70,11 @@ void KeyCollector::addApplication(const Record &application)
     const std::string fileKey = "app/" + std::string(asStd(application.name()));
     std::string key = "config/" + m_scope.spelling.toStdString();
     key += asStd(application.name().sliced(m_scope.name.size()));
-    if (m_scope.hasValues)
-        addValues(key, *config);
+    if (m_scope.hasValues) {
+        visitConsulKeys(
+            key, *config, [this](std::string_view name, std::string_view text) { add(name, text); },
+            [this](std::string_view start) { return !isTooLarge() && mayMatch(start); });
+    }
     key += "/data"; // Spring reads it with the formats YAML and PROPERTIES.
     const bool mayHaveData = m_scope.hasValues && mayMatch(key) && document->find("config_file");
     const auto stored = m_scope.hasFiles || mayHaveData ? effectiveFile(*document) : std::nullopt;
@@ -81,26 +84,6 @@ void KeyCollector::addApplication(const Record &application)
     add(fileKey, bytes);
     if (stored->file.format == ConfigFormat::Yaml || stored->file.format == ConfigFormat::Properties)
         add(key, bytes);
-}
-
-/// key: that of the value. It is the same again afterwards.
-void KeyCollector::addValues(std::string &key, const ConfigValue &value)
-{
-    if (isTooLarge() || !mayMatch(key))
-        return;
-    const bool isArray = value.type == ConfigValue::Type::Array;
-    if (!isArray && value.type != ConfigValue::Type::Object)
-        return add(key, value.text);
-    const size_t size = key.size();
-    key += '/';
-    if (value.children.empty())
-        add(key, {});
-    for (size_t i = 0; i < value.children.size(); ++i) {
-        key.resize(size + 1);
-        key += isArray ? std::to_string(i) : value.children[i].key;
-        addValues(key, value.children[i]);
-    }
-    key.resize(size);
 }
 
 /// If two values have the same key, the first one counts.
