@@ -6,6 +6,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "config/rolloutstate.h"
 #include "net/hosts.h"
 
 #include <sys/signalfd.h>
@@ -220,7 +221,7 @@ Recovery RolloutFollower::inspectHosts()
             continue;
         }
         const ConfigValue &host = memberOf(service->second, path.substr(path.rfind('/') + 1));
-        const ConfigValue &refusal = memberOf(memberOf(host, "refused"), m_application);
+        const ConfigValue &refusal = memberOf(memberOf(host, host_attribute::refused), m_application);
         const bool hasRefused = memberOf(refusal, "version").text == m_state.version;
         if (hasRefused && path == m_state.failure.host)
             recovery.refusal = {path, memberOf(refusal, "cause").text, memberOf(refusal, "detail").text};
