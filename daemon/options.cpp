@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "options.h"
+#include "config/spelling.h"
 #include "http/textfile.h"
 #include "setting.h"
 #include "settingsfile.h"
@@ -14,8 +15,8 @@
 
 #include <algorithm>
 #include <functional>
-#include <numeric>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -35,31 +36,15 @@ QString quoted(const QString &text)
     return u'"' + (text.size() > max ? text.left(max) + u'…' : text) + u'"';
 }
 
-qsizetype editDistance(QStringView a, QStringView b)
-{
-    std::vector<qsizetype> row(static_cast<size_t>(b.size()) + 1);
-    std::iota(row.begin(), row.end(), 0);
-    for (const QChar fromA : a) {
-        qsizetype diagonal = row[0]++;
-        for (size_t j = 1; j < row.size(); ++j) {
-            const bool same = fromA == b[static_cast<qsizetype>(j) - 1];
-            const qsizetype best = std::min({row[j] + 1, row[j - 1] + 1, diagonal + (same ? 0 : 1)});
-            diagonal = std::exchange(row[j], best);
-        }
-    }
-    return row.back();
-}
-
 /// Returns "; did you mean --port?" or, if no name is similar, where to find help.
 QString suggestion(const QString &unknown, const QStringList &known)
 {
-    const auto distance
-        = [&](const QString &name) { return name.startsWith(unknown) ? 0 : editDistance(unknown, name); };
-    const QString nearest = *std::min_element(
-        known.begin(), known.end(), [&](const QString &a, const QString &b) { return distance(a) < distance(b); });
-    const qsizetype tolerable = std::max<qsizetype>(2, unknown.size() / 3);
-    return distance(nearest) <= tolerable ? u"; did you mean %1?"_s.arg(nearest)
-                                          : u"; nesoid --help lists what there is."_s;
+    std::vector<std::string> candidates;
+    for (const QString &name : known)
+        candidates.push_back(name.toStdString());
+    const std::vector<std::string> similar = similarNames(unknown.toLatin1().toStdString(), candidates);
+    return similar.empty() ? u"; nesoid --help lists what there is."_s
+                           : u"; did you mean %1?"_s.arg(QString::fromStdString(similar.front()));
 }
 
 template <typename Name>

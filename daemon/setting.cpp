@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "setting.h"
+#include "config/duration.h"
 
 #include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
+#include <chrono>
 #include <cmath>
-#include <iterator>
 #include <limits>
 #include <optional>
 #include <type_traits>
@@ -160,26 +161,21 @@ Setting::Value size(qint64 minimum, qint64 maximum, Access access)
         [=](const Options &options) { return printSize(access(options)); }};
 }
 
-/// A number with the unit s, m, h or d. Without one, it means seconds.
+/// A whole number with the unit s, m, h or d. Without one, it means seconds.
 Setting::Value duration(qint64 Options::*seconds)
 {
-    static constexpr qint64 day = 86'400;
-    static constexpr std::pair<char16_t, qint64> units[] = {{u'd', day}, {u'h', 3600}, {u'm', 60}, {u's', 1}};
     return {u"a time from 1s to 365d, such as 90s, 30m, 6h or 1d"_s,
             [=](Options &options, const QString &text) {
-                const auto *unit = std::ranges::find_if(units, [&](const auto &u) { return text.endsWith(u.first); });
-                const bool hasUnit = unit != std::end(units);
-                const qint64 factor = hasUnit ? unit->second : 1;
-                const qint64 count = readDigits(hasUnit ? text.chopped(1) : text).value_or(0);
-                if (count < 1 || count > 365 * day / factor)
+                static const QRegularExpression form(u"\\A[0-9]+[smhd]?\\z"_s);
+                const auto given = parseDuration(text.toStdString() + (readDigits(text) ? "s" : ""));
+                if (!form.match(text).hasMatch() || !given || *given < std::chrono::seconds(1)
+                    || *given > std::chrono::days(365))
                     return false;
-                options.*seconds = count * factor;
+                options.*seconds = given->count() / 1000;
                 return true;
             },
-            [=](const Options &options) -> QString {
-                const qint64 value = options.*seconds;
-                const auto *unit = std::ranges::find_if(units, [=](const auto &u) { return value % u.second == 0; });
-                return QString::number(value / unit->second) + QChar(unit->first);
+            [=](const Options &options) {
+                return QString::fromStdString(formatDuration(std::chrono::seconds(options.*seconds)));
             }};
 }
 
