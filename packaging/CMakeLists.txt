@@ -3,12 +3,9 @@
 
 # What is installed beside the programs, and the Debian packages (scripts/package). Each component is a package.
 
-# nesoi_command(NAME PACKAGE SECTION SUMMARY [HELP-OPTION]): the manual page and the bash completion of a program, both made
-# from what its --help prints.
+# nesoi_command(NAME PACKAGE SECTION SUMMARY [HELP-OPTION]): the manual page of a program, made from what its --help prints.
 find_program(NESOI_HELP2MAN help2man)
 function(nesoi_command name package section summary)
-    install(FILES completions/${name} DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions
-        COMPONENT ${package})
     if(NESOI_HELP2MAN)
         set(page ${CMAKE_CURRENT_BINARY_DIR}/${name}.${section})
         set(more ${CMAKE_CURRENT_SOURCE_DIR}/man/${name}.txt)
@@ -23,6 +20,7 @@ function(nesoi_command name package section summary)
 endfunction()
 
 nesoi_command(nesoid nesoid 8 "node of Nesoi, the coordination and configuration manager")
+install(FILES completions/nesoid DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT nesoid)
 install(FILES copyright ${PROJECT_SOURCE_DIR}/CHANGELOG.md ${PROJECT_SOURCE_DIR}/docs/configuration.md
     DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoid COMPONENT nesoid)
 install(FILES prometheus/nesoi.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/nesoi/prometheus COMPONENT nesoid)
@@ -43,8 +41,27 @@ install(FILES copyright ${PROJECT_SOURCE_DIR}/docs/client.md ${PROJECT_SOURCE_DI
     DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoi-client
     COMPONENT nesoi-client)
 
+add_custom_target(nesoi-completions ALL)
+if(NESOI_HELP2MAN)
+    add_dependencies(nesoi-client-manual nesoi-completions) # scripts/package builds only the first one.
+endif()
+
+# nesoi_completion(SHELL FOLDER FILE): installs the script that `nesoi completion SHELL` prints.
+function(nesoi_completion shell folder file)
+    set(script ${CMAKE_CURRENT_BINARY_DIR}/completion.${shell})
+    add_custom_command(OUTPUT ${script} COMMAND nesoi completion ${shell} >${script} DEPENDS nesoi)
+    target_sources(nesoi-completions PRIVATE ${script})
+    install(FILES ${script} DESTINATION ${CMAKE_INSTALL_DATADIR}/${folder} RENAME ${file} COMPONENT nesoi-client)
+endfunction()
+
+nesoi_completion(bash bash-completion/completions nesoi)
+nesoi_completion(zsh zsh/vendor-completions _nesoi)
+nesoi_completion(fish fish/vendor_completions.d nesoi.fish)
+
 if(NESOI_GUI)
     nesoi_command(nesoi-admin nesoi-admin 1 "desktop console of Nesoi clusters")
+    install(FILES completions/nesoi-admin DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions
+        COMPONENT nesoi-admin)
     configure_file(desktop/org.nesoi.Console.metainfo.xml.in org.nesoi.Console.metainfo.xml @ONLY)
     install(FILES copyright DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoi-admin COMPONENT nesoi-admin)
     install(FILES desktop/org.nesoi.Console.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications COMPONENT nesoi-admin)

@@ -1,12 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "commands/edit.h"
+#include "base/apipath.h"
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "commands/common/options.h"
 #include "commands/draft.h"
 #include "config/configfile.h"
+#include "config/names.h"
 #include "net/copies.h"
 #include "net/hosts.h"
 #include "net/nodes.h"
@@ -20,12 +22,35 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <memory>
 
 namespace nesoi
 {
 
 namespace
 {
+
+struct EditOptions {
+    std::string path;
+    std::string format; ///< Empty: the present one
+    std::string keptFile; ///< The text of an earlier attempt; may be empty
+    bool printsJson = false;
+    std::string application; ///< Follows from the path
+    bool isSchema = false; ///< The schema of the application is edited, not its configuration.
+};
+
+std::optional<Error> checkEdit(EditOptions &options)
+{
+    const std::string &path = options.path;
+    if (!matchesPath(path, {"/app/*", "/app/*/config", "/app/*/schema"}) || !isName(nameInPath(path))
+        || path.find('?') != std::string::npos)
+        return wrongValue("edit needs an application, such as /app/shop", path);
+    options.application = nameInPath(path);
+    options.isSchema = isSchemaPath(path);
+    if (options.isSchema && !options.format.empty())
+        return wrongValue("--format needs a path such as /app/shop/config", path);
+    return std::nullopt;
+}
 
 /// Returns the command of a shell that opens its arguments in the user's editor.
 std::string editorScript()
@@ -48,7 +73,8 @@ std::string quotedForShell(const std::string &word)
     return quoted + '\'';
 }
 
-/// `nesoi edit`. Functions that return an int return an exit code.
+/// Opens the configuration of an application in the user's editor, and stores it unless the application has changed
+/// meanwhile. An edited text that is not stored stays on disk. Functions that return an int return an exit code.
 class EditCommand
 {
 public:
@@ -200,8 +226,8 @@ std::optional<Error> EditCommand::prepareDraft()
     if (draft->application != m_draftName)
         return Error{m_options.keptFile + " does not belong to " + m_path + ": name the path that you have edited."};
     m_draft = *draft;
-    m_draft.format = m_options.format.value_or(m_draft.format);
-    m_draft.isFile = m_draft.isFile || hasFile() || m_options.format.has_value();
+    m_draft.format = parseFormat(m_options.format).value_or(m_draft.format);
+    m_draft.isFile = m_draft.isFile || hasFile() || !m_options.format.empty();
     return isResumed ? m_draft.saveState() : m_draft.create(m_current.file.bytes());
 }
 
@@ -311,9 +337,32 @@ void EditCommand::explainConflict()
 
 } // namespace
 
-int editApplication(Nodes nodes, const EditOptions &options)
+Command makeEditCommand(CommonOptions &common)
 {
-    return EditCommand(std::move(nodes), options).run();
+    const auto options = std::make_shared<EditOptions>();
+    Command command;
+    command.name = "edit";
+    command.summary = "Opens the configuration of an application in $VISUAL or $EDITOR";
+    command.options = {
+        pathArgument(options->path, "Such as /app/shop, or /app/shop/schema", {"/app/*", "/app/*/schema"}),
+        formatOption(options->format, "the present one, or else json"),
+        {"--resume FILE",
+         &options->keptFile,
+         "Goes on with a text that could not be stored",
+         {Completion::Kind::Files}},
+        reasonOption(common),
+        copiesOption(common),
+    };
+    command.examples = {
+        {"Edit a configuration", "nesoi edit /app/shop"},
+        {"Begin a new one in YAML", "nesoi edit /app/mail --format yaml"},
+    };
+    command.check = [options] { return checkEdit(*options); };
+    command.run = [options, &common] {
+        options->printsJson = common.printsJson;
+        return EditCommand(common.nodes, *options).run();
+    };
+    return command;
 }
 
 } // namespace nesoi

@@ -1,16 +1,17 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "commands/history.h"
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "commands/common/options.h"
 #include "net/nodes.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -21,7 +22,15 @@ namespace nesoi
 namespace
 {
 
-/// `nesoi history`. An entry is an element of the node's list of versions.
+struct HistoryOptions {
+    std::string path; ///< Of one resource, or of all below it
+    int limit = 20; ///< Upper limit for the number of versions
+    bool showsDifferences = false;
+    bool showsSecrets = false;
+    bool printsJson = false;
+};
+
+/// Prints the latest changes, the newest first. An entry is an element of the node's list of versions.
 class HistoryCommand
 {
 public:
@@ -203,9 +212,31 @@ int HistoryCommand::run()
 
 } // namespace
 
-int showHistory(Nodes &nodes, const HistoryOptions &options)
+Command makeHistoryCommand(CommonOptions &common)
 {
-    return HistoryCommand(nodes, options).run();
+    const auto options = std::make_shared<HistoryOptions>();
+    Command command;
+    command.name = "history";
+    command.summary = "Shows who has changed what, when and why";
+    command.options = {
+        pathArgument(options->path, "Such as /app/shop, or /app for all applications", resourcePatterns({"/srv/*"})),
+        {"--diff", &options->showsDifferences, "Shows the values before and after each change"},
+        {.synopsis = "--limit N",
+         .target = &options->limit,
+         .help = "Shows at most N changes. Default: 20",
+         .range = {1, 1000}},
+        showSecretsOption(options->showsSecrets),
+    };
+    command.examples = {
+        {"List the latest changes of all applications", "nesoi history /app"},
+        {"Show the last change in full", "nesoi history /app/shop --diff --limit 1"},
+    };
+    command.check = [options] { return normalizeResourcePath("history", options->path); };
+    command.run = [options, &common] {
+        options->printsJson = common.printsJson;
+        return HistoryCommand(common.nodes, *options).run();
+    };
+    return command;
 }
 
 } // namespace nesoi

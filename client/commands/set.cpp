@@ -1,15 +1,17 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "commands/set.h"
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "commands/assignment.h"
+#include "commands/common/options.h"
 #include "config/configfile.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 
+#include <memory>
 #include <utility>
 
 namespace nesoi
@@ -17,6 +19,29 @@ namespace nesoi
 
 namespace
 {
+
+struct SetOptions {
+    std::string path; ///< Of an application or a host
+    std::vector<std::string> texts;
+    std::vector<Assignment> assignments; ///< Parsed from the texts
+    bool showsSecrets = false;
+    bool printsJson = false;
+};
+
+std::optional<Error> checkSet(SetOptions &options)
+{
+    if (std::optional<Error> problem = normalizeResourcePath("set", options.path))
+        return problem;
+    if (!namesApplication(options.path) && !namesHost(options.path))
+        return wrongValue("set needs an application or a host, such as /app/shop or /srv/shop/web1", options.path);
+    for (const std::string &text : options.texts) {
+        Result<Assignment, Error> assignment = Assignment::parse(text);
+        if (!assignment)
+            return assignment.error();
+        options.assignments.push_back(*std::move(assignment));
+    }
+    return std::nullopt;
+}
 
 Result<ConfigValue, Error> patchOf(const SetOptions &options, const ConfigValue &document)
 {
@@ -35,8 +60,7 @@ Result<ConfigValue, Error> patchOf(const SetOptions &options, const ConfigValue 
     return patch;
 }
 
-} // namespace
-
+/// Sends the assignments as one PATCH. Returns the exit code.
 int setValues(Nodes &nodes, const SetOptions &options)
 {
     EventLoop loop;
@@ -70,6 +94,35 @@ int setValues(Nodes &nodes, const SetOptions &options)
     if (options.path.starts_with("/srv/") && before.find("ttl") != nullptr)
         log("Warning: the host has a ttl. If its next heartbeat is a PUT, as from nesoi run, that undoes this change.");
     return confirmCopies(response, nodes) ? Success : Failure;
+}
+
+} // namespace
+
+Command makeSetCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<SetOptions>();
+    Command command;
+    command.name = "set";
+    command.summary = "Changes single values of a configuration, or attributes of a host";
+    command.options = {
+        pathArgument(options->path, "Such as /app/shop or /srv/shop/web1", {"/app/*", "/srv/*/*"}),
+        {"ASSIGNMENT", &options->texts,
+         "KEY=VALUE, such as pool.max=30. VALUE is JSON or\ntext; a text stays a text. KEY:=JSON changes the\n"
+         "type, and KEY=null removes KEY. \\. is a dot in a\nname"},
+        reasonOption(common),
+        copiesOption(common),
+        showSecretsOption(options->showsSecrets),
+    };
+    command.examples = {
+        {"Change one value and remove another", "nesoi set /app/shop pool.max=30 debug=null"},
+        {"Replace a text by a number", "nesoi set /app/shop port:=80"},
+    };
+    command.check = [options] { return checkSet(*options); };
+    command.run = [options, &common] {
+        options->printsJson = common.printsJson;
+        return setValues(common.nodes, *options);
+    };
+    return command;
 }
 
 } // namespace nesoi

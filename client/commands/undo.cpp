@@ -1,15 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "commands/undo.h"
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "commands/common/options.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 
+#include <memory>
 #include <utility>
 
 namespace nesoi
@@ -18,7 +19,32 @@ namespace nesoi
 namespace
 {
 
-/// `nesoi undo`. Functions that return an int return an exit code.
+struct UndoOptions {
+    std::string path; ///< Of a resource, which may have been deleted
+    std::string version; ///< As versionName() returns it; empty for the last text that differs from the current one
+    bool isDryRun = false;
+    bool showsSecrets = false;
+    bool printsJson = false;
+};
+
+std::optional<Error> checkUndo(UndoOptions &options)
+{
+    if (std::optional<Error> problem = normalizeResourcePath("undo", options.path))
+        return problem;
+    if (!hasOwnHistory(options.path))
+        return wrongValue("undo needs one application, schema, host, web-hook or token, such as /app/shop",
+                          options.path);
+    if (options.version.empty())
+        return std::nullopt;
+    const std::optional<std::string> name = versionName(options.version);
+    if (!name)
+        return wrongValue("VERSION must be one that `nesoi history` shows", options.version);
+    options.version = *name;
+    return std::nullopt;
+}
+
+/// Writes an earlier text of a resource again, unless the resource changes meanwhile. Functions that return an int
+/// return an exit code.
 class UndoCommand
 {
 public:
@@ -142,9 +168,33 @@ void UndoCommand::printResult(const HttpResponse &response, bool isNew)
 
 } // namespace
 
-int undoChange(Nodes nodes, const UndoOptions &options)
+Command makeUndoCommand(CommonOptions &common)
 {
-    return UndoCommand(std::move(nodes), options).run();
+    const auto options = std::make_shared<UndoOptions>();
+    Command command;
+    command.name = "undo";
+    command.summary = "Brings back an earlier version of a resource, also after its deletion";
+    command.options = {
+        pathArgument(options->path, "Such as /app/shop", resourcePatterns()),
+        {.synopsis = "[VERSION]",
+         .target = &options->version,
+         .help = "One that history shows. Default: the previous one",
+         .refusesEmptyValue = true},
+        dryRunOption(options->isDryRun),
+        reasonOption(common),
+        copiesOption(common),
+        showSecretsOption(options->showsSecrets),
+    };
+    command.examples = {
+        {"Show what an undo would change", "nesoi undo /app/shop --dry-run"},
+        {"Undo the last change", "nesoi undo /app/shop --reason \"pool too large\""},
+    };
+    command.check = [options] { return checkUndo(*options); };
+    command.run = [options, &common] {
+        options->printsJson = common.printsJson;
+        return UndoCommand(common.nodes, *options).run();
+    };
+    return command;
 }
 
 } // namespace nesoi

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "commands/watch.h"
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
+#include "commands/common/options.h"
 #include "net/offline.h"
 #include "net/orderedwatch.h"
 #include "process/program.h"
@@ -17,6 +17,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <memory>
 #include <tuple>
 #include <utility>
 
@@ -184,9 +185,20 @@ void WatchCommand::retryLater(const std::string &cause)
 
 } // namespace
 
-int watchResource(Nodes nodes, const std::string &path, const std::vector<std::string> &command)
+Command makeWatchCommand(CommonOptions &common)
 {
-    return WatchCommand(std::move(nodes), path, command).run();
+    const auto path = std::make_shared<std::string>();
+    Command command;
+    command.name = "watch";
+    command.summary = "Prints a resource or passes it to a command, now and after each change";
+    command.options = {pathArgument(*path, "Such as /srv/shop?alive=true", readablePatterns())};
+    command.program = "[-- COMMAND [ARGUMENT]...]";
+    command.examples = {
+        {"Print each version of a file", "nesoi watch /app/shop/config"},
+        {"Pass the live hosts to a script", "nesoi watch \"/srv/shop?alive=true\" -- ./update-proxy"},
+    };
+    command.run = [path, &common] { return WatchCommand(common.nodes, *path, common.program).run(); };
+    return command;
 }
 
 } // namespace nesoi

@@ -6,8 +6,6 @@
 #include "config/names.h"
 #include "run/verifycommand.h"
 
-#include <CLI/CLI.hpp>
-
 #include <unistd.h>
 
 #include <algorithm>
@@ -200,19 +198,6 @@ std::optional<Error> readVerifyCommands(RunArguments &arguments)
     return std::nullopt;
 }
 
-void addVerifyOptions(CLI::App *run, RunArguments &arguments)
-{
-    CLI::Option *verify
-        = addList(run, "--verify", arguments.verifyCommands, "[NAME=]COMMAND",
-                  "Uses a new file only if this command accepts it, such\nas 'nginx -t -c'. Its path is "
-                  "appended, or replaces {}");
-    run->add_option("--verify-timeout", arguments.run.verifyTimeout,
-                    "Refuses the new file if the command of --verify has\nnot ended after this time. Default: 30")
-        ->option_text("SECONDS")
-        ->check(CLI::Range(0.1, 86400.0))
-        ->needs(verify);
-}
-
 std::string machineName()
 {
     std::array<char, 256> name{};
@@ -277,89 +262,8 @@ ConfigValue rolloutSupportOf(const RunOptions &run)
 
 } // namespace
 
-CLI::Option *addList(CLI::App *app, const std::string &name, std::vector<std::string> &values,
-                     const std::string &valueName, const std::string &help)
-{
-    return app->add_option(name, values, help)->allow_extra_args(false)->option_text(valueName);
-}
-
-std::optional<Error> checkLabels(const std::vector<std::string> &labels)
-{
-    const auto label = std::find_if_not(labels.begin(), labels.end(), isName);
-    if (label != labels.end())
-        return Error{"--label must have letters, digits and \"._-\" only, not \"" + *label + "\"."};
-    return std::nullopt;
-}
-
-void addRunOptions(CLI::App *run, RunArguments &arguments)
-{
-    addList(
-        run, "--app", arguments.applications, "NAME[=FILE]",
-        "Writes the configuration of this application to the\nfile before the program starts and after each change");
-    addList(run, "--template", arguments.templates, "IN=OUT",
-            "Renders the Mustache template IN with live hosts and\nconfigurations, and keeps the file OUT up to date");
-    run->add_option_function<std::string>(
-           "--env", [&arguments](const std::string &prefix) { arguments.run.environmentPrefix = prefix; },
-           "Also passes strings, numbers and booleans of the\nconfiguration as variables, such as PREFIX_COLOR")
-        ->option_text("PREFIX_");
-    run->add_option(
-           "--on-change", arguments.onChange,
-           "What happens to the program after a change: HUP,\nUSR1 or USR2 sends a signal, restart restarts it")
-        ->option_text("ACTION");
-    addVerifyOptions(run, arguments);
-    run->add_option("--splay", arguments.run.splay,
-                    "Waits a random time of up to this before a change,\nso that not all instances restart at once")
-        ->option_text("SECONDS")
-        ->check(CLI::Range(0.0, 86400.0));
-    addList(run, "--label", arguments.labels, "LABEL",
-            "Gets the configuration for instances with this\nlabel; see \"Labels and patches\" in the documentation");
-
-    CLI::Option *service
-        = run->add_option(
-                 "--srv", arguments.service,
-                 "Registers the program as a host of this service.\nThe default for HOST is the name of the machine")
-              ->option_text("SERVICE[/HOST]");
-    addList(run, "--endpoint", arguments.endpoints, "NAME=URI",
-            "An endpoint of the host. Without a host in the URI,\nas in http://:8080/, it gets this machine's address")
-        ->needs(service);
-    addList(
-        run, "--attribute", arguments.attributes, "KEY=VALUE",
-        "An attribute of the host. true, false, whole numbers,\narrays and objects are JSON, everything else is text")
-        ->needs(service);
-    run->add_option("--check", arguments.registration.check,
-                    "The host is registered while this succeeds: http or\nhttps (any 2xx status), or tcp://HOST:PORT")
-        ->option_text("URL")
-        ->needs(service);
-    run->add_option("--ttl", arguments.registration.ttl,
-                    "The host expires this long after its last successful\ncheck. There are three checks in this time. "
-                    "Default: 10")
-        ->option_text("SECONDS")
-        ->check(CLI::Range(1, 86400))
-        ->needs(service);
-    run->add_option("--drain", arguments.run.drain,
-                    "Waits after the host is deleted and before the\nprogram gets SIGTERM. Default: 0")
-        ->option_text("SECONDS")
-        ->check(CLI::Range(0.0, 86400.0))
-        ->needs(service);
-
-    CLI::Option *elect
-        = run->add_flag("--elect", arguments.run.elects,
-                        "The instances of the service elect one master.\nA partition of the network can make two")
-              ->needs(service);
-    CLI::Option *roleFile
-        = run->add_option("--role-file", arguments.run.roleFile,
-                          "Writes master or standby to this file before the\nprogram starts and after each change")
-              ->option_text("FILE")
-              ->needs(elect);
-    run->add_option("--on-role", arguments.onRole, "Sends HUP, USR1 or USR2 when the role has changed")
-        ->option_text("SIGNAL")
-        ->needs(roleFile);
-}
-
 std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command)
 {
-    if (std::optional<Error> problem = checkLabels(arguments.labels))
-        return problem;
     if (command.empty())
         return Error{"Name the program after \"--\": nesoi run [OPTION]... -- PROGRAM [ARGUMENT]..."};
     std::optional<Error> problem = readOnChange(arguments.onChange, arguments.run);

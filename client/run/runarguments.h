@@ -9,12 +9,6 @@
 #include <string>
 #include <vector>
 
-namespace CLI // NOLINT(readability-identifier-naming): the name is that of CLI11
-{
-class App;
-class Option;
-} // namespace CLI
-
 namespace nesoi
 {
 
@@ -32,15 +26,6 @@ struct RunArguments {
     RunOptions run;
     HostOptions registration;
 };
-
-/// Adds an option that can be given several times.
-CLI::Option *addList(CLI::App *app, const std::string &name, std::vector<std::string> &values,
-                     const std::string &valueName, const std::string &help);
-
-/// Returns what is wrong with the values of --label.
-std::optional<Error> checkLabels(const std::vector<std::string> &labels);
-
-void addRunOptions(CLI::App *run, RunArguments &arguments);
 
 /// Checks the arguments and completes their member `run`. command: the words after "--".
 std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command);

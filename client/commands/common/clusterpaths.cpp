@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/common/clusterpaths.h"
+#include "base/membersplitter.h"
+#include "config/names.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr std::size_t maxOfferedNames = 200;
+
+struct FoundNames {
+    std::vector<std::string> names;
+    bool isComplete = false;
+};
+
+/// Returns the names in a collection that have this beginning.
+FoundNames fetchNames(Nodes &nodes, const std::string &collection, const std::string &beginning)
+{
+    FoundNames found;
+    MemberSplitter splitter([&](const ConfigValue &member) {
+        if (found.names.size() < maxOfferedNames && isName(member.key) && member.key.starts_with(beginning))
+            found.names.push_back(member.key);
+    });
+    HttpRequest request;
+    request.url
+        = collection + "?limit=" + std::to_string(maxOfferedNames) + (beginning.empty() ? "" : "&prefix=" + beginning);
+    request.timeout = completionTimeout / std::min<int>(static_cast<int>(nodes.urls.size()), 3);
+    request.consume = [&](HttpResponse &response) {
+        response.isFinal = true;
+        return splitter.add(std::exchange(response.body, {}));
+    };
+
+    EventLoop loop;
+    bool isDone = false;
+    Timer deadline(loop, [&] { isDone = true; });
+    deadline.start(completionTimeout);
+    NodeRequest nodeRequest(loop, nodes);
+    nodeRequest.send(std::move(request), [&](const HttpResponse &) { isDone = true; });
+    while (!isDone)
+        loop.processEvents();
+    found.isComplete = splitter.isComplete() && found.names.size() < maxOfferedNames;
+    return found;
+}
+
+/// Returns what follows a folder such as "/app/shop/" in a pattern, or nothing if the pattern does not go through it.
+std::optional<std::string_view> restOfPattern(std::string_view pattern, std::string_view folder)
+{
+    while (!folder.empty()) {
+        const std::size_t patternEnd = pattern.find('/');
+        const std::string_view wanted = pattern.substr(0, patternEnd);
+        const std::string_view given = folder.substr(0, folder.find('/'));
+        if (patternEnd == std::string_view::npos || (wanted == "*" ? !isName(given) : wanted != given))
+            return std::nullopt;
+        pattern.remove_prefix(wanted.size() + 1);
+        folder.remove_prefix(given.size() + 1);
+    }
+    return pattern;
+}
+
+/// What the patterns allow after a segment.
+struct SegmentUse {
+    bool canEnd = false;
+    bool canContinue = false;
+};
+
+} // namespace
+
+std::vector<std::string> completePath(Nodes *nodes, const std::vector<std::string> &patterns, const std::string &typed)
+{
+    const std::size_t slash = typed.rfind('/');
+    const std::string folder = typed.empty() ? "/" : typed.substr(0, slash + 1);
+    const std::string beginning = typed.substr(slash + 1);
+    if (!folder.starts_with('/') || (!beginning.empty() && !isName(beginning)))
+        return {};
+    std::map<std::string, SegmentUse> segments;
+    for (const std::string &pattern : patterns) {
+        if (const std::optional<std::string_view> rest = restOfPattern(pattern, folder)) {
+            const std::size_t end = rest->find('/');
+            SegmentUse &use = segments[std::string(rest->substr(0, end))];
+            (end == std::string_view::npos ? use.canEnd : use.canContinue) = true;
+        }
+    }
+
+    std::vector<std::string> paths;
+    const auto add = [&](const std::string &segment, SegmentUse use, bool isOnly) {
+        if (use.canEnd)
+            paths.push_back(folder + segment);
+        if (use.canContinue && (isOnly || !use.canEnd)) // Both forms of each name would double a list.
+            paths.push_back(folder + segment + '/');
+    };
+    for (const auto &[segment, use] : segments) {
+        if (segment != "*" && segment.starts_with(beginning)) {
+            add(segment, use, false);
+        } else if (segment == "*" && nodes != nullptr) {
+            const FoundNames found = fetchNames(*nodes, folder.substr(0, folder.size() - 1), beginning);
+            for (const std::string &name : found.names)
+                add(name, use, found.names.size() == 1);
+            if (!found.isComplete && !found.names.empty())
+                paths.push_back(typed);
+        }
+    }
+    return paths;
+}
+
+} // namespace nesoi

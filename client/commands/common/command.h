@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+#include "base/exitcode.h"
+#include "net/nodes.h"
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace nesoi
+{
+
+/// What a shell offers for a value.
+struct Completion {
+    enum class Kind : std::uint8_t { Nothing, Words, Commands, Files, Folders, Paths };
+
+    Kind kind = Kind::Nothing;
+    /// For Words, these words. For Paths, patterns such as "/app/*/config", in which an asterisk stands for the names
+    /// that the cluster has there.
+    std::vector<std::string> words{};
+    std::string root{}; ///< For Paths: the beginning that the user leaves out, such as "/app/"
+    bool hasFileAfterSign = false; ///< The name of a file follows after "=".
+};
+
+/// An option or an argument of a command. The parser, the help and the completion all follow this description.
+struct Option {
+    /// A bool makes a flag. A vector takes any number of values.
+    using Target = std::variant<bool *, int *, double *, std::string *, std::optional<std::string> *,
+                                std::vector<std::string> *>;
+
+    struct Range {
+        double min = 0;
+        double max = 0;
+    };
+
+    /// "--dry-run" or "--host HOST" for an option, "PATH" for an argument, and "[FILE]" for one that can be left out.
+    /// A value with the name SECONDS can also be a duration, which arrives as its number of seconds.
+    std::string synopsis;
+    Target target; ///< Gets the value
+    std::string help; ///< Its lines have at most 55 characters.
+    Completion completion{};
+    std::string needs{}; ///< The name of an earlier option, without which this one is an error
+    std::vector<std::string> excludes{}; ///< The names of earlier options, with which this one is an error
+    Range range{}; ///< The limits for an int or a double
+    bool refusesEmptyValue = false; ///< An unset variable of a script must not select the default.
+    bool hasCommas = false; ///< Commas separate several values.
+    std::string variable{}; ///< The environment variable that counts if the option is missing
+    /// Optional; returns what is wrong with a value as a phrase, or an empty text. The parser calls it.
+    std::function<std::string(const std::string &)> checkValue{};
+    /// Optional; checks the target before Command::check, also if the option is missing.
+    std::function<std::optional<Error>()> check{};
+
+    [[nodiscard]] bool isArgument() const { return !synopsis.starts_with('-'); }
+    [[nodiscard]] bool isOptionalArgument() const { return synopsis.starts_with('['); }
+    [[nodiscard]] bool isFlag() const { return std::holds_alternative<bool *>(target); }
+    [[nodiscard]] bool isList() const { return std::holds_alternative<std::vector<std::string> *>(target); }
+    [[nodiscard]] bool takesSeconds() const { return synopsis.ends_with(" SECONDS"); }
+    /// Returns "--host" or "FILE".
+    [[nodiscard]] std::string name() const
+    {
+        return isOptionalArgument() ? synopsis.substr(1, synopsis.size() - 2) : synopsis.substr(0, synopsis.find(' '));
+    }
+};
+
+/// The values of the options that all commands have.
+struct CommonOptions {
+    Nodes nodes; ///< Complete when Command::check is called
+    std::string tokenFile;
+    std::string certificates;
+    bool printsJson = false;
+    std::vector<std::string> program; ///< The words after "--"
+};
+
+/// A command of `nesoi`. Its functions own the variables to which its options point.
+struct Command {
+    struct Example {
+        std::string purpose;
+        std::string line;
+    };
+
+    std::string name;
+    std::string summary; ///< Empty for a command that the help and the completion do not show
+    std::vector<Option> options; ///< With the arguments
+    std::string program; ///< The usage of the words after "--"; empty if the command takes none
+    std::vector<Example> examples;
+    bool usesNodes = true; ///< False: the options for the nodes are not checked, and their files are not read.
+    ExitCode outputFailure = Failure; ///< The exit code if the output cannot be written
+    /// Optional; checks the options together, and completes what follows from them. An error is WrongUsage.
+    std::function<std::optional<Error>()> check;
+    std::function<int()> run; ///< Returns the exit code.
+};
+
+/// Returns all commands in the order of the help. They refer to `common`.
+std::vector<Command> makeCommands(CommonOptions &common);
+
+} // namespace nesoi

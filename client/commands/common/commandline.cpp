@@ -1,0 +1,294 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// The only source that includes CLI11, whose header is slow to compile.
+
+#include "commands/common/commandline.h"
+#include "base/output.h"
+#include "buildversion.h"
+#include "commands/common/options.h"
+#include "config/duration.h"
+#include "config/spelling.h"
+
+#include <CLI/CLI.hpp>
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <cstdio>
+#include <memory>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr const char *secondsHelp = "SECONDS is a number, or a duration such as 90s, 5m or 1h30m.\n";
+
+/// Returns what follows the name of a command in its usage.
+std::string usageOf(const Command &command)
+{
+    std::string usage = "[OPTION]...";
+    for (const Option &option : command.options) {
+        if (option.isArgument())
+            usage += ' ' + option.synopsis + (option.isList() ? "..." : "");
+    }
+    return command.program.empty() ? usage : usage + ' ' + command.program;
+}
+
+std::string footerOf(const Command &command)
+{
+    std::string footer = std::ranges::any_of(command.options, &Option::takesSeconds) ? secondsHelp : "";
+    if (command.usesNodes)
+        footer += "All commands also have the options --node, --token-file, --ca and --json: nesoi --help\n";
+    footer += footer.empty() ? "Examples:" : "\nExamples:";
+    for (const auto &[purpose, line] : command.examples)
+        footer.append("\n  # ").append(purpose).append("\n  $ ").append(line);
+    return footer;
+}
+
+/// Help in the style of GNU programs, from which help2man makes a manual page.
+class HelpFormatter : public CLI::Formatter
+{
+public:
+    explicit HelpFormatter(const CommandLine &line)
+        : m_line(line)
+    {
+        column_width(29);
+        label("Positionals", "Arguments");
+        label("Subcommands", "Commands");
+    }
+
+    std::string make_usage(const CLI::App *app, std::string name) const override
+    {
+        return "Usage: " + name + ' ' + argumentsOf(app) + '\n';
+    }
+
+    /// For --help-all
+    std::string make_expanded(const CLI::App *command) const override
+    {
+        std::string text = make_positionals(command) + make_groups(command, CLI::AppFormatMode::Sub);
+        for (const char *heading : {"\nArguments:\n", "\nOptions:\n"})
+            text = CLI::detail::find_and_replace(text, heading, "");
+        return "\nnesoi " + command->get_name() + ' ' + argumentsOf(command) + ":\n  " + command->get_description()
+            + '\n' + (text.empty() ? "" : '\n' + text);
+    }
+
+    std::string make_option_name(const CLI::Option *option, bool isPositional) const override
+    {
+        return CLI::detail::find_and_replace(CLI::Formatter::make_option_name(option, isPositional), ",", ", ");
+    }
+
+private:
+    std::string argumentsOf(const CLI::App *app) const
+    {
+        const Command *command = m_line.find(app->get_name());
+        return command != nullptr ? usageOf(*command) : "[OPTION]... COMMAND [ARGUMENT]...";
+    }
+
+    const CommandLine &m_line;
+};
+
+/// Replaces a duration by its number of seconds, such as "90" or "0.5". Keeps all other texts.
+void convertDuration(std::string &text)
+{
+    if (const auto duration = parseDuration(text)) {
+        text = std::to_string(duration->count() / 1000);
+        if (const auto rest = duration->count() % 1000; rest != 0)
+            text += '.' + std::to_string(1000 + rest).substr(1);
+    }
+}
+
+std::string describeSeconds(const Option &option)
+{
+    const auto format
+        = [](double seconds) { return formatDuration(std::chrono::milliseconds(std::llround(seconds * 1000))); };
+    return std::string(std::holds_alternative<int *>(option.target) ? "Use whole seconds" : "Use seconds")
+        + " or a duration such as 90s, 5m or 1h30m, from " + format(option.range.min) + " to "
+        + format(option.range.max);
+}
+
+/// Returns what is wrong with a value, or an empty text.
+std::string convertValue(const Option &option, std::string &value)
+{
+    const std::string given = value;
+    if (option.refusesEmptyValue && value.empty())
+        return "The value is empty";
+    if (option.takesSeconds())
+        convertDuration(value);
+    std::string problem;
+    if (std::holds_alternative<int *>(option.target))
+        problem = CLI::Range(static_cast<int>(option.range.min), static_cast<int>(option.range.max))(value);
+    else if (std::holds_alternative<double *>(option.target))
+        problem = CLI::Range(option.range.min, option.range.max)(value);
+    if (!problem.empty())
+        return option.takesSeconds() ? describeSeconds(option) + ", not \"" + given + '"' : problem;
+    return option.checkValue ? option.checkValue(value) : "";
+}
+
+CLI::Option *addTarget(CLI::App &app, const Option &option, bool *target)
+{
+    return app.add_flag(option.name(), *target, option.help);
+}
+
+/// CLI11 itself would take an empty value for a missing one.
+CLI::Option *addTarget(CLI::App &app, const Option &option, std::optional<std::string> *target)
+{
+    return app.add_option_function<std::string>(
+        option.name(), [target](const std::string &value) { *target = value; }, option.help);
+}
+
+CLI::Option *addTarget(CLI::App &app, const Option &option, auto *target)
+{
+    return app.add_option(option.name(), *target, option.help);
+}
+
+/// The options must live as long as the parser.
+void addOptions(CLI::App &app, const std::vector<Option> &options)
+{
+    for (const Option &option : options) {
+        CLI::Option *added = std::visit([&](auto *target) { return addTarget(app, option, target); }, option.target);
+        const std::size_t blank = option.synopsis.find(' ');
+        added->option_text(blank == std::string::npos ? " " : option.synopsis.substr(blank + 1));
+        added->transform(CLI::Validator([&option](std::string &value) { return convertValue(option, value); }, ""));
+        if (option.isArgument())
+            added->required(!option.isOptionalArgument());
+        else if (option.isList())
+            added->allow_extra_args(false);
+        if (option.hasCommas)
+            added->delimiter(',');
+        added->envname(option.variable);
+        if (!option.needs.empty())
+            added->needs(app.get_option(option.needs));
+        for (const std::string &name : option.excludes)
+            added->excludes(app.get_option(name));
+    }
+}
+
+void addCommands(CLI::App &app, const std::vector<Command> &commands)
+{
+    app.require_subcommand(0, 1);
+    app.fallthrough(); // General options can also come after the command.
+    for (const Command &command : commands) {
+        CLI::App *added = app.add_subcommand(command.name, command.summary);
+        added->group(command.summary.empty() ? "" : "Commands")->footer(footerOf(command));
+        addOptions(*added, command.options);
+    }
+    app.footer("Instead of --node, --token-file and --ca, you can set the variables NESOI_NODE (with\n"
+               "commas between several URLs), NESOI_TOKEN_FILE and NESOI_CA.\n"
+               + std::string(secondsHelp)
+               + "`nesoi help COMMAND` shows the options of a command, and more examples.\n\n"
+                 "Examples:\n"
+                 "  $ nesoi put /app/shop/config application.yml\n"
+                 "  $ nesoi get /app/shop\n"
+                 "  $ nesoi rollout /app/shop application.yml --reason \"larger pool\"\n"
+                 "  $ nesoi run --app shop=/etc/shop.yml --on-change HUP -- ./shop-server");
+}
+
+/// Returns "a, b or c". last: what stands before the last name.
+std::string listNames(const std::vector<std::string> &names, const char *last)
+{
+    std::string text;
+    for (const std::string &name : names)
+        text.append(text.empty() ? "" : &name == &names.back() ? last : ", ").append(name);
+    return text;
+}
+
+} // namespace
+
+std::optional<int> CommandLine::parse(std::vector<std::string> words)
+{
+    // The words after "--" belong to another program, so they are not parsed.
+    if (const auto dashes = std::ranges::find(words, "--"); dashes != words.end()) {
+        m_common.program.assign(dashes + 1, words.end());
+        words.erase(dashes, words.end());
+    }
+    const std::vector<Option> general = generalOptions(m_common);
+    CLI::App app("Client of Nesoi, the coordination and configuration manager", "nesoi");
+    app.formatter(std::make_shared<HelpFormatter>(*this));
+    app.set_help_flag("-h,--help", "Shows this help; after a command, that of the command");
+    app.set_help_all_flag("--help-all", "Shows the help of all commands");
+    app.set_version_flag("--version", std::string("nesoi ") + buildVersion(), "Shows the version");
+    addOptions(app, general);
+    addCommands(app, m_commands);
+    try {
+        std::ranges::reverse(words); // CLI11 takes them from the end.
+        app.parse(words);
+    } catch (const CLI::Success &request) { // --help and --version
+        return app.exit(request);
+    } catch (const CLI::ParseError &error) {
+        const std::vector<std::string> unknown = app.remaining();
+        if (app.get_subcommands().empty() && !unknown.empty() && !unknown.front().starts_with('-'))
+            log(describeUnknownCommand(unknown.front()));
+        else
+            log(std::string(error.what()) + ". `nesoi --help` and `nesoi COMMAND --help` list what there is.");
+        return WrongUsage;
+    }
+    if (app.get_subcommands().empty()) {
+        log("Name a command, such as `nesoi members`. `nesoi --help` lists all of them.");
+        return WrongUsage;
+    }
+    m_chosen = find(app.get_subcommands().front()->get_name());
+    if (const std::optional<Error> problem = check()) {
+        log(problem->text);
+        return WrongUsage;
+    }
+    return std::nullopt;
+}
+
+std::optional<Error> CommandLine::check()
+{
+    if (!m_common.program.empty() && m_chosen->program.empty()) {
+        std::vector<std::string> names;
+        for (const Command *command : listedCommands()) {
+            if (!command->program.empty())
+                names.push_back(command->name);
+        }
+        return Error{"Only " + listNames(names, " and ") + " have a \"--\" and a command after it."};
+    }
+    std::optional<Error> problem = m_chosen->usesNodes ? prepareNodes(m_common) : std::nullopt;
+    for (const Option &option : m_chosen->options) {
+        if (!problem && option.check)
+            problem = option.check();
+    }
+    return !problem && m_chosen->check ? m_chosen->check() : problem;
+}
+
+int CommandLine::run() const
+{
+    const int exitCode = m_chosen->run();
+    if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
+        return exitCode;
+    log("The output cannot be written.");
+    return m_chosen->outputFailure;
+}
+
+const Command *CommandLine::find(const std::string &name) const
+{
+    const auto found = std::ranges::find(m_commands, name, &Command::name);
+    return found != m_commands.end() ? &*found : nullptr;
+}
+
+std::vector<const Command *> CommandLine::listedCommands() const
+{
+    std::vector<const Command *> listed;
+    for (const Command &command : m_commands) {
+        if (!command.summary.empty())
+            listed.push_back(&command);
+    }
+    return listed;
+}
+
+std::string CommandLine::describeUnknownCommand(const std::string &name) const
+{
+    std::vector<std::string> names;
+    for (const Command *command : listedCommands())
+        names.push_back(command->name);
+    const std::string similar = name.empty() ? "" : listNames(similarNames(name, names), " or ");
+    return "There is no command \"" + name + "\". " + (similar.empty() ? "" : "Did you mean " + similar + "? ")
+        + "`nesoi help` lists all commands.";
+}
+
+} // namespace nesoi

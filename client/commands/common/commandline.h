@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "commands/common/command.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// One call of `nesoi`: parses its words by the table of commands, and runs the command that they name.
+class CommandLine
+{
+public:
+    CommandLine() = default;
+    CommandLine(const CommandLine &) = delete;
+    CommandLine &operator=(const CommandLine &) = delete;
+
+    /// Parses and checks the words after the name of the program. Returns an exit code if there is nothing more to do,
+    /// as after an error or --help.
+    std::optional<int> parse(std::vector<std::string> words);
+    /// Returns the exit code. Precondition: parse() has returned nothing.
+    [[nodiscard]] int run() const;
+
+    /// Returns null if no command has this name.
+    [[nodiscard]] const Command *find(const std::string &name) const;
+    /// Returns the commands that the help shows.
+    [[nodiscard]] std::vector<const Command *> listedCommands() const;
+    /// Returns a message that suggests similar commands.
+    [[nodiscard]] std::string describeUnknownCommand(const std::string &name) const;
+
+private:
+    std::optional<Error> check();
+
+    CommonOptions m_common;
+    std::vector<Command> m_commands = makeCommands(m_common);
+    const Command *m_chosen = nullptr;
+};
+
+} // namespace nesoi

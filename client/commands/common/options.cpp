@@ -1,0 +1,283 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/common/options.h"
+#include "base/apipath.h"
+#include "base/output.h"
+#include "base/proxy.h"
+#include "config/encoding.h"
+#include "config/format.h"
+#include "config/names.h"
+#include "net/copies.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+std::optional<Error> checkPaths(const std::vector<std::string> &paths)
+{
+    for (const std::string &path : paths) {
+        if (!path.starts_with('/') || !std::ranges::all_of(path, [](char c) { return c > ' ' && c < 0x7f; }))
+            return wrongValue("The path must begin with a slash, such as /app/shop", path);
+    }
+    return std::nullopt;
+}
+
+std::optional<Error> checkLabels(const std::vector<std::string> &labels)
+{
+    const auto label = std::ranges::find_if_not(labels, isName);
+    if (label != labels.end())
+        return wrongValue("--label must have letters, digits and \"._-\" only", *label);
+    return std::nullopt;
+}
+
+/// Removes the blanks at the ends, as HTTP does. A line end would begin another field of the request.
+std::optional<Error> readReason(std::string &reason)
+{
+    constexpr std::size_t maxReasonBytes = 1000;
+    reason.erase(reason.find_last_not_of(" \t\r\n") + 1);
+    reason.erase(0, reason.find_first_not_of(" \t\r\n"));
+    if (!isUtf8(reason) || printable(reason) != reason || reason.size() > maxReasonBytes)
+        return Error{"--reason must be one line of UTF-8 without control characters, with at most 1000 bytes."};
+    return std::nullopt;
+}
+
+/// Replaces the value of --prune by the beginning of the names.
+std::optional<Error> readPrunedPrefix(std::optional<std::string> &prefix)
+{
+    if (!prefix)
+        return std::nullopt;
+    const std::string given = *prefix;
+    prefix = parsePrunedPrefix(given);
+    if (!prefix)
+        return wrongValue("--prune needs the beginning of paths, such as /app/shop-, or /app/ for all applications",
+                          given);
+    return std::nullopt;
+}
+
+} // namespace
+
+std::vector<Option> generalOptions(CommonOptions &common)
+{
+    return {
+        {.synopsis = "--node URL",
+         .target = &common.nodes.urls,
+         .help = "A node of the cluster. If there are several, they\nare tried in turn. Default: http://127.0.0.1:6553",
+         .hasCommas = true,
+         .variable = "NESOI_NODE"},
+        {.synopsis = "--token-file FILE",
+         .target = &common.tokenFile,
+         .help = "A file with the token for the nodes",
+         .completion = {Completion::Kind::Files},
+         .variable = "NESOI_TOKEN_FILE"},
+        {.synopsis = "--ca FILE",
+         .target = &common.certificates,
+         .help = "A file with the certificate of the nodes or of\ntheir authority. Then no other one is trusted",
+         .completion = {Completion::Kind::Files},
+         .variable = "NESOI_CA"},
+        {"--json", &common.printsJson, "Prints responses as the REST API sends them"},
+    };
+}
+
+std::optional<Error> prepareNodes(CommonOptions &common)
+{
+    Nodes &nodes = common.nodes;
+    if (nodes.urls.empty())
+        nodes.urls = {"http://127.0.0.1:6553"};
+    for (std::string &url : nodes.urls) {
+        const std::size_t scheme = url.starts_with("https://") ? 8 : 7;
+        if ((!url.starts_with("http://") && scheme == 7) || url.size() == scheme
+            || url.find_first_of("?# ") != std::string::npos)
+            return Error{"--node must be a URL such as http://127.0.0.1:6553, not \"" + withoutPassword(url) + "\"."};
+        url.erase(url.find_last_not_of('/') + 1);
+    }
+    for (const auto &[option, path, file] : {std::tuple("--token-file", common.tokenFile, &nodes.tokenFile),
+                                             std::tuple("--ca", common.certificates, &nodes.certificates)}) {
+        if (const std::optional<Error> problem = path.empty() ? std::nullopt : file->open(path))
+            return Error{std::string(option) + ": " + problem->text};
+    }
+    return std::nullopt;
+}
+
+Option pathArgument(std::string &path, std::string help, std::vector<std::string> patterns)
+{
+    return {.synopsis = "PATH",
+            .target = &path,
+            .help = std::move(help),
+            .completion = {Completion::Kind::Paths, std::move(patterns)},
+            .check = [&path] { return path.empty() ? std::nullopt : checkPaths({path}); }};
+}
+
+Option pathsArgument(std::vector<std::string> &paths)
+{
+    return {.synopsis = "[PATH]",
+            .target = &paths,
+            .help = "Only resources below these paths. Default: all",
+            .completion = {Completion::Kind::Paths, {"/app/*", "/srv/*", "/srv/*/*"}},
+            .check = [&paths] { return checkPaths(paths); }};
+}
+
+std::vector<std::string> resourcePatterns(std::initializer_list<std::string> others)
+{
+    std::vector<std::string> patterns{"/app/*",   "/app/*/config",        "/app/*/schema",      "/app/*/web-hooks/*",
+                                      "/srv/*/*", "/srv/*/*/maintenance", "/srv/*/web-hooks/*", "/tokens/*"};
+    patterns.insert(patterns.end(), others);
+    return patterns;
+}
+
+std::vector<std::string> readablePatterns()
+{
+    return resourcePatterns({"/app/*/rollout", "/srv/*", "/cluster", "/maintenance", "/web-hooks"});
+}
+
+Option reasonOption(CommonOptions &common)
+{
+    return {.synopsis = "--reason TEXT",
+            .target = &common.nodes.reason,
+            .help = "Why this is changed. The history shows it",
+            .check = [&common] { return readReason(common.nodes.reason); }};
+}
+
+Option copiesOption(CommonOptions &common)
+{
+    return {.synopsis = "--copies N|majority",
+            .target = &common.nodes.copies,
+            .help = "Succeeds only if N nodes, or a majority, have\nthe change on disk",
+            .completion = {Completion::Kind::Words, {"majority"}},
+            .checkValue = [](const std::string &value) {
+                return isCopiesValue(value) ? "" : "Use majority or a number such as 2, not \"" + value + '"';
+            }};
+}
+
+Option showSecretsOption(bool &showsSecrets)
+{
+    return {"--show-secrets", &showsSecrets, "Shows the values of members such as password"};
+}
+
+Option dryRunOption(bool &isDryRun)
+{
+    return {"--dry-run", &isDryRun, "Only shows what would change"};
+}
+
+Option labelsOption(std::vector<std::string> &labels, std::string help)
+{
+    return {.synopsis = "--label LABEL", .target = &labels, .help = std::move(help), .check = [&labels] {
+                return checkLabels(labels);
+            }};
+}
+
+Option formatOption(std::string &format, const std::string &defaultHelp, std::string needs)
+{
+    std::vector<std::string> names;
+    for (int index = 0; index <= static_cast<int>(ConfigFormat::Text); ++index)
+        names.emplace_back(formatName(static_cast<ConfigFormat>(index)));
+    return {.synopsis = "--format FORMAT",
+            .target = &format,
+            .help = formatNames() + ".\nDefault: " + defaultHelp,
+            .completion = {Completion::Kind::Words, std::move(names)},
+            .needs = std::move(needs),
+            .check = [&format]() -> std::optional<Error> {
+                if (format.empty() || parseFormat(format))
+                    return std::nullopt;
+                return wrongValue("--format must be " + formatNames(), format);
+            }};
+}
+
+std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &needs)
+{
+    std::vector<Option> all{
+        {"--steps LIST", &options.steps, "How many instances have the change after each\nstep. Default: 1,25%,100%"},
+        {.synopsis = "--label LABEL",
+         .target = &options.label,
+         .help = "The instances with this label are the first step",
+         .check = [&options] { return options.label.empty() ? std::nullopt : checkLabels({options.label}); }},
+        {"--bake SECONDS", &options.bake, "How long the instances of a step must stay\nhealthy. Default: 30"},
+        {"--timeout SECONDS", &options.timeout,
+         "How long an instance may take to be healthy with\nthe change. Default: 60"},
+    };
+    for (Option &option : all) {
+        option.needs = needs;
+        option.refusesEmptyValue = true;
+    }
+    return all;
+}
+
+std::vector<Option> folderOptions(ApplyOptions &options)
+{
+    return {
+        {"FOLDER",
+         &options.folder,
+         "In it, shop.yaml is /app/shop, and\nshop.schema.json is its schema",
+         {Completion::Kind::Folders}},
+        {.synopsis = "--prune PREFIX",
+         .target = &options.plan.prunedPrefix,
+         .help = "Also deletes applications and schemas without a\nfile whose paths begin so, such as /app/shop-",
+         .completion = {Completion::Kind::Paths, {"/app/*"}},
+         .check = [&options] { return readPrunedPrefix(options.plan.prunedPrefix); }},
+    };
+}
+
+std::vector<Option> joinOptions(std::initializer_list<std::vector<Option>> groups)
+{
+    std::vector<Option> all;
+    for (const std::vector<Option> &group : groups)
+        all.insert(all.end(), group.begin(), group.end());
+    return all;
+}
+
+std::optional<Error> normalizeResourcePath(const std::string &command, std::string &path)
+{
+    if (path.find_first_of("?#") != std::string::npos)
+        return Error{command + " needs a path without parameters, such as /app/shop."};
+    if (path.size() > 1 && path.ends_with('/'))
+        path.pop_back();
+    if (matchesPath(path, {"/app/*/config"}))
+        path.erase(path.rfind('/'));
+    return std::nullopt;
+}
+
+std::optional<Error> normalizeHostPath(const std::string &command, std::string &path)
+{
+    if (std::optional<Error> problem = normalizeResourcePath(command, path))
+        return problem;
+    if (!namesHost(path))
+        return wrongValue(command + " needs a host, such as /srv/shop/web1", path);
+    return std::nullopt;
+}
+
+bool namesApplication(const std::string &path)
+{
+    return matchesPath(path, {"/app/*"}) && isName(nameInPath(path));
+}
+
+bool namesHost(const std::string &path)
+{
+    return matchesPath(path, {"/srv/*/*"}) && hasOwnHistory(path);
+}
+
+Error wrongValue(const std::string &expectation, const std::string &value)
+{
+    return {expectation + ", not \"" + value + "\"."};
+}
+
+std::optional<Error> checkCopies(const CommonOptions &common, const std::string &path)
+{
+    if (!common.nodes.copies.empty() && hasParameter(path, "copies"))
+        return Error{"Use either --copies or ?copies= in the path, not both."};
+    return std::nullopt;
+}
+
+std::optional<Error> checkInput(const CommonOptions &common, const std::string &file, const std::string &argument)
+{
+    if (file == "-" && (common.tokenFile == "-" || common.certificates == "-"))
+        return Error{"The standard input can be read only once: name a " + argument + '.'};
+    return std::nullopt;
+}
+
+} // namespace nesoi

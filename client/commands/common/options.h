@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "apply/apply.h"
+#include "commands/common/command.h"
+#include "rollout/rollout.h"
+
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+// The options and checks that several commands share.
+
+/// Returns the options that all commands have. They can stand before or after the command.
+std::vector<Option> generalOptions(CommonOptions &common);
+
+/// Checks the URLs of the nodes, and reads the files of --token-file and --ca.
+std::optional<Error> prepareNodes(CommonOptions &common);
+
+/// Returns the argument PATH. patterns: as in Completion::words.
+Option pathArgument(std::string &path, std::string help, std::vector<std::string> patterns);
+/// Returns the arguments that limit an export or a restore.
+Option pathsArgument(std::vector<std::string> &paths);
+
+/// Returns the patterns of all resources that a user writes, and these other ones.
+std::vector<std::string> resourcePatterns(std::initializer_list<std::string> others = {});
+/// Returns the patterns of everything that a user reads.
+std::vector<std::string> readablePatterns();
+
+Option reasonOption(CommonOptions &common);
+Option copiesOption(CommonOptions &common);
+Option showSecretsOption(bool &showsSecrets);
+Option dryRunOption(bool &isDryRun);
+Option labelsOption(std::vector<std::string> &labels, std::string help);
+/// defaultHelp: says what holds without the option. needs: as in Option.
+Option formatOption(std::string &format, const std::string &defaultHelp, std::string needs = {});
+
+/// Returns the options that say how a rollout runs. Each of them needs another option.
+std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &needs);
+/// Returns FOLDER and --prune.
+std::vector<Option> folderOptions(ApplyOptions &options);
+
+std::vector<Option> joinOptions(std::initializer_list<std::vector<Option>> groups);
+
+/// Refuses a path with parameters, and removes a slash at its end. A configuration file stands for its application.
+std::optional<Error> normalizeResourcePath(const std::string &command, std::string &path);
+/// Like normalizeResourcePath(), and refuses all paths but that of a host.
+std::optional<Error> normalizeHostPath(const std::string &command, std::string &path);
+[[nodiscard]] bool namesApplication(const std::string &path);
+[[nodiscard]] bool namesHost(const std::string &path);
+/// Returns the error "EXPECTATION, not "VALUE".".
+Error wrongValue(const std::string &expectation, const std::string &value);
+
+/// Refuses --copies together with the same parameter in the path.
+std::optional<Error> checkCopies(const CommonOptions &common, const std::string &path);
+/// Refuses the standard input as a file if --token-file or --ca has read it. argument: its name in the help.
+std::optional<Error> checkInput(const CommonOptions &common, const std::string &file, const std::string &argument);
+
+} // namespace nesoi

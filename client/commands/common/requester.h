@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/exitcode.h"
+#include "commands/common/command.h"
+#include "net/nodes.h"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+inline constexpr std::size_t heldBytes = 1U << 20U; ///< Of a large response, this much is collected before it is used.
+
+/// Sends the requests of a command one after the other, and prints warnings and refusals.
+class Requester
+{
+public:
+    explicit Requester(CommonOptions &common)
+        : m_common(common)
+    {
+    }
+
+    /// Returns the body of the response, or prints why there is none.
+    std::optional<std::string> send(HttpRequest request);
+    std::optional<std::string> read(const std::string &path) { return send(commandRequest("GET", path)); }
+    /// Like send(), and asks for --copies.
+    std::optional<std::string> write(const std::string &method, const std::string &path, std::string body = {});
+
+    /// Prints a response of any size, and returns the exit code. Up to maxHeld bytes are printed only when all have
+    /// arrived, so that another node can take over. Larger ones are printed while they arrive, and as they are.
+    int printResponse(const std::string &path, std::size_t maxHeld, bool indents);
+
+    /// Returns the exit code that follows from the last request.
+    [[nodiscard]] int exitCode() const { return m_exitCode; }
+    /// Returns the status of the last response, or 0 if there was none.
+    [[nodiscard]] long status() const { return m_status; }
+    /// Returns HttpResponse::isRepeated of the last response.
+    [[nodiscard]] bool isRepeated() const { return m_isRepeated; }
+    /// Returns the loop, for requests whose responses the caller judges itself.
+    EventLoop &loop() { return m_loop; }
+
+private:
+    CommonOptions &m_common;
+    EventLoop m_loop;
+    ExitCode m_exitCode = Success;
+    long m_status = 0;
+    bool m_isRepeated = false;
+};
+
+} // namespace nesoi

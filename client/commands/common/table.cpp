@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/common/command.h"
+
+/// Declares the function of a command and calls it, so that a command needs no header.
+#define NESOI_COMMAND(make)                                                                                            \
+    [&common] {                                                                                                        \
+        Command make(CommonOptions &);                                                                                 \
+        return make(common);                                                                                           \
+    }()
+
+namespace nesoi
+{
+
+std::vector<Command> makeCommands(CommonOptions &common)
+{
+    // clang-format off
+    return {
+        NESOI_COMMAND(makeRunCommand),
+        NESOI_COMMAND(makeGetCommand),
+        NESOI_COMMAND(makePutCommand),
+        NESOI_COMMAND(makeEditCommand),
+        NESOI_COMMAND(makeDeleteCommand),
+        NESOI_COMMAND(makeDisableCommand),
+        NESOI_COMMAND(makeEnableCommand),
+        NESOI_COMMAND(makeSetCommand),
+        NESOI_COMMAND(makeRolloutCommand),
+        NESOI_COMMAND(makeDiffCommand),
+        NESOI_COMMAND(makeApplyCommand),
+        NESOI_COMMAND(makeHistoryCommand),
+        NESOI_COMMAND(makeUndoCommand),
+        NESOI_COMMAND(makeMembersCommand),
+        NESOI_COMMAND(makeWatchCommand),
+        NESOI_COMMAND(makeRenderCommand),
+        NESOI_COMMAND(makeExportCommand),
+        NESOI_COMMAND(makeImportCommand),
+        NESOI_COMMAND(makeRestoreCommand),
+        NESOI_COMMAND(makeHelpCommand),
+        NESOI_COMMAND(makeCompletionCommand),
+        NESOI_COMMAND(makeCompleteCommand),
+    };
+    // clang-format on
+}
+
+} // namespace nesoi

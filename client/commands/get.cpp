@@ -1,0 +1,258 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/apipath.h"
+#include "base/configuration.h"
+#include "base/membersplitter.h"
+#include "base/output.h"
+#include "commands/common/options.h"
+#include "commands/common/requester.h"
+#include "net/hosts.h"
+#include "net/refusal.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string_view>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+struct GetOptions {
+    std::string path;
+    Instance instance;
+};
+
+/// Returns what is left of a path without its query.
+std::string withoutQuery(const std::string &path)
+{
+    return path.substr(0, path.find('?'));
+}
+
+/// Returns the names and values of an object: "http=http://10.0.0.7:8080/ metrics=…".
+std::string joined(const ConfigValue &object)
+{
+    std::string text;
+    for (const ConfigValue &value : object.children)
+        text += (text.empty() ? "" : " ") + value.key + '=' + value.text;
+    return text;
+}
+
+std::string joinedArray(const ConfigValue &array)
+{
+    std::string text;
+    for (const ConfigValue &value : array.children) {
+        if (array.type == ConfigValue::Type::Array && value.type == ConfigValue::Type::String)
+            text += (text.empty() ? "" : ",") + value.text;
+    }
+    return text;
+}
+
+/// Returns the time without fractions of a second.
+std::string shortTime(const std::string &time)
+{
+    return time.substr(0, time.find('.'));
+}
+
+/// Prints resources, and collections as tables. Functions that return an int return an exit code.
+class ResourcePrinter
+{
+public:
+    explicit ResourcePrinter(CommonOptions &common)
+        : m_common(common)
+        , m_requester(common)
+    {
+    }
+
+    int print(const std::string &path);
+    /// Prints the configuration of an application for one instance.
+    int printConfiguration(const std::string &path, const Instance &instance);
+
+private:
+    std::optional<int> forEachMember(const std::string &path, std::function<void(const ConfigValue &)> function);
+    int printCollection(const std::string &path);
+    std::optional<int> markDisabledHosts(const std::string &path, std::vector<std::vector<std::string>> &rows);
+    int printHosts(const std::string &path);
+
+    CommonOptions &m_common;
+    Requester m_requester;
+};
+
+/// Calls the function with each member of a collection of any size. Returns the exit code if there is no table to
+/// print: after an error, or after it has printed a response that is no object.
+std::optional<int> ResourcePrinter::forEachMember(const std::string &path,
+                                                  std::function<void(const ConfigValue &)> function)
+{
+    bool isObject = false;
+    MemberSplitter splitter(std::move(function));
+    HttpRequest request = commandRequest("GET", path);
+    request.consume = [&](HttpResponse &response) {
+        isObject = response.isFinal || response.body.starts_with('{');
+        if (!isObject || response.body.size() <= heldBytes)
+            return true;
+        response.isFinal = true;
+        return splitter.add(std::exchange(response.body, {}));
+    };
+    const std::optional<std::string> rest = m_requester.send(std::move(request));
+    if (!rest)
+        return m_requester.exitCode();
+    if (!isObject) {
+        printBody(*rest);
+        return Success;
+    }
+    if (splitter.add(*rest) && splitter.isComplete())
+        return std::nullopt;
+    log("The response is not a complete JSON object. Repeat the command.");
+    return NoNode;
+}
+
+int ResourcePrinter::print(const std::string &path)
+{
+    const std::string resource = withoutQuery(path);
+    if (isConfigPath(path))
+        return m_requester.printResponse(path, maxBodyBytes, false);
+    if (!m_common.printsJson && matchesPath(path, {"/srv/*"}) && !resource.ends_with('/'))
+        return printHosts(path);
+    if (!m_common.printsJson && (resource == "/app" || resource == "/srv"))
+        return printCollection(path);
+    return m_requester.printResponse(path, HttpRequest().maxResponse, !m_common.printsJson);
+}
+
+/// Prints /app or /srv as a table.
+int ResourcePrinter::printCollection(const std::string &path)
+{
+    const bool isApp = withoutQuery(path) == "/app";
+    std::vector<std::vector<std::string>> rows{isApp ? std::vector<std::string>{"APPLICATION", "UPDATED (UTC)"}
+                                                     : std::vector<std::string>{"SERVICE", "HOSTS"}};
+    const auto addRow = [&](const ConfigValue &value) {
+        rows.push_back(
+            {value.key, isApp ? shortTime(memberOf(value, "updated_at").text) : joinedArray(memberOf(value, "hosts"))});
+    };
+    if (const std::optional<int> exitCode = forEachMember(path, addRow))
+        return *exitCode;
+    printTable(rows);
+    return Success;
+}
+
+/// Corrects the state of the hosts that seem expired because they are out of service. Returns the exit code of an
+/// error.
+std::optional<int> ResourcePrinter::markDisabledHosts(const std::string &path,
+                                                      std::vector<std::vector<std::string>> &rows)
+{
+    if (std::ranges::none_of(rows, [](const auto &row) { return row[1] == "expired"; }))
+        return std::nullopt;
+    const std::string prefix = "/srv/" + nameInPath(path) + '/';
+    const HttpResponse response
+        = sendAndWait(m_requester.loop(), m_common.nodes, commandRequest("GET", "/maintenance?prefix=" + prefix));
+    if (response.status != 200 && response.status != 404) { // Compat(0.1.0): these nodes do not have the list.
+        logRefusal(response, "");
+        return response.status == 0 ? NoNode : Failure;
+    }
+    std::map<std::string, std::string> reasons;
+    for (const ConfigValue &entry : parseResponse(response.body).children)
+        reasons[entry.key] = memberOf(entry, "reason").text;
+    for (auto row = rows.begin() + 1; row != rows.end(); ++row) {
+        if (const auto reason = reasons.find(prefix + row->front() + "/maintenance"); reason != reasons.end()) {
+            (*row)[1] = "out of service";
+            row->back() = reason->second;
+        }
+    }
+    return std::nullopt;
+}
+
+int ResourcePrinter::printHosts(const std::string &path)
+{
+    std::vector<std::vector<std::string>> rows{{"HOST", "STATE", "ENDPOINTS", "LABELS", "USING", "REFUSED", "REASON"}};
+    const auto addRow = [&](const ConfigValue &host) {
+        std::string versions;
+        for (const auto &[application, version] : usedApplications(host))
+            versions += (versions.empty() ? "" : ", ") + application + " of " + shortTime(version);
+        std::string refusals;
+        for (const auto &[application, refusal] : refusedApplications(host))
+            refusals += (refusals.empty() ? "" : " ") + application + " of " + shortTime(refusal.version) + ": "
+                + refusal.detail;
+        rows.push_back({host.key,
+                        {},
+                        joined(memberOf(host, "endpoints")),
+                        joinedArray(memberOf(host, "labels")),
+                        versions,
+                        refusals,
+                        {}});
+    };
+    if (const std::optional<int> exitCode = forEachMember(path, addRow))
+        return *exitCode;
+    std::set<std::string> alive;
+    const auto addAlive = [&](const ConfigValue &host) { alive.insert(host.key); };
+    if (const std::optional<int> exitCode = forEachMember(withParameter(path, "alive=true"), addAlive))
+        return *exitCode;
+    for (auto row = rows.begin() + 1; row != rows.end(); ++row)
+        (*row)[1] = alive.contains(row->front()) ? "alive" : "expired";
+    if (const std::optional<int> exitCode = markDisabledHosts(path, rows))
+        return *exitCode;
+    for (const std::size_t column : {6U, 5U, 4U, 3U}) { // Most services do not have them.
+        if (std::all_of(rows.begin() + 1, rows.end(), [&](const auto &row) { return row[column].empty(); })) {
+            for (std::vector<std::string> &row : rows)
+                row.erase(row.begin() + static_cast<std::ptrdiff_t>(column));
+        }
+    }
+    printTable(rows);
+    return Success;
+}
+
+int ResourcePrinter::printConfiguration(const std::string &path, const Instance &instance)
+{
+    std::string document = path; // Only the document has the patches.
+    if (isConfigPath(path))
+        document.erase(("/app/" + nameInPath(path)).size(), std::string_view("/config").size());
+    if (!matchesPath(document, {"/app/*", "/app/*/history/*"})) {
+        log("--label and --host need an application, such as /app/shop.");
+        return Failure;
+    }
+    const std::optional<std::string> text = m_requester.read(document);
+    if (!text)
+        return m_requester.exitCode();
+    const Result<Configuration, Error> configuration = configurationFor(instance, *text);
+    if (!configuration) {
+        log(configuration.error().text);
+        return Failure;
+    }
+    if (!configuration->warning.empty())
+        log("Warning: " + configuration->warning);
+    printBody(configuration->bytes);
+    return Success;
+}
+
+} // namespace
+
+Command makeGetCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<GetOptions>();
+    Command command;
+    command.name = "get";
+    command.summary = "Shows a resource or a collection";
+    command.options = {
+        pathArgument(options->path, "Such as /app/shop, /app/shop/config or /srv/shop", readablePatterns()),
+        labelsOption(options->instance.labels, "Shows the configuration for instances with this label"),
+        {"--host HOST", &options->instance.host, "Shows the configuration for the instance on this host"},
+    };
+    command.examples = {
+        {"List the hosts of a service", "nesoi get /srv/shop"},
+        {"Save a configuration file", "nesoi get /app/shop/config >application.yml"},
+        {"Show what instances with a label get", "nesoi get /app/shop --label canary"},
+    };
+    command.run = [options, &common] {
+        const auto &[path, instance] = *options;
+        ResourcePrinter printer(common);
+        return instance.labels.empty() && instance.host.empty() ? printer.print(path)
+                                                                : printer.printConfiguration(path, instance);
+    };
+    return command;
+}
+
+} // namespace nesoi

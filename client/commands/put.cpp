@@ -1,0 +1,126 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/apipath.h"
+#include "base/output.h"
+#include "commands/common/options.h"
+#include "commands/common/requester.h"
+#include "config/configfile.h"
+#include "config/encoding.h"
+#include "net/hosts.h"
+
+#include <cstdio>
+#include <memory>
+#include <string_view>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+struct PutOptions {
+    std::string path;
+    std::string file = "-";
+    std::string format;
+};
+
+std::optional<Error> checkPut(const CommonOptions &common, const PutOptions &options)
+{
+    if (std::optional<Error> problem = checkCopies(common, options.path))
+        return problem;
+    if (!options.format.empty() && (!isConfigPath(options.path) || hasParameter(options.path, "format")))
+        return wrongValue("--format needs a path such as /app/shop/config", options.path);
+    return checkInput(common, options.file, "FILE");
+}
+
+/// Returns whether a body is JSON with the members of an application.
+bool isApplicationDocument(std::string_view body, const std::string &name)
+{
+    const ConfigValue json = parseResponse(normalizeUnicode(body));
+    return memberOf(json, "name").text == name
+        && (json.find("config") != nullptr || hasFileMarker(memberOf(json, "config_file")));
+}
+
+/// Returns whether an application exists and its `config` has members or elements.
+bool hasValues(EventLoop &loop, Nodes &nodes, const std::string &name)
+{
+    HttpRequest request;
+    request.url = "/app/" + name;
+    return !memberOf(parseResponse(sendAndWait(loop, nodes, std::move(request)).body), "config").children.empty();
+}
+
+/// format: that of a configuration file. If there is none, the name of the file or else the node decides.
+int putFile(CommonOptions &common, const std::string &path, const std::string &file, std::optional<ConfigFormat> format)
+{
+    Requester requester(common);
+    Result<std::string, Error> body = readFile(file, maxBodyBytes);
+    if (!body) {
+        log(body.error().text);
+        return WrongUsage;
+    }
+    bool losesValues = false;
+    if (isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format")) {
+        format = formatOfFileName(file);
+        losesValues = format == ConfigFormat::Text && hasValues(requester.loop(), common.nodes, nameInPath(path));
+    }
+    const std::string target = format ? withParameter(path, "format=" + std::string(formatName(*format))) : path;
+    const std::optional<std::string> text = requester.write("PUT", target, *body);
+    if (!text) {
+        if (requester.status() == 400 && matchesPath(path, {"/app/*"})
+            && !isApplicationDocument(*body, nameInPath(path)))
+            log("If this is the configuration file of your program, use: nesoi put /app/" + nameInPath(path)
+                + "/config " + (isNamelessFile(file) ? "--format FORMAT" : file));
+        return requester.exitCode();
+    }
+    if (losesValues)
+        log("Warning: the name " + file
+            + " makes it a text, so `config` has lost its keys. To keep them, use --format.");
+    if (body->empty() && isNamelessFile(file) && isConfigPath(path))
+        log("Warning: the input was empty. The earlier file is in /app/" + nameInPath(path)
+            + "/config/history/previous.");
+    if (isConfigPath(path))
+        warnOfOldHosts(requester.loop(), common.nodes, nameInPath(path));
+    if (requester.isRepeated() && requester.status() == 200 && matchesPath(path, {"/tokens/*"}))
+        log("Warning: the response of a node was lost, and with it the secret if the token is new. In that case, "
+            "delete the token and create it again.");
+    if (common.printsJson) {
+        printBody(*text);
+        return requester.exitCode();
+    }
+    std::printf("%s %s\n", requester.status() == 201 ? "created" : "replaced", path.c_str());
+    const std::string token = matchesPath(path, {"/tokens/*"}) ? memberOf(parseResponse(*text), "token").text : "";
+    if (!token.empty())
+        std::printf("Its token, which is shown only now: %s\n", printable(token).c_str());
+    return requester.exitCode();
+}
+
+} // namespace
+
+Command makePutCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<PutOptions>();
+    Command command;
+    command.name = "put";
+    command.summary = "Creates or replaces a resource";
+    command.options = {
+        pathArgument(options->path,
+                     "Such as /app/shop for a JSON document, or\n/app/shop/config for a configuration file",
+                     resourcePatterns()),
+        {"[FILE]", &options->file, "The new text. Default: the standard input", {Completion::Kind::Files}},
+        formatOption(options->format, "by the name of FILE; for the standard\ninput, the present format"),
+        reasonOption(common),
+        copiesOption(common),
+    };
+    command.examples = {
+        {"Store a configuration file", "nesoi put /app/shop/config application.yml"},
+        {"Store a schema on most nodes", "nesoi put /app/shop/schema shop.schema.json --copies majority"},
+    };
+    command.check = [options, &common] { return checkPut(common, *options); };
+    command.run
+        = [options, &common] { return putFile(common, options->path, options->file, parseFormat(options->format)); };
+    return command;
+}
+
+} // namespace nesoi

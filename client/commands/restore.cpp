@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "transfer/restore.h"
+#include "commands/common/options.h"
+
+#include <memory>
+
+namespace nesoi
+{
+
+Command makeRestoreCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<RestoreOptions>();
+    Command command;
+    command.name = "restore";
+    command.summary = "Restores a backup into the running cluster";
+    command.options = {
+        {"BACKUP",
+         &options->backup,
+         "A backup, a folder for its newest backup, or - for\nthe standard input",
+         {Completion::Kind::Files}},
+        pathsArgument(options->paths),
+        dryRunOption(options->isDryRun),
+        {"--prune", &options->prunes, "Also deletes what is not in the backup"},
+        {"--yes", &options->isConfirmed, "Does not show a preview and ask on a terminal"},
+        reasonOption(common),
+        copiesOption(common),
+    };
+    command.examples = {
+        {"Show what the newest backup would change", "nesoi restore /var/backups/nesoi --dry-run"},
+        {"Restore one application", "nesoi restore /var/backups/nesoi /app/shop"},
+    };
+    command.check = [options, &common] { return checkInput(common, options->backup, "BACKUP"); };
+    command.run = [options, &common] {
+        options->printsJson = common.printsJson;
+        return restoreBackup(common.nodes, *options);
+    };
+    return command;
+}
+
+} // namespace nesoi

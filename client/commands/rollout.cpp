@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/rollout.h"
+#include "base/apipath.h"
+#include "commands/common/options.h"
+
+#include <memory>
+
+namespace nesoi
+{
+
+namespace
+{
+
+struct RolloutArguments {
+    std::string path;
+    std::string file; ///< Empty if there is none
+    std::string format;
+    bool promotes = false;
+    bool aborts = false;
+    RolloutOptions rollout;
+};
+
+std::optional<Error> checkRollout(const CommonOptions &common, RolloutArguments &options)
+{
+    std::string &path = options.path;
+    if (std::optional<Error> problem = checkInput(common, options.file, "FILE"))
+        return problem;
+    if (std::optional<Error> problem = normalizeResourcePath("rollout", path))
+        return problem;
+    if (matchesPath(path, {"/app/*/rollout"}))
+        path.erase(path.rfind('/'));
+    if (!namesApplication(path))
+        return wrongValue("rollout needs an application, such as /app/shop", path);
+    return std::nullopt;
+}
+
+int runRollout(CommonOptions &common, RolloutArguments &options)
+{
+    const std::string application = nameInPath(options.path);
+    options.rollout.printsJson = common.printsJson;
+    if (!options.file.empty())
+        return rollOutFile(common.nodes, application, options.file, parseFormat(options.format), options.rollout);
+    if (options.promotes || options.aborts)
+        return endRollout(common.nodes, application, options.aborts ? RolloutEnd::Abort : RolloutEnd::Promote,
+                          options.rollout);
+    return followRollout(common.nodes, application, options.rollout);
+}
+
+} // namespace
+
+Command makeRolloutCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<RolloutArguments>();
+    Command command;
+    command.name = "rollout";
+    command.summary = "Changes a configuration in steps, and takes it back if an instance fails";
+    command.options = joinOptions({
+        {
+            pathArgument(options->path, "Such as /app/shop", {"/app/*"}),
+            {.synopsis = "[FILE]",
+             .target = &options->file,
+             .help = "The new file; - is the standard input. Without\nFILE, the last rollout is followed or shown",
+             .completion = {Completion::Kind::Files},
+             .refusesEmptyValue = true},
+            formatOption(options->format, "as for put", "FILE"),
+        },
+        rolloutOptions(options->rollout, "FILE"),
+        {
+            {"--no-wait", &options->rollout.returnsAtOnce, "Does not wait for the end of the rollout"},
+            {.synopsis = "--promote",
+             .target = &options->promotes,
+             .help = "Stores the change without the remaining steps",
+             .excludes = {"FILE"}},
+            {.synopsis = "--abort",
+             .target = &options->aborts,
+             .help = "Takes the change back",
+             .excludes = {"FILE", "--promote"}},
+            reasonOption(common), // There is no --copies: the leader writes the application, and not this client.
+            showSecretsOption(options->rollout.showsSecrets),
+        },
+    });
+    command.examples = {
+        {"Roll out a file", "nesoi rollout /app/shop application.yml --reason \"larger pool\""},
+        {"Try it on the canaries for five minutes", "nesoi rollout /app/shop application.yml --label canary --bake 5m"},
+        {"Roll back the running rollout", "nesoi rollout /app/shop --abort"},
+    };
+    command.check = [options, &common] { return checkRollout(common, *options); };
+    command.run = [options, &common] { return runRollout(common, *options); };
+    return command;
+}
+
+} // namespace nesoi

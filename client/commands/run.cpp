@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "run/run.h"
+#include "commands/common/options.h"
+#include "run/runarguments.h"
+
+#include <memory>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns the options for the files and variables of the program.
+std::vector<Option> configurationOptions(RunArguments &arguments)
+{
+    return {
+        {"--app NAME[=FILE]",
+         &arguments.applications,
+         "Writes the configuration of this application to the\nfile before the program starts and after each change",
+         {.kind = Completion::Kind::Paths, .words = {"/app/*"}, .root = "/app/", .hasFileAfterSign = true}},
+        {"--template IN=OUT",
+         &arguments.templates,
+         "Renders the Mustache template IN with live hosts and\nconfigurations, and keeps the file OUT up to date",
+         {Completion::Kind::Files}},
+        {"--env PREFIX_", &arguments.run.environmentPrefix,
+         "Also passes strings, numbers and booleans of the\nconfiguration as variables, such as PREFIX_COLOR"},
+        {"--on-change ACTION",
+         &arguments.onChange,
+         "What happens to the program after a change: HUP,\nUSR1 or USR2 sends a signal, restart restarts it",
+         {Completion::Kind::Words, {"HUP", "USR1", "USR2", "restart"}}},
+        {"--verify [NAME=]COMMAND", &arguments.verifyCommands,
+         "Uses a new file only if this command accepts it, such\nas 'nginx -t -c'. Its path is appended, or replaces "
+         "{}"},
+        {.synopsis = "--verify-timeout SECONDS",
+         .target = &arguments.run.verifyTimeout,
+         .help = "Refuses the new file if the command of --verify has\nnot ended after this time. Default: 30",
+         .needs = "--verify",
+         .range = {0.1, 86400}},
+        {.synopsis = "--splay SECONDS",
+         .target = &arguments.run.splay,
+         .help = "Waits a random time of up to this before a change,\nso that not all instances restart at once",
+         .range = {0, 86400}},
+        labelsOption(
+            arguments.labels,
+            "Gets the configuration for instances with this\nlabel; see \"Labels and patches\" in the documentation"),
+    };
+}
+
+std::vector<Option> registrationOptions(RunArguments &arguments)
+{
+    return {
+        {"--srv SERVICE[/HOST]",
+         &arguments.service,
+         "Registers the program as a host of this service.\nThe default for HOST is the name of the machine",
+         {.kind = Completion::Kind::Paths, .words = {"/srv/*", "/srv/*/*"}, .root = "/srv/"}},
+        {.synopsis = "--endpoint NAME=URI",
+         .target = &arguments.endpoints,
+         .help
+         = "An endpoint of the host. Without a host in the URI,\nas in http://:8080/, it gets this machine's address",
+         .needs = "--srv"},
+        {.synopsis = "--attribute KEY=VALUE",
+         .target = &arguments.attributes,
+         .help = "An attribute of the host. true, false, whole numbers,\narrays and objects are JSON, everything else "
+                 "is text",
+         .needs = "--srv"},
+        {.synopsis = "--check URL",
+         .target = &arguments.registration.check,
+         .help = "The host is registered while this succeeds: http or\nhttps (any 2xx status), or tcp://HOST:PORT",
+         .needs = "--srv"},
+        {.synopsis = "--ttl SECONDS",
+         .target = &arguments.registration.ttl,
+         .help = "The host expires this long after its last successful\ncheck. There are three checks in this time. "
+                 "Default: 10",
+         .needs = "--srv",
+         .range = {1, 86400}},
+        {.synopsis = "--drain SECONDS",
+         .target = &arguments.run.drain,
+         .help = "Waits after the host is deleted and before the\nprogram gets SIGTERM. Default: 0",
+         .needs = "--srv",
+         .range = {0, 86400}},
+    };
+}
+
+std::vector<Option> electionOptions(RunArguments &arguments)
+{
+    return {
+        {.synopsis = "--elect",
+         .target = &arguments.run.elects,
+         .help = "The instances of the service elect one master.\nA partition of the network can make two",
+         .needs = "--srv"},
+        {.synopsis = "--role-file FILE",
+         .target = &arguments.run.roleFile,
+         .help = "Writes master or standby to this file before the\nprogram starts and after each change",
+         .completion = {Completion::Kind::Files},
+         .needs = "--elect"},
+        {.synopsis = "--on-role SIGNAL",
+         .target = &arguments.onRole,
+         .help = "Sends HUP, USR1 or USR2 when the role has changed",
+         .completion = {Completion::Kind::Words, {"HUP", "USR1", "USR2"}},
+         .needs = "--role-file"},
+    };
+}
+
+} // namespace
+
+Command makeRunCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<RunArguments>();
+    Command command;
+    command.name = "run";
+    command.summary = "Runs a program with its configuration and registers it as a host";
+    command.options
+        = joinOptions({configurationOptions(*options), registrationOptions(*options), electionOptions(*options)});
+    command.program = "-- PROGRAM [ARGUMENT]...";
+    command.examples = {
+        {"Keep a file up to date, and signal each change",
+         "nesoi run --app shop=/etc/shop.yml --on-change HUP -- ./shop-server"},
+        {"Pass the configuration as variables",
+         "nesoi run --app shop --env SHOP_ --on-change restart --splay 1m -- ./shop-server"},
+        {"Register the program while it accepts connections",
+         "nesoi run --srv shop --endpoint http=http://:8080/ --check tcp://127.0.0.1:8080 -- ./shop-server"},
+    };
+    command.check = [options, &common] { return readRunOptions(*options, common.program); };
+    command.run = [options, &common] { return run(common.nodes, options->run); };
+    return command;
+}
+
+} // namespace nesoi
