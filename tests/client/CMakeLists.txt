@@ -6,11 +6,15 @@ foreach(case
     Applying
     ApplyingRollouts
     BareFiles
+    BashCompletion
+    CommandLine
     Commands
     Connections
     ConsulImport
     Editing
+    FishCompletion
     NodeChoice
+    Offers
     Rendering
     Restoring
     RollingOut
@@ -22,6 +26,7 @@ foreach(case
     Violations
     Watching
     Writes
+    ZshCompletion
 
     # nesoi run
     Candidates
