@@ -4,8 +4,8 @@
 #pragma once
 
 #include "gossip/peerclient.h"
-#include "gossip/writecoordinator.h"
 #include "storage/writer.h"
+#include "writes/writecoordinator.h"
 
 #include <QObject>
 #include <QTimer>

@@ -3,13 +3,13 @@
 
 #include "rest/routes.h"
 
-#include "gossip/writecodec.h"
 #include "rest/consul/consulhandler.h"
 #include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/clusterhandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
+#include "writes/writecodec.h"
 
 #include <QRegularExpression>
 

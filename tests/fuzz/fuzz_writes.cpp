@@ -4,7 +4,7 @@
 // Fuzzes the calls and answers for conditions and copies.
 
 #include "fuzzing.h"
-#include "gossip/writecodec.h"
+#include "writes/writecodec.h"
 
 #include <array>
 

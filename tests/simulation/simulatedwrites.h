@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "gossip/writecoordinator.h"
+#include "writes/writecoordinator.h"
 
 #include <map>
 #include <optional>

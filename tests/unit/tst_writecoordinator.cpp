@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "gossip/writecoordinator.h"
 #include "resource/mergepatch.h"
+#include "writes/writecoordinator.h"
 
 #include <QTest>
 

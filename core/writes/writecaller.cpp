@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "gossip/writecaller.h"
+#include "writes/writecaller.h"
 
 #include <algorithm>
 #include <utility>

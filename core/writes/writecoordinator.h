@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "gossip/conditionalwrites.h"
-#include "gossip/writecaller.h"
-#include "gossip/writeresponder.h"
-#include "gossip/writeturns.h"
+#include "writes/conditionalwrites.h"
+#include "writes/writecaller.h"
+#include "writes/writeresponder.h"
+#include "writes/writeturns.h"
 
 #include <functional>
 #include <map>

@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "gossip/conditionalwrites.h"
-#include "gossip/writecodec.h"
-#include "gossip/writeenvironment.h"
-#include "gossip/writeturns.h"
+#include "writes/conditionalwrites.h"
+#include "writes/writecodec.h"
+#include "writes/writeenvironment.h"
+#include "writes/writeturns.h"
 
 #include <array>
 #include <functional>

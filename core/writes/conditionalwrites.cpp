@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "gossip/conditionalwrites.h"
+#include "writes/conditionalwrites.h"
 
 #include <algorithm>
 #include <utility>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "gossip/gossipnode.h"
-#include "gossip/writecodec.h"
-#include "gossip/writeenvironment.h"
+#include "writes/writecodec.h"
+#include "writes/writeenvironment.h"
 
 #include <functional>
 #include <map>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "gossip/writecaller.h"
-#include "gossip/writeturns.h"
+#include "writes/writecaller.h"
+#include "writes/writeturns.h"
 
 #include <deque>
 #include <functional>
