@@ -11,8 +11,8 @@
 #include "hooks/endpointpolicy.h"
 #include "resource/application.h"
 #include "resource/hookregistration.h"
-#include "rest/copies.h"
 #include "rest/schemas/schemachecker.h"
+#include "rest/writes/copies.h"
 #include "store/recordfields.h"
 
 #include <QRandomGenerator>

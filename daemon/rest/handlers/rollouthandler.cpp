@@ -5,9 +5,9 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
-#include "rest/copies.h"
 #include "rest/handlers/applicationhandler.h"
 #include "rest/handlers/recordhandler.h"
+#include "rest/writes/copies.h"
 #include "rollout/rolloutrequests.h"
 
 #include <QByteArrayList>

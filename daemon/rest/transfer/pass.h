@@ -5,7 +5,7 @@
 
 #include "http/spool.h"
 #include "rest/nodecontext.h"
-#include "rest/transfer/bulkwriter.h"
+#include "rest/writes/bulkwriter.h"
 
 #include <functional>
 #include <memory>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/copies.h"
+#include "rest/writes/copies.h"
 
 #include "clocks.h"
 #include "gossip/gossipservice.h"
