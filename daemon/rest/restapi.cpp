@@ -4,7 +4,7 @@
 #include "rest/restapi.h"
 
 #include "rest/handlers/readhandler.h"
-#include "rest/handlers/recordhandler.h"
+#include "rest/writes/httpwrite.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #include "simulatedlive.h"
 
-#include "rest/handlers/recordhandler.h"
+#include "rest/handlers/readhandler.h"
 #include "simulatednode.h"
 
 #include <algorithm>

@@ -5,7 +5,8 @@
 
 #include "config/jsonsyntax.h"
 #include "http/requestbody.h"
-#include "rest/handlers/recordhandler.h"
+#include "rest/writes/httpwrite.h"
+#include "rest/writes/parsebody.h"
 
 namespace nesoi
 {

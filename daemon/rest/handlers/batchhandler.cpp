@@ -9,8 +9,10 @@
 #include "http/httpworker.h"
 #include "resource/canonicaljson.h"
 #include "rest/access/accesscontrol.h"
-#include "rest/handlers/recordhandler.h"
+#include "rest/handlers/readhandler.h"
 #include "rest/schemas/schemachecker.h"
+#include "rest/writes/httpwrite.h"
+#include "rest/writes/parsebody.h"
 #include "store/batch.h"
 
 #include <algorithm>

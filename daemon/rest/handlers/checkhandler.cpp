@@ -3,14 +3,13 @@
 
 #include "rest/handlers/checkhandler.h"
 
-#include "gossip/gossipservice.h"
-#include "gossip/level.h"
 #include "resource/application.h"
 #include "rest/handlers/applicationhandler.h"
 #include "rest/handlers/patchhandler.h"
-#include "rest/handlers/recordhandler.h"
 #include "rest/read.h"
 #include "rest/schemas/schemachecker.h"
+#include "rest/writes/httpwrite.h"
+#include "rest/writes/parsebody.h"
 #include "store/entitytag.h"
 #include "store/exportdocument.h"
 
@@ -50,7 +49,7 @@ Result<Document, Problem> parseProposedSchema(const ApiCall &call, QByteArrayVie
     auto schema = parseBody(call.node, path, body, documentLimits(call.node));
     const RecordPointer current = call.node.store.find(path);
     if (schema && !(current && current->body() == schema->text)) {
-        if (auto problem = checkLevel(call.node.gossip.view()->members, path.traits().level, path.text()))
+        if (auto problem = checkLevelFor(call.node, path))
             return *std::move(problem);
     }
     return schema;

@@ -4,7 +4,7 @@
 #include "rest/handlers/collectionhandler.h"
 
 #include "resource/canonicaljson.h"
-#include "rest/handlers/recordhandler.h"
+#include "rest/handlers/readhandler.h"
 
 #include <algorithm>
 #include <limits>

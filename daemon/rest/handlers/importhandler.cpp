@@ -1,13 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "gossip/gossipservice.h"
-#include "gossip/level.h"
 #include "resource/application.h"
 #include "rest/access/accesscontrol.h"
-#include "rest/handlers/recordhandler.h"
 #include "rest/schemas/schemachecker.h"
 #include "rest/transfer/transfers.h"
+#include "rest/writes/httpwrite.h"
+#include "rest/writes/parsebody.h"
 #include "store/exportreader.h"
 
 #include <map>
@@ -214,10 +213,8 @@ Result<Document, Problem> Import::parse(const QByteArray &key, QByteArrayView te
     const auto missing = m_access ? missingRightToPut(m_access->rules, *path) : std::nullopt;
     if (missing)
         return forbidden(*m_access, *missing);
-    if (const int level = path->traits().level; level > 0) {
-        if (auto problem = checkLevel(m_node.gossip.view()->members, level, path->text()))
-            return *std::move(problem);
-    }
+    if (auto problem = checkLevelFor(m_node, *path))
+        return *std::move(problem);
     const QByteArray writable = writableText(m_node.store, *path, text.toByteArray());
     if (path->kind() == ResourceKind::Hook && writable != text)
         m_unsigned.add(key);

@@ -5,7 +5,8 @@
 
 #include "config/encoding.h"
 #include "resource/mergepatch.h"
-#include "rest/handlers/recordhandler.h"
+#include "rest/writes/httpwrite.h"
+#include "rest/writes/parsebody.h"
 
 #include <memory>
 #include <utility>

@@ -3,15 +3,75 @@
 
 #include "rest/handlers/readhandler.h"
 
+#include "resource/application.h"
 #include "rest/consul/consulhandler.h"
 #include "rest/handlers/collectionhandler.h"
 #include "rest/handlers/handlers.h"
-#include "rest/handlers/recordhandler.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
 
+#include <QStringBuilder>
+
 namespace nesoi
 {
+
+Response fileResponse(const Record &application)
+{
+    const auto stored = storedFile(application.body());
+    if (!stored)
+        return notFound(application.path());
+    const ConfigFile &file = stored->file;
+    Response response{.contentType
+                      = toByteArray(mediaType(file.format)) + "; charset=" + toByteArray(charsetName(file.encoding)),
+                      .body = toByteArray(file.bytes()),
+                      .entityTag = entityTag(application)};
+    response.addField("Nesoi-Format", toByteArray(formatName(file.format)));
+    if (stored->source == EffectiveFile::Source::Mismatch)
+        response.addField("Nesoi-Warning",
+                          "This is `config`, because `config_file` disagrees with it: store the file again.");
+    // A file may be HTML or JavaScript. No browser may run it with the rights of this origin.
+    response.addField("X-Content-Type-Options", "nosniff");
+    response.addField("Content-Security-Policy", "default-src 'none'; sandbox");
+    return response;
+}
+
+Response getRecord(const Store &store, const Read &read)
+{
+    const ResourcePath &path = read.path;
+    const RecordPointer record = store.find(path);
+    QByteArray tag = record ? entityTag(*record) : QByteArray();
+    Response response;
+    if (!record) {
+        response = notFound(path);
+    } else if (auto answer = answerConditions(read.conditions, tag)) {
+        response = *std::move(answer);
+    } else if (read.isOfFile) {
+        response = fileResponse(*record);
+    } else {
+        response.body = record->shownBody();
+        response.entityTag = std::move(tag);
+    }
+    if (path.kind()
+        == ResourceKind::Application) // Also on a 404, because clients may subscribe before the resource exists.
+        addSubscriptionsLink(response, path, read.baseUrl);
+    return response;
+}
+
+Response notFound(const ResourcePath &path)
+{
+    if (path.kind() == ResourceKind::Maintenance)
+        return Response::of({404, "not-found", path.collection().text() + " is not out of service."});
+    if (path.kind() == ResourceKind::Rollout)
+        return Response::of({404, "not-found", path.subject().text() + " has no rollout: start one with POST."});
+    return Response::of({404, "not-found",
+                         "There is nothing at " + path.text() + ": create it with PUT, or see what there is at "
+                             + path.collection().text() + '.'});
+}
+
+void addSubscriptionsLink(Response &response, const ResourcePath &subject, const QByteArray &baseUrl)
+{
+    response.addField("Link", '<' % baseUrl % subject.text() % "/web-hooks>; rel=\"Subscriptions\"");
+}
 
 std::optional<Response> evaluateRead(const NodeContext &node, const Read &read)
 {

@@ -3,11 +3,10 @@
 
 #include "rest/handlers/rollouthandler.h"
 
-#include "gossip/gossipservice.h"
-#include "gossip/level.h"
 #include "rest/handlers/applicationhandler.h"
-#include "rest/handlers/recordhandler.h"
+#include "rest/handlers/readhandler.h"
 #include "rest/writes/copies.h"
+#include "rest/writes/httpwrite.h"
 #include "rollout/rolloutrequests.h"
 
 #include <QByteArrayList>
@@ -50,8 +49,7 @@ Result<RolloutCaller, Problem> parseRolloutCaller(const ApiCall &call, const QBy
     const auto isKnown = [&parameters](const auto &parameter) { return parameters.contains(parameter.first); };
     if (!std::ranges::all_of(call.target.query, isKnown))
         return Problem{400, "bad-query", "This request has only the parameters ?" + parameters.join(", ?") + '.'};
-    const ResourcePath &path = *call.resource;
-    if (auto problem = checkLevel(call.node.gossip.view()->members, path.traits().level, path.text()))
+    if (auto problem = checkLevelFor(call.node, *call.resource))
         return *std::move(problem);
     if (const auto fields = parseRecordFields(call.request); !fields)
         return fields.error();

@@ -3,9 +3,8 @@
 
 #include "rest/transfer/pass.h"
 
-#include "gossip/gossipservice.h"
-#include "gossip/level.h"
 #include "resource/hookregistration.h"
+#include "rest/writes/httpwrite.h"
 #include "store/version.h"
 
 namespace nesoi
@@ -108,10 +107,8 @@ std::optional<Problem> Pass::mergeBounds(const HistoryBounds &bounds)
 
 std::optional<Problem> Pass::count(const ResourcePath &path, QByteArrayView body, QByteArrayView fields)
 {
-    if (const int level = path.traits().level; level > 0 && path.isKnown() && !body.isEmpty()) {
-        if (auto problem = checkLevel(m_node.gossip.view()->members, level, path.text()))
-            return problem;
-    }
+    if (auto problem = path.isKnown() && !body.isEmpty() ? checkLevelFor(m_node, path) : std::nullopt)
+        return problem;
     m_hasWrites = true;
     const RecordPointer current = m_node.store.findIncludingTombstone(path);
     const qint64 size = storedSize(path.text(), body) + fields.size();

@@ -5,8 +5,8 @@
 
 #include "http/requestbody.h"
 #include "resource/canonicaljson.h"
-#include "rest/handlers/recordhandler.h"
 #include "rest/writes/copies.h"
+#include "rest/writes/httpwrite.h"
 
 #include <QElapsedTimer>
 

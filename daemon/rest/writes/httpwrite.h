@@ -4,24 +4,17 @@
 #pragma once
 
 #include "rest/handlers/handlers.h"
-#include "rest/read.h"
+#include "store/writerequest.h"
 
 #include <optional>
+
+// Makes a write of an HTTP request, and a response of its outcome.
 
 namespace nesoi
 {
 
-/// Returns the bare file of an application.
-[[nodiscard]] Response fileResponse(const Record &application);
-
-/// Returns the response to GET of an application, a host or a token. (Web-hooks: getHooks().)
-[[nodiscard]] Response getRecord(const Store &store, const Read &read);
-
-[[nodiscard]] DocumentLimits documentLimits(const NodeContext &node);
-/// Parses the body of a PUT.
-[[nodiscard]] Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath &path,
-                                                  QByteArrayView body, const DocumentLimits &limits);
-
+/// Returns why clients cannot write a path yet: some member does not know its kind.
+[[nodiscard]] std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath &path);
 /// Returns Record::fields() for the writes of a request: its Nesoi-Reason.
 [[nodiscard]] Result<QByteArray, Problem> parseRecordFields(const Request &request);
 /// Returns the write of a document with the conditions, the reason and the copies of the request.
@@ -31,10 +24,5 @@ namespace nesoi
 [[nodiscard]] std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest, Problem> &&write,
                                                   bool isAlone);
 [[nodiscard]] Response responseTo(const WriteOutcome &outcome);
-
-[[nodiscard]] Response notFound(const ResourcePath &path);
-
-/// Adds the Link to a subject's web-hooks (rel="Subscriptions"), which clients of 2011 use.
-void addSubscriptionsLink(Response &response, const ResourcePath &subject, const QByteArray &baseUrl);
 
 } // namespace nesoi

@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/writes/httpwrite.h"
+
+#include "gossip/gossipservice.h"
+#include "gossip/level.h"
+#include "rest/read.h"
+#include "rest/schemas/schemachecker.h"
+#include "rest/writes/copies.h"
+#include "store/batch.h"
+#include "store/recordfields.h"
+
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Copies the reason of the request into a Maintenance that has none, so that lists and exports show it.
+void addReason(Document &maintenance, const QByteArray &reason)
+{
+    auto object = parseCanonicalObject(maintenance.text, maxStoredDepth);
+    if (!object || object->find("reason") || reason.isEmpty())
+        return;
+    object->set({"reason", JsonMember::Type::String, jsonString(reason), reason});
+    maintenance = printDocument(maintenance.path, *std::move(object));
+}
+
+Response resultOf(const WriteOutcome &outcome)
+{
+    if (outcome.problem)
+        return Response::refusal(*outcome.problem);
+    if (outcome.record->isTombstone())
+        return {.status = 204};
+    const Record &record = *outcome.record;
+    Response response{.status = outcome.created ? 201 : 200,
+                      .body = record.shownBody(outcome.newSecret),
+                      .entityTag = entityTag(record)};
+    if (outcome.created)
+        response.addField("Location", record.path().text());
+    return response;
+}
+
+} // namespace
+
+std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath &path)
+{
+    const int level = path.traits().level;
+    return level > 0 ? checkLevel(node.gossip.view()->members, level, path.text()) : std::nullopt;
+}
+
+Result<QByteArray, Problem> parseRecordFields(const Request &request)
+{
+    const QByteArray reason = request.field("Nesoi-Reason").value_or(QByteArray());
+    if (isValidReason(reason))
+        return fieldsWithReason(reason);
+    return Problem{400, "bad-reason",
+                   "Nesoi-Reason must be one line of UTF-8 without control characters, and at most "
+                       + QByteArray::number(maxReasonSize) + " bytes long."};
+}
+
+Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
+                                           Result<Document, Problem> &&document)
+{
+    if (!document)
+        return document.error();
+    if (auto problem = checkLevelFor(call.node, document->path))
+        return *std::move(problem);
+    auto conditions = parseConditions(call.request);
+    if (!conditions)
+        return conditions.error();
+    if (document->path.kind() == ResourceKind::Hook)
+        conditions->keepFirstParts();
+    auto fields = parseRecordFields(call.request);
+    if (!fields)
+        return fields.error();
+    if (document->path.kind() == ResourceKind::Maintenance)
+        addReason(*document, reasonIn(*fields));
+    WriteRequest write{.operation = operation,
+                       .document = *std::move(document),
+                       .precondition = *std::move(conditions),
+                       .listener = &call.worker.writes,
+                       .token = call.request.token,
+                       .client = call.client(),
+                       .fields = *std::move(fields)};
+    write.isHeartbeat = isHeartbeat(write, call.node.store);
+    const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat);
+    if (!copies)
+        return copies.error();
+    write.copies = *copies;
+    return write;
+}
+
+std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest, Problem> &&write, bool isAlone)
+{
+    if (!write)
+        return Response::refusal(write.error());
+    const auto outcome = node.schemaChecker->submit(
+        *std::move(write), isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued);
+    return outcome ? std::optional(responseTo(*outcome)) : std::nullopt;
+}
+
+Response responseTo(const WriteOutcome &outcome)
+{
+    Response response = resultOf(outcome);
+    if (outcome.decidedBy != DecidedBy::None)
+        response.addField("Nesoi-Decided-By", outcome.decidedBy == DecidedBy::Leader ? "leader" : "node");
+    if (outcome.copies > 0)
+        response.addField("Nesoi-Copies", QByteArray::number(outcome.copies));
+    return response;
+}
+
+} // namespace nesoi

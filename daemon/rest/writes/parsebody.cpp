@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/writes/parsebody.h"
+
+#include "config/encoding.h"
+#include "hooks/chatnotes.h"
+#include "hooks/checkpoint.h"
+#include "hooks/endpointpolicy.h"
+#include "resource/hookregistration.h"
+
+#include <QHostAddress>
+#include <QRandomGenerator>
+#include <QUrl>
+
+#include <array>
+#include <utility>
+#include <vector>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns the context for parsing a Hook. path: a Hook that may already exist, or Hooks.
+DocumentContext hookContext(const NodeContext &node, const ResourcePath &path, QByteArrayView json)
+{
+    const RecordPointer current = path.kind() == ResourceKind::Hook ? node.store.find(path) : RecordPointer();
+    const std::vector<RecordPointer> dead = node.liveness.dead();
+    const bool mayBeChat = json.contains('+') || json.contains("\\u"); // Its state takes a look at each host.
+    return {.currentSecret = current ? parseHook(current->body()).secret : QByteArray(),
+            .seen = subjectState(node.store, path.subject(), dead),
+            .seenByChat = mayBeChat ? chatState(node.store, path.subject(), dead) : 0};
+}
+
+/// Returns a new secret for a token: 160 random bits.
+QByteArray randomSecret()
+{
+    std::array<quint32, 5> random{};
+    QRandomGenerator::system()->fillRange(random.data(), random.size());
+    return "nesoi_" + QByteArray(reinterpret_cast<const char *>(random.data()), sizeof random).toHex();
+}
+
+/// Refuses a web-hook with an address that the policy forbids. The addresses of a name are only known at each delivery.
+Result<Document, Problem> checkEndpoint(const EndpointPolicy &policy, Result<Document, Problem> &&hook)
+{
+    const QHostAddress address
+        = hook ? QHostAddress(QUrl::fromEncoded(parseHook(hook->text).endpoint).host()) : QHostAddress();
+    if (address.isNull() || policy.allows(address))
+        return std::move(hook);
+    return Problem{400, "bad-endpoint",
+                   "No notification goes to " + address.toString().toLatin1()
+                       + ": name another receiver, or have the nodes allow this address with --hook-allow (and not "
+                         "refuse it with --hook-deny).",
+                   "/endpoint"};
+}
+
+/// Returns a body without a byte order mark, and converted to UTF-8 if it is UTF-16. Other bodies are not copied.
+QByteArray asUtf8(QByteArrayView body)
+{
+    const bool isPlain = body.size() < 2 || (body[0] == '{' && body[1] != '\0');
+    return isPlain ? QByteArray::fromRawData(body.data(), body.size()) : toByteArray(normalizeUnicode(asStd(body)));
+}
+
+} // namespace
+
+DocumentLimits documentLimits(const NodeContext &node)
+{
+    const HttpLimits &http = node.budget.limits;
+    return {.maxDepth = http.maxDepth, .maxFileBytes = http.maxBody, .maxJsonBytes = http.maxBody};
+}
+
+Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath &path, QByteArrayView body,
+                                    const DocumentLimits &limits)
+{
+    const QByteArray json = asUtf8(body);
+    if (path.traits().hasIssuedSecret)
+        return parseDocument(path, json, limits, {.newSecret = randomSecret()});
+    if (path.kind() == ResourceKind::Hook)
+        return checkEndpoint(node.hookPolicy, parseDocument(path, json, limits, hookContext(node, path, json)));
+    return parseDocument(path, json, limits);
+}
+
+Result<Document, Problem> parseNewHookBody(const NodeContext &node, const ResourcePath &hooks, QByteArrayView body)
+{
+    const QByteArray json = asUtf8(body);
+    return checkEndpoint(node.hookPolicy,
+                         parseNewHook(hooks, json, documentLimits(node), hookContext(node, hooks, json)));
+}
+
+} // namespace nesoi
