@@ -30,6 +30,7 @@
 #include "rest/nodecontext.h"
 #include "rest/restapi.h"
 #include "rest/schemas/schemachecker.h"
+#include "rest/writes/writeentrance.h"
 #include "rollout/rolloutservice.h"
 #include "storage/writer.h"
 #include "store/store.h"
@@ -163,6 +164,7 @@ struct Node::Private {
     std::unique_ptr<Writer> writer;
     std::unique_ptr<GossipService> gossip;
     std::unique_ptr<SchemaChecker> schemaChecker;
+    std::unique_ptr<WriteEntrance> writes;
     std::unique_ptr<CompareServer> compare;
     std::unique_ptr<HistoryService> history;
     std::unique_ptr<Liveness> liveness;
@@ -191,7 +193,7 @@ Node::~Node()
 {
     d->listener.reset();
     if (d->schemaChecker)
-        d->schemaChecker->stop(); // It responds through the workers.
+        d->schemaChecker->queue().stop(); // Its tasks write, and respond through the workers.
     if (d->writer)
         d->writer->stop(); // Destroyed after the workers and the gossip, which use it.
     if (d->expiry)
@@ -322,7 +324,8 @@ void Node::Private::join()
                                                          .seeds = options.seeds,
                                                          .isCutOff = &budget.isCutOff},
                                              std::move(transport), store, *writer, clock);
-    schemaChecker = std::make_unique<SchemaChecker>(store, gossip->writes());
+    schemaChecker = std::make_unique<SchemaChecker>(store);
+    writes = std::make_unique<WriteEntrance>(store, *schemaChecker, gossip->writes(), *writer);
     compare = std::make_unique<CompareServer>(options.cluster, store);
     history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security, *writer);
     liveness = std::make_unique<Liveness>(
@@ -395,6 +398,7 @@ void Node::Private::makeContext(std::function<void()> leave)
 {
     context = std::make_unique<NodeContext>(NodeContext{.store = store,
                                                         .writer = *writer,
+                                                        .writes = *writes,
                                                         .dataFile = options.dataFile,
                                                         .representations = representations,
                                                         .budget = budget,

@@ -21,8 +21,8 @@
 namespace nesoi
 {
 
-/// Takes the writes of clients. Those that need no other member go straight to the Writer. For the others, it connects
-/// WriteCoordinator to the network and the Writer.
+/// Connects WriteCoordinator to the network and the Writer, and takes the writes of clients from the WriteEntrance.
+/// Those that need no other member go straight to the Writer.
 ///
 /// Threads: that of GossipLoop, unless a function says otherwise.
 class WriteService : public QObject
@@ -41,8 +41,6 @@ public:
 
     // ---- From any thread
 
-    /// Like Writer::submit(), but with regard to the leader and to WriteRequest::copies.
-    [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&request, Writer::SubmitMode mode);
     /// Handles POST /cluster/writes. respond: called once; with nothing if the request is not valid.
     void respondToPeer(const QByteArray &request, std::function<void(const std::optional<QByteArray> &)> respond);
     /// Afterwards no WriteListener is called.
@@ -66,6 +64,10 @@ public:
     void flush(); ///< Performs the actions that WriteCoordinator has requested.
 
 private:
+    friend class WriteEntrance; // So no handler can get around it.
+    /// Like Writer::submit(), but with regard to the leader and to WriteRequest::copies. From any thread.
+    [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&request, Writer::SubmitMode mode);
+
     [[nodiscard]] WriteEnvironment environment();
     void post(std::function<void()> &&task);
     void runTasks();

@@ -40,8 +40,9 @@ class HookService;
 class PeerSecurity;
 class RepresentationCache;
 class RolloutService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
-class SchemaChecker; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
+class SchemaChecker;
 class UnreadableLogger;
+class WriteEntrance; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 
 /// The state of a worker's long polls and event streams that other threads need: whether they wait for changes
 /// (EventBuffer::addReader()), and their numbers.
@@ -59,8 +60,9 @@ struct LiveState {
 /// The parts of the node that the REST handlers of all workers use. Created before the first worker starts and constant
 /// afterwards. Everything that it refers to can be used from any thread.
 struct NodeContext {
-    Store &store;
-    Writer &writer;
+    const Store &store;
+    const Writer &writer; ///< Only for its state.
+    WriteEntrance &writes; ///< Takes all writes of clients.
     const QString &dataFile; ///< Options::dataFile.
     RepresentationCache &representations;
     const HttpBudget &budget;

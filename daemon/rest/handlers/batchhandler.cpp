@@ -4,8 +4,6 @@
 #include "rest/handlers/batchhandler.h"
 
 #include "config/format.h"
-#include "gossip/gossipservice.h"
-#include "gossip/writeservice.h"
 #include "http/httpworker.h"
 #include "resource/canonicaljson.h"
 #include "rest/access/accesscontrol.h"
@@ -13,6 +11,7 @@
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/writeentrance.h"
 #include "store/batch.h"
 
 #include <algorithm>
@@ -282,12 +281,11 @@ void RequestBatches::submitInOrder(Write first, Write second)
 
 void RequestBatches::submit(Write write)
 {
-    constexpr auto mode = Writer::SubmitMode::Queued;
+    const auto mode = write.fitsNewSchema ? WriteEntrance::Mode::Checked : WriteEntrance::Mode::Queued;
     write.request.listener = this;
     write.request.token = ++m_lastToken;
     m_inFlight.emplace(m_lastToken, std::move(write.done));
-    if (auto outcome = write.fitsNewSchema ? m_node.gossip.writes().submit(std::move(write.request), mode)
-                                           : m_node.schemaChecker->submit(std::move(write.request), mode))
+    if (auto outcome = m_node.writes.submit(std::move(write.request), mode))
         written({*std::move(outcome)});
 }
 

@@ -17,7 +17,7 @@ namespace nesoi
 class HttpWorker;
 
 /// Runs the batches of a worker's clients (docs/rest-api.md#batches). Each write of a batch takes the same way as a
-/// single one: through the SchemaChecker and, if it has a condition, the leader.
+/// single one: through the WriteEntrance and, if it has a condition, the leader.
 ///
 /// Threads: the worker's. Only written() is called on others.
 class RequestBatches final : private WriteListener

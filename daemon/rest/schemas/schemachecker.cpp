@@ -3,15 +3,13 @@
 
 #include "rest/schemas/schemachecker.h"
 
-#include "gossip/writeservice.h"
 #include "resource/schemaviolations.h"
 #include "store/batch.h"
-
-#include <QSemaphore>
+#include "store/store.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -21,25 +19,6 @@ namespace
 
 constexpr qsizetype maxCachedSchemaBytes = 64 * 1024 * 1024;
 constexpr quint64 quickCheckSteps = 50'000; ///< About half a millisecond.
-constexpr int maxWaitForWriteMs = 1000; ///< A write that takes longer waits for another member, or for the disk.
-
-bool isViolation(const Problem &problem)
-{
-    return problem.type == "schema-violation";
-}
-
-/// Makes a document again whose base has been replaced. If that fails, the Batch will say why.
-void deriveFromLatest(WriteRequest &write, const Store &store)
-{
-    const RecordPointer latest = store.find(write.document.path);
-    if (!write.derivation || write.derivation->base == latest)
-        return;
-    if (auto document = write.derivation->derive(latest)) {
-        write.document = *std::move(document);
-        write.derivation
-            = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{latest, write.derivation->derive});
-    }
-}
 
 Problem unusableSchema(const Record &schema, const Problem &cause)
 {
@@ -73,103 +52,10 @@ std::optional<Problem> findViolationsWith(SchemaChecker::Effort effort, qsizetyp
 
 } // namespace
 
-SchemaChecker::SchemaChecker(const Store &store, WriteService &writes)
+SchemaChecker::SchemaChecker(const Store &store)
     : m_store(store)
-    , m_writes(writes)
     , m_cache(maxCachedSchemaBytes)
 {
-}
-
-std::optional<WriteOutcome> SchemaChecker::submit(WriteRequest &&write, Writer::SubmitMode mode)
-{
-    if (write.isDeletion() || !SchemaCheck::appliesTo(write.document.path))
-        return m_writes.submit(std::move(write), mode);
-    const SchemaCheck check = SchemaCheck::of(write.document, m_store);
-    const auto problem = run(check, Effort::Quick);
-    if (needsFullEffort(problem))
-        return enqueue(write);
-    if (!write.buildsOnLatest)
-        return submitChecked(std::move(write), check, problem, mode, Effort::Quick);
-
-    // The patch may meet an application or a schema that this node did not have, and that needs a slow check.
-    std::unique_lock lock(m_patchesMutex);
-    const quint64 token = ++m_lastToken;
-    m_patches.emplace(token, write);
-    lock.unlock();
-    write.listener = this;
-    write.token = token;
-    auto outcome = submitChecked(std::move(write), check, problem, mode, Effort::Quick);
-    return outcome ? finishOrEnqueue(takePatch(token), *std::move(outcome)) : std::nullopt;
-}
-
-void SchemaChecker::written(std::vector<WriteOutcome> &&outcomes)
-{
-    for (WriteOutcome &outcome : outcomes) {
-        const WriteRequest patch = takePatch(outcome.token);
-        if (auto last = finishOrEnqueue(patch, std::move(outcome)))
-            patch.listener->written({*std::move(last)});
-    }
-}
-
-WriteRequest SchemaChecker::takePatch(quint64 token)
-{
-    const std::lock_guard lock(m_patchesMutex);
-    return std::move(m_patches.extract(token).mapped());
-}
-
-std::optional<WriteOutcome> SchemaChecker::finishOrEnqueue(const WriteRequest &patch, WriteOutcome &&outcome)
-{
-    if (outcome.problem && outcome.problem->detail == quickCheckNotEnough().detail)
-        return enqueue(patch);
-    outcome.token = patch.token;
-    return std::move(outcome);
-}
-
-/// Returns an outcome only if the queue has no room.
-std::optional<WriteOutcome> SchemaChecker::enqueue(const WriteRequest &write)
-{
-    const auto task = [this, write](std::optional<Problem> refusal) {
-        if (refusal)
-            write.listener->written({WriteOutcome{.token = write.token, .problem = std::move(refusal)}});
-        else
-            submitSlowly(write);
-    };
-    auto refusal = m_queue.add(write.document.path.subject().text(), write.document.text.size(), task);
-    return refusal ? std::optional(WriteOutcome{.token = write.token, .problem = std::move(refusal)}) : std::nullopt;
-}
-
-/// Runs in the CheckQueue. If the result depends on the present application, the guard may have to repeat the whole
-/// check. Then this thread waits for the end of the write, so that such checks cannot pile up before the Writer.
-void SchemaChecker::submitSlowly(WriteRequest write)
-{
-    deriveFromLatest(write, m_store);
-    const SchemaCheck check = SchemaCheck::of(write.document, m_store);
-    const std::optional<Problem> problem = run(check, Effort::Full);
-    const bool mayRepeat = (write.derivation || check.isOfSchema()) && (!problem || isViolation(*problem));
-    const auto ended = std::make_shared<QSemaphore>();
-    if (mayRepeat) {
-        const std::shared_ptr<void> lifetime(nullptr, [ended](void *) { ended->release(); });
-        write.guard = [lifetime, earlier = std::move(write.guard)](const Document &document, const Batch &batch) {
-            return earlier ? earlier(document, batch) : std::nullopt;
-        };
-    }
-    WriteListener *listener = write.listener;
-    if (auto outcome = submitChecked(std::move(write), check, problem, Writer::SubmitMode::Queued,
-                                     mayRepeat ? Effort::Full : Effort::Quick))
-        listener->written({*std::move(outcome)});
-    else if (mayRepeat)
-        std::ignore = ended->tryAcquire(1, maxWaitForWriteMs);
-}
-
-std::optional<WriteOutcome> SchemaChecker::submitChecked(WriteRequest &&write, const SchemaCheck &check,
-                                                         const std::optional<Problem> &problem, Writer::SubmitMode mode,
-                                                         Effort ofGuard)
-{
-    // A patch that violates the schema here may be right for a newer version of the application.
-    if (problem && (!write.buildsOnLatest || !isViolation(*problem)))
-        return WriteOutcome{.token = write.token, .problem = problem};
-    addGuard(write, check, problem, ofGuard);
-    return m_writes.submit(std::move(write), mode);
 }
 
 std::optional<Problem> SchemaChecker::prepare(WriteRequest &write)
@@ -182,7 +68,6 @@ std::optional<Problem> SchemaChecker::prepare(WriteRequest &write)
     return problem;
 }
 
-/// problem: the result of the check so far. effort: for another check, if something has changed.
 void SchemaChecker::addGuard(WriteRequest &write, const SchemaCheck &checked, const std::optional<Problem> &problem,
                              Effort effort)
 {
@@ -249,6 +134,11 @@ std::optional<Problem> SchemaChecker::run(const SchemaCheck &check, Effort effor
             return problem;
     }
     return std::nullopt;
+}
+
+bool SchemaChecker::guardNeedsFullEffort(const Problem &problem)
+{
+    return problem.detail == quickCheckNotEnough().detail;
 }
 
 std::optional<Problem> SchemaChecker::runLater(const QByteArray &lane, const SchemaCheck &check, Done done)

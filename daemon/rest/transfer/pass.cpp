@@ -49,7 +49,7 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteAr
         return checking.m_report;
     checking.m_report = {};
 
-    BulkWriter writer(node.writer, client);
+    BulkWriter writer(node.writes, node.writer, client);
     Pass writing(node, fields, progress);
     writing.m_writer = &writer;
     writing.m_total = checking.m_done;

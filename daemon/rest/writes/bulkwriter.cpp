@@ -16,8 +16,9 @@ constexpr qint64 bulkBatchBytes = 2 * 1024 * 1024;
 
 } // namespace
 
-BulkWriter::BulkWriter(Writer &writer, QByteArray client)
-    : m_writer(writer)
+BulkWriter::BulkWriter(WriteEntrance &entrance, const Writer &writer, QByteArray client)
+    : m_entrance(entrance)
+    , m_writer(writer)
     , m_client(std::move(client))
 {
 }
@@ -41,7 +42,7 @@ std::optional<Problem> BulkWriter::addHistory(const RecordPointer &record)
 
 std::optional<Problem> BulkWriter::mergeBounds(const HistoryBounds &bounds)
 {
-    m_writer.mergeHistoryBounds(bounds, begin());
+    m_entrance.restoreHistoryBounds(bounds, begin());
     return wait();
 }
 
@@ -62,14 +63,14 @@ std::optional<Problem> BulkWriter::flush()
         m_outstanding = m_requests.size();
     }
     for (WriteRequest &request : std::exchange(m_requests, {})) {
-        if (auto refusal = m_writer.submit(std::move(request)))
+        if (auto refusal = m_entrance.submit(std::move(request), WriteEntrance::Mode::Bulk))
             end(1, std::move(refusal->problem));
     }
     if (!m_merges.empty())
-        m_writer.merge(std::exchange(m_merges, {}), begin());
+        m_entrance.restoreRecords(std::exchange(m_merges, {}), begin());
     if (auto problem = wait(); problem || m_history.empty())
         return problem;
-    m_writer.addHistory(std::exchange(m_history, {}), begin());
+    m_entrance.restoreHistory(std::exchange(m_history, {}), begin());
     return wait();
 }
 

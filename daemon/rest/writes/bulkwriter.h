@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "rest/writes/writeentrance.h"
 #include "storage/writer.h"
 
 #include <condition_variable>
@@ -13,15 +14,15 @@
 namespace nesoi
 {
 
-/// Passes any number of writes to the Writer, one batch at a time. It blocks while a batch is written, so it needs
-/// little memory, and other clients' writes come in between.
+/// Passes any number of writes to the WriteEntrance, one batch at a time. It blocks while a batch is written, so it
+/// needs little memory, and other clients' writes come in between.
 ///
 /// Threads: one that may block.
 class BulkWriter final : private WriteListener
 {
 public:
     /// client: Record::client.
-    BulkWriter(Writer &writer, QByteArray client);
+    BulkWriter(WriteEntrance &entrance, const Writer &writer, QByteArray client);
 
     // These return the Problem of a write that has failed. Then nothing more should be added.
     [[nodiscard]] std::optional<Problem> write(WriteRequest &&request);
@@ -41,7 +42,8 @@ private:
     void end(size_t count, std::optional<Problem> problem);
     [[nodiscard]] std::optional<Problem> wait();
 
-    Writer &m_writer;
+    WriteEntrance &m_entrance;
+    const Writer &m_writer;
     const QByteArray m_client;
     std::vector<WriteRequest> m_requests;
     std::vector<RecordPointer> m_merges;

@@ -6,8 +6,8 @@
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "rest/read.h"
-#include "rest/schemas/schemachecker.h"
 #include "rest/writes/copies.h"
+#include "rest/writes/writeentrance.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
 
@@ -98,8 +98,8 @@ std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest
 {
     if (!write)
         return Response::refusal(write.error());
-    const auto outcome = node.schemaChecker->submit(
-        *std::move(write), isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued);
+    const auto mode = isAlone ? WriteEntrance::Mode::InlineIfIdle : WriteEntrance::Mode::Queued;
+    const auto outcome = node.writes.submit(*std::move(write), mode);
     return outcome ? std::optional(responseTo(*outcome)) : std::nullopt;
 }
 

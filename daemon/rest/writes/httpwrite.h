@@ -20,7 +20,7 @@ namespace nesoi
 /// Returns the write of a document with the conditions, the reason and the copies of the request.
 [[nodiscard]] Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
                                                          Result<Document, Problem> &&document);
-/// Submits a write. Returns nothing if WorkerContext::writes responds. isAlone: Request::isAlone.
+/// Passes a write to the WriteEntrance. Returns nothing if WorkerContext::writes responds. isAlone: Request::isAlone.
 [[nodiscard]] std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest, Problem> &&write,
                                                   bool isAlone);
 [[nodiscard]] Response responseTo(const WriteOutcome &outcome);

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rest/schemas/schemachecker.h"
+#include "storage/writer.h"
+#include "store/writerequest.h"
+
+#include <functional>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <vector>
+
+namespace nesoi
+{
+
+class WriteService;
+
+/// The one way from a client's request to the Writer. Handlers have no other: NodeContext::writer is const, and
+/// WriteService takes writes only from this class. So a rule for all writes of clients belongs into submit() and
+/// restoreRecords().
+///
+/// A write is checked against its schema before it is passed on: with little effort on the calling thread, and if that
+/// is not enough, in the CheckQueue.
+///
+/// Threads: any. It must outlive the last batch of the Writer, and the CheckQueue must stop before it is destroyed.
+class WriteEntrance final : private WriteListener
+{
+public:
+    enum class Mode : quint8 {
+        Queued, ///< The usual way.
+        InlineIfIdle, ///< The same, but the calling thread may write the batch: see Writer::SubmitMode.
+        Checked, ///< The caller has checked the write against a schema that replaces the stored one.
+        /// A part of an import or a restore. The caller checks schemas and waits for copies. This node decides a
+        /// condition alone.
+        Bulk,
+    };
+    using Done = std::function<void(bool isOnDisk)>;
+
+    WriteEntrance(const Store &store, SchemaChecker &checker, WriteService &service, Writer &writer);
+
+    /// Returns the outcome if it is already known. Otherwise returns nothing, and WriteRequest::listener receives it.
+    [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&write, Mode mode);
+
+    // The parts of a backup that keep their own versions:
+    void restoreRecords(std::vector<RecordPointer> &&records, Done done); ///< See Writer::merge().
+    void restoreHistory(std::vector<RecordPointer> &&records, Done done); ///< See Writer::addHistory().
+    void restoreHistoryBounds(const HistoryBounds &bounds, Done done); ///< See Writer::mergeHistoryBounds().
+
+private:
+    using Effort = SchemaChecker::Effort;
+
+    [[nodiscard]] std::optional<WriteOutcome> checkAndSubmit(WriteRequest &&write, Writer::SubmitMode mode);
+    [[nodiscard]] std::optional<WriteOutcome> submitWithGuard(WriteRequest &&write, const SchemaCheck &check,
+                                                              const std::optional<Problem> &problem,
+                                                              Writer::SubmitMode mode, Effort ofGuard);
+    void written(std::vector<WriteOutcome> &&outcomes) override; ///< Receives the outcomes of m_patches.
+    [[nodiscard]] WriteRequest takePatch(quint64 token);
+    [[nodiscard]] std::optional<WriteOutcome> finishOrEnqueue(const WriteRequest &patch, WriteOutcome &&outcome);
+    [[nodiscard]] std::optional<WriteOutcome> enqueue(const WriteRequest &write);
+    void submitSlowly(WriteRequest write);
+
+    const Store &m_store;
+    SchemaChecker &m_checker;
+    WriteService &m_service;
+    Writer &m_writer;
+    std::mutex m_patchesMutex; ///< Guards what follows.
+    std::map<quint64, WriteRequest> m_patches; ///< Those that were submitted after a quick check, as they came.
+    quint64 m_lastToken = 0;
+};
+
+} // namespace nesoi
