@@ -44,9 +44,7 @@ WriteRequest confirmedWrite(const Store &store, const ResourcePath &path, const 
 Problem applicationHasChanged(const ResourcePath &application, bool isConditional)
 {
     if (isConditional)
-        return {412, "precondition-failed",
-                application.text()
-                    + " is not in the state that the request's condition asks for: read it again, then decide."};
+        return preconditionFailed(application);
     return {409, "conflict", application.text() + " has changed meanwhile: start the rollout again."};
 }
 
@@ -86,7 +84,7 @@ Result<Document, Problem> withRequestedState(const ResourcePath &path, const Rec
                                              const QByteArray &version, RolloutState state, qint64 now)
 {
     if (!current)
-        return Problem{404, "not-found", path.subject().text() + " has no rollout: start one with POST."};
+        return noRollout(path);
     std::optional<Rollout> rollout = Rollout::parse(*current);
     if (!rollout)
         return Problem{409, "conflict", "This node cannot read " + path.text() + ": ask a node of a later release."};
@@ -176,6 +174,11 @@ WriteRequest abortRollout(const Store &store, const ResourcePath &path, const QB
                           const RolloutCaller &caller)
 {
     return requestState(store, path.part(ResourceKind::Rollout), version, caller, RolloutState::Aborted);
+}
+
+Problem noRollout(const ResourcePath &path)
+{
+    return {404, "not-found", path.subject().text() + " has no rollout: start one with POST."};
 }
 
 bool isRolloutAsRequested(const Problem &problem)

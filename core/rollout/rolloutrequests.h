@@ -43,6 +43,9 @@ struct RolloutStart {
 [[nodiscard]] WriteRequest abortRollout(const Store &store, const ResourcePath &path, const QByteArray &version,
                                         const RolloutCaller &caller);
 
+/// Returns the 404 Problem of an application without a rollout. path: of the rollout or its application.
+[[nodiscard]] Problem noRollout(const ResourcePath &path);
+
 /// Returns whether nothing was written because an earlier request has done the same. Respond as to a success, with the
 /// record in the store.
 [[nodiscard]] bool isRolloutAsRequested(const Problem &problem);

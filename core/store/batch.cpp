@@ -17,12 +17,6 @@ namespace
 
 constexpr qsizetype updatedAtSize = 26; ///< Document::stamp().
 
-Problem preconditionFailed(const ResourcePath &path)
-{
-    return {412, "precondition-failed",
-            path.text() + " is not in the state that the request's condition asks for: read it again, then decide."};
-}
-
 Problem nothingToDelete(const ResourcePath &path)
 {
     return {404, "not-found", path.text() + " is not there, so it cannot be deleted."};
@@ -104,6 +98,14 @@ void sendReplies(std::vector<WriteReply> &&replies)
         if (listener)
             listener->written(std::move(outcomes));
     }
+}
+
+Problem preconditionFailed(const ResourcePath &path, RefusedRequest request)
+{
+    const char *owner = request == RefusedRequest::DependentWrite ? "its" : "the request's";
+    return {412, "precondition-failed",
+            path.text() + " is not in the state that " + owner + " condition asks for: read it again"
+                + (request == RefusedRequest::Check ? "." : ", then decide.")};
 }
 
 bool isHeartbeat(const WriteRequest &request, const Store &store)

@@ -25,6 +25,15 @@ struct WriteReply {
 /// Calls each listener once, with all its outcomes.
 void sendReplies(std::vector<WriteReply> &&replies);
 
+/// What a client has asked for with a condition that does not hold.
+enum class RefusedRequest : quint8 {
+    Write,
+    Check, ///< It only asks whether a write would be accepted.
+    DependentWrite, ///< The condition belongs to another write of the same batch request.
+};
+/// Returns the 412 Problem for a condition about this path.
+[[nodiscard]] Problem preconditionFailed(const ResourcePath &path, RefusedRequest request = RefusedRequest::Write);
+
 /// Returns whether the request repeats what a host is.
 [[nodiscard]] bool isHeartbeat(const WriteRequest &request, const Store &store);
 /// Returns whether the request only refreshes a host with a ttl.

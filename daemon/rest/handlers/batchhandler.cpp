@@ -183,8 +183,7 @@ auto requireConditionOf(const WriteRequest &schema)
         const RecordPointer current = batch.current(path);
         if (conditions.allowsWrite(current && !current->isTombstone() ? entityTag(*current) : QByteArray()))
             return std::nullopt;
-        return Problem{412, "precondition-failed",
-                       path.text() + " is not in the state that its condition asks for: read it again, then decide."};
+        return preconditionFailed(path, RefusedRequest::DependentWrite);
     };
 }
 

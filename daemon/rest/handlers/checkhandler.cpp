@@ -10,6 +10,7 @@
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "store/batch.h"
 #include "store/entitytag.h"
 #include "store/exportdocument.h"
 
@@ -98,8 +99,7 @@ std::optional<Problem> checkProposedConditions(const ApiCall &call, const Resour
     const RecordPointer current = call.node.store.find(path);
     if (conditions->allowsWrite(current ? entityTag(*current) : QByteArray()))
         return std::nullopt;
-    return Problem{412, "precondition-failed",
-                   path.text() + " is not in the state that the request's condition asks for: read it again."};
+    return preconditionFailed(path, RefusedRequest::Check);
 }
 
 Response responseToCheck(const Document &document, const std::optional<Problem> &problem)

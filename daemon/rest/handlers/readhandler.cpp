@@ -9,6 +9,7 @@
 #include "rest/handlers/handlers.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
+#include "rollout/rolloutrequests.h"
 
 #include <QStringBuilder>
 
@@ -62,7 +63,7 @@ Response notFound(const ResourcePath &path)
     if (path.kind() == ResourceKind::Maintenance)
         return Response::of({404, "not-found", path.collection().text() + " is not out of service."});
     if (path.kind() == ResourceKind::Rollout)
-        return Response::of({404, "not-found", path.subject().text() + " has no rollout: start one with POST."});
+        return Response::of(noRollout(path));
     return Response::of({404, "not-found",
                          "There is nothing at " + path.text() + ": create it with PUT, or see what there is at "
                              + path.collection().text() + '.'});
