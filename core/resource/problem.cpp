@@ -18,10 +18,21 @@ QByteArray Problem::toJson() const
     if (!pointer.isNull())
         json.append(",\n  \"pointer\": ").append(jsonString(pointer));
     json.append(",\n  \"status\": ").append(QByteArray::number(status));
+    if (!subtype.isEmpty())
+        json.append(",\n  \"subtype\": ").append(jsonString(subtype));
     json.append(",\n  \"title\": ").append(jsonString(reasonPhrase(status)));
     json.append(",\n  \"type\": ").append(jsonString("urn:nesoi:problem:" + type));
     json.append("\n}\n");
     return json;
+}
+
+Problem unknownPath(const char *advice)
+{
+    // Compat(0.2.0): clients match "Nothing is here".
+    return {.status = 404,
+            .type = "not-found",
+            .detail = QByteArray("Nothing is here; ") + advice,
+            .subtype = "unknown-path"};
 }
 
 QByteArrayView reasonPhrase(int status)

@@ -16,12 +16,16 @@ struct Problem {
     QByteArray pointer{}; ///< Place of the error in the request's body (RFC 6901); null: none.
                           ///< An empty but not null pointer ("") names the whole body.
     QByteArray errors{}; ///< The member `errors`: a JSON array, indented as a member. Empty: none.
+    QByteArray subtype{}; ///< Stable slug for a case of the type that clients must tell apart. Empty: none.
 
     /// Returns the body of the response: application/problem+json with two spaces and sorted keys.
     [[nodiscard]] QByteArray toJson() const;
 
     bool operator==(const Problem &) const = default;
 };
+
+/// Returns the 404 Problem of a path that the API does not have. advice: the end of the sentence.
+[[nodiscard]] Problem unknownPath(const char *advice);
 
 /// Returns the reason phrase of an HTTP status ("Not Found"), or "Unknown" for a status that Nesoi never sends.
 [[nodiscard]] QByteArrayView reasonPhrase(int status);

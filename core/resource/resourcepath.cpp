@@ -45,11 +45,6 @@ bool isRevocationPath(QByteArrayView path)
     return path.startsWith(revocationPrefix) && isHexadecimalHash(path.sliced(revocationPrefix.size()));
 }
 
-Problem notFound(QByteArray detail)
-{
-    return {404, "not-found", std::move(detail)};
-}
-
 QByteArray joined(QByteArrayView parent, QByteArrayView name)
 {
     QByteArray text;
@@ -79,20 +74,20 @@ std::optional<ResourceKind> kindBelow(const KindTraits &above, QByteArrayView na
 Result<ResourceKind, Problem> kindAt(QByteArrayView path)
 {
     if (!path.startsWith('/'))
-        return notFound("Ask for a path that begins with /app or /srv.");
+        return Problem{404, "not-found", "Ask for a path that begins with /app or /srv."};
     const auto root = std::ranges::find(resourceKinds, takeSegment(path), &KindTraits::root);
     if (root == resourceKinds.end())
-        return notFound("Nothing is here; applications are below /app, services and their hosts below /srv, all "
-                        "web-hooks at /web-hooks, and tokens below /tokens.");
+        return unknownPath("applications are below /app, services and their hosts below /srv, all "
+                           "web-hooks at /web-hooks, and tokens below /tokens.");
     ResourceKind kind = root->kind;
     bool hasGoodNames = true;
     while (!path.isEmpty()) {
         const QByteArrayView name = takeSegment(path).sliced(1);
         const auto below = kindBelow(traitsOf(kind), name);
         if (!below || name.isEmpty())
-            return notFound("Nothing is here; the paths are /app/NAME, /srv/NAME, /srv/NAME/HOST, and below an "
-                            "application or a service web-hooks and web-hooks/HOOK; /web-hooks has them all; "
-                            "/tokens/NAME.");
+            return unknownPath("the paths are /app/NAME, /srv/NAME, /srv/NAME/HOST, and below an "
+                               "application or a service web-hooks and web-hooks/HOOK; /web-hooks has them all; "
+                               "/tokens/NAME.");
         kind = *below;
         hasGoodNames = hasGoodNames && ResourcePath::isName(name);
     }

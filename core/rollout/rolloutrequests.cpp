@@ -178,7 +178,11 @@ WriteRequest abortRollout(const Store &store, const ResourcePath &path, const QB
 
 Problem noRollout(const ResourcePath &path)
 {
-    return {404, "not-found", path.subject().text() + " has no rollout: start one with POST."};
+    // Compat(0.2.0): the console matches "has no rollout".
+    return {.status = 404,
+            .type = "not-found",
+            .detail = path.subject().text() + " has no rollout: start one with POST.",
+            .subtype = "no-rollout"};
 }
 
 bool isRolloutAsRequested(const Problem &problem)

@@ -178,7 +178,7 @@ Problem whyUnknown(const QByteArray &path)
             return owner.error();
     }
     const auto resource = ResourcePath::parse(path);
-    return resource ? Problem{404, "not-found", "Nothing is here; GET / lists the paths."} : resource.error();
+    return resource ? unknownPath("GET / lists the paths.") : resource.error();
 }
 
 } // namespace

@@ -4,6 +4,8 @@
 #include "nodeprocess.h"
 #include "restclient.h"
 
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QTest>
 
 namespace tst_paths
@@ -44,6 +46,8 @@ private Q_SLOTS:
     void anErrorIsAProblem_data();
     void anErrorIsAProblem();
     void aProblemIsPrintedAsAllAnswersAre();
+    void aSubtypeTellsErrorsOfOneTypeApart_data();
+    void aSubtypeTellsErrorsOfOneTypeApart();
 
 private:
     NodeProcess m_node;
@@ -347,7 +351,9 @@ void TestPaths::anErrorIsAProblem()
     QVERIFY(response.field("ETag").isNull());
 
     const QJsonObject problem = jsonOf(response);
-    const QStringList members{u"detail"_s, u"status"_s, u"title"_s, u"type"_s};
+    QStringList members{u"detail"_s, u"status"_s, u"title"_s, u"type"_s};
+    if (target == "/nowhere")
+        members.insert(2, u"subtype"_s);
     QCOMPARE(problem.keys(), bodyIsAtFault ? (members.first(1) << u"pointer"_s) + members.sliced(1) : members);
     QCOMPARE(problem["status"_L1].toInt(), status);
     QCOMPARE(problem["title"_L1].toString(), title);
@@ -366,6 +372,54 @@ void TestPaths::aProblemIsPrintedAsAllAnswersAre()
                         "  \"title\": \"Not Found\",\n"
                         "  \"type\": \"urn:nesoi:problem:not-found\"\n"
                         "}\n"));
+}
+
+void TestPaths::aSubtypeTellsErrorsOfOneTypeApart_data()
+{
+    QTest::addColumn<QByteArray>("method");
+    QTest::addColumn<QByteArray>("target");
+    QTest::addColumn<QByteArray>("body");
+    QTest::addColumn<QByteArray>("type");
+    QTest::addColumn<QString>("subtype");
+    QTest::addColumn<QString>("words"); // Released clients and consoles match those of errors with a subtype.
+    const auto notFound
+        = [](const QByteArray &method, const QByteArray &target, const QString &subtype, const QString &words) {
+              QTest::newRow((method + ' ' + target).constData())
+                  << method << target << QByteArray() << QByteArray("not-found") << subtype << words;
+          };
+    for (const char *target : {"/nowhere", "/app/a/b", "/app/a/web-hooks/h/i", "/cluster/a"})
+        notFound("GET", target, u"unknown-path"_s, u"Nothing is here; "_s);
+    notFound("GET", "/app/a/rollout", u"no-rollout"_s, u"/app/a has no rollout"_s);
+    notFound("POST", "/app/a/rollout/promote", u"no-rollout"_s, u"/app/a has no rollout"_s);
+    notFound("POST", "/app/a/rollout/abort", u"no-rollout"_s, u"/app/a has no rollout"_s);
+    notFound("GET", "/app/absent", {}, u"There is nothing at"_s);
+
+    const auto badFile = [](const QByteArray &format, const QByteArray &encoding, const QString &subtype,
+                            const QString &words) {
+        const QJsonObject file{{u"nesoi_file"_s, 1},
+                               {u"format"_s, QString::fromLatin1(format)},
+                               {u"encoding"_s, QString::fromLatin1(encoding)},
+                               {u"text"_s, u"5 \u20AC"_s}};
+        const QByteArray body = QJsonDocument(QJsonObject{{u"name"_s, u"a"_s}, {u"config_file"_s, file}}).toJson();
+        QTest::newRow((format + " in " + encoding).constData())
+            << QByteArray("PUT") << QByteArray("/app/a") << body << QByteArray("bad-file") << subtype << words;
+    };
+    badFile("text", "latin-1", u"unencodable"_s, u"Latin-1 lacks"_s);
+    badFile("text", "koi8", {}, u"`encoding` of"_s);
+    badFile("cobol", "latin-1", {}, u"`format` of"_s);
+}
+
+void TestPaths::aSubtypeTellsErrorsOfOneTypeApart()
+{
+    QFETCH(const QByteArray, method);
+    QFETCH(const QByteArray, target);
+    QFETCH(const QByteArray, body);
+    QFETCH(const QString, words);
+    const RawResponse response = m_client->request(method, target, body);
+    const QJsonObject problem = jsonOf(response);
+    QTEST(problemType(response), "type");
+    QTEST(problem["subtype"_L1].toString(), "subtype");
+    QVERIFY2(problem["detail"_L1].toString().contains(words), response.body);
 }
 
 QTEST_GUILESS_MAIN(TestPaths)
