@@ -61,6 +61,7 @@ std::set<QByteArray> changedKeys(const Store &store, const ResourcePath &path, Q
     const ConfigValue newDocument = parse(after);
     const ConfigValue *oldConfig = oldDocument.find("config");
     const ConfigValue *newConfig = newDocument.find("config");
+    // This comparison masks nothing, because a mask would hide that a value is empty.
     if (!oldConfig || !newConfig || std::ranges::any_of(findDifferences(oldConfig, newConfig, nullptr), isOfBareKey))
         return {};
     Secrets secrets;

@@ -48,29 +48,29 @@ bool isSentElsewhere(const HookRegistration &before, const HookRegistration &aft
 }
 
 /// Returns whether a web-hook must be notified. state: the current state of its subject.
-bool isDue(const Record &hook, const Checkpoint *last, quint64 state)
+bool isDue(const ParsedHook &hook, const Checkpoint *last, quint64 state)
 {
-    const bool isSameRegistration = last && last->registration == hook.version();
+    const bool isSameRegistration = last && last->registration == hook.record.version();
     if (last) {
         const bool isSettled = last->isAccepted || (last->isGivenUp && isSameRegistration);
         if (!isSettled || last->state != state)
             return true;
     }
-    return !isSameRegistration && parseHook(hook.body()).seen != state;
+    return !isSameRegistration && hook.registration.seen != state;
 }
 
 /// Returns the state of a web-hook's subject, as far as the web-hook is notified of it.
-quint64 stateFor(const Record &hook, const Store &store, std::span<const RecordPointer> deadHosts)
+quint64 stateFor(const ParsedHook &hook, const Store &store, std::span<const RecordPointer> deadHosts)
 {
-    const ResourcePath subject = hook.path().subject();
-    return parseHook(hook.body()).chat ? chatState(store, subject, deadHosts) : subjectState(store, subject, deadHosts);
+    const ResourcePath subject = hook.record.path().subject();
+    return hook.registration.chat ? chatState(store, subject, deadHosts) : subjectState(store, subject, deadHosts);
 }
 
 /// Returns whether a message for people is pending. Then each change is added to it, so that none is unknown.
-bool isCollectingNotes(const Record &hook, const NotificationQueue &queue)
+bool isCollectingNotes(const ParsedHook &hook, const NotificationQueue &queue)
 {
-    const auto queued = queue.state(hook.path());
-    return queued && (queued->nextTry || queued->isInFlight) && parseHook(hook.body()).chat;
+    const auto queued = queue.state(hook.record.path());
+    return queued && (queued->nextTry || queued->isInFlight) && hook.registration.chat;
 }
 
 /// The states of all subjects at one point in time.
@@ -83,7 +83,7 @@ public:
         for (const RecordPointer &host : deadHosts)
             m_dead[host->path().subject()].push_back(host);
     }
-    quint64 operator[](const Record &hook) { return stateFor(hook, m_store, m_dead[hook.path().subject()]); }
+    quint64 operator[](const ParsedHook &hook) { return stateFor(hook, m_store, m_dead[hook.record.path().subject()]); }
 
 private:
     const Store &m_store;
@@ -134,16 +134,17 @@ void Notifier::becomeLeader(MonotonicMs now)
 {
     m_isLeading = true;
     States states(m_store, m_deadHosts());
-    for (const RecordPointer &hook : m_store.members(ResourcePath::allHooks(), {}).records) {
-        const ResourcePath path = hook->path();
+    for (const RecordPointer &record : m_store.members(ResourcePath::allHooks(), {}).records) {
+        const ParsedHook hook(*record);
+        const ResourcePath path = record->path();
         const Checkpoint *last = m_checkpoints.find(path);
         const bool isGivenUp = last && last->isGivenUp;
-        const bool mustNotify = isDue(*hook, last, states[*hook]);
+        const bool mustNotify = isDue(hook, last, states[hook]);
         if (!mustNotify && !isGivenUp)
             continue;
         const MonotonicMs pendingMs = last && !last->isAccepted && !(isGivenUp && mustNotify) ? last->pendingMs : 0;
-        m_queue.resume(path, receiverOf(parseHook(hook->body()).endpoint), unknownChangeFor(*hook), pendingMs,
-                       !mustNotify, now);
+        m_queue.resume(path, receiverOf(hook.registration.endpoint), unknownChangeFor(hook), pendingMs, !mustNotify,
+                       now);
     }
 }
 
@@ -186,16 +187,21 @@ void Notifier::changed(const Change &change, bool isRevived, MonotonicMs now)
         summary.reason = reasonOf(record);
     const bool isMereRefresh = isRefresh(change) && !isRevived;
     const bool changesSubject = record.pathKind() != Kind::Schema && record.pathKind() != Kind::Rollout;
-    for (const RecordPointer &hook : hooks) {
+    std::optional<ChatNote> chatNote;
+    bool isNoteKnown = isMereRefresh; // A note may take long to make, and a refresh has none.
+    for (const RecordPointer &stored : hooks) {
+        const ParsedHook hook(*stored);
         // If the hook was registered after the change, its client may have seen it: hookChanged() decides.
-        if (hook->sequence > record.sequence && change.before != change.after && !isCollectingNotes(*hook, m_queue))
+        if (stored->sequence > record.sequence && change.before != change.after && !isCollectingNotes(hook, m_queue))
             continue;
-        const HookRegistration registration = parseHook(hook->body());
-        if (!registration.chat && changesSubject && (!isMereRefresh || registration.refreshes))
-            notify(*hook, summary, now);
-        else if (const auto note
-                 = registration.chat && !isMereRefresh ? noteOfChange(m_store, change, isRevived) : std::nullopt)
-            notify(*hook, {.chat = {{*note}}}, now);
+        if (hook.registration.chat) {
+            if (!std::exchange(isNoteKnown, true))
+                chatNote = noteOfChange(m_store, change, isRevived);
+            if (chatNote)
+                notify(hook, {.chat = {{*chatNote}}}, now);
+        } else if (changesSubject && (!isMereRefresh || hook.registration.refreshes)) {
+            notify(hook, summary, now);
+        }
     }
 }
 
@@ -207,23 +213,25 @@ void Notifier::hookChanged(const Change &change, MonotonicMs now)
         m_sent.erase(path);
         m_queue.remove(path); // Its checkpoint stays as long as the tombstone: see forgetDeleted().
     } else if (m_isLeading) {
-        if (isLive(change.before) && isSentElsewhere(parseHook(change.before->body()), parseHook(hook.body())))
+        const ParsedHook parsed(hook);
+        if (isLive(change.before) && isSentElsewhere(parseHook(change.before->body()), parsed.registration))
             m_queue.remove(path); // Failures of the previous receiver do not count.
-        notifyIfDue(hook, now);
+        notifyIfDue(parsed, now);
     }
 }
 
 void Notifier::expired(const Record &host, MonotonicMs now)
 {
-    for (const RecordPointer &hook : m_store.members(host.path().hooks(), {}).records)
-        notify(*hook,
-               parseHook(hook->body()).chat ? ChangeSummary{.chat = {{noteOfExpiry(host)}}} : summaryOfExpiry(host),
+    for (const RecordPointer &record : m_store.members(host.path().hooks(), {}).records) {
+        const ParsedHook hook(*record);
+        notify(hook, hook.registration.chat ? ChangeSummary{.chat = {{noteOfExpiry(host)}}} : summaryOfExpiry(host),
                now);
+    }
 }
 
-void Notifier::notifyIfDue(const Record &hook, MonotonicMs now)
+void Notifier::notifyIfDue(const ParsedHook &hook, MonotonicMs now)
 {
-    const ResourcePath path = hook.path();
+    const ResourcePath path = hook.record.path();
     const auto queued = m_queue.state(path);
     if (queued && queued->isInFlight)
         return; // ended() decides.
@@ -236,7 +244,7 @@ void Notifier::checkSettled(MonotonicMs now)
 {
     for (; !m_settling.empty() && m_settling.front().first <= now; m_settling.pop_front()) {
         if (const RecordPointer hook = m_store.find(m_settling.front().second))
-            notifyIfDue(*hook, now);
+            notifyIfDue(ParsedHook(*hook), now);
     }
 }
 
@@ -245,23 +253,23 @@ std::vector<RecordPointer> Notifier::deadHostsFor(const Record &hook) const
     return hook.path().subject().kind() == Kind::Service ? m_deadHosts() : std::vector<RecordPointer>();
 }
 
-quint64 Notifier::stateOf(const Record &hook) const
+quint64 Notifier::stateOf(const ParsedHook &hook) const
 {
-    return stateFor(hook, m_store, deadHostsFor(hook));
+    return stateFor(hook, m_store, deadHostsFor(hook.record));
 }
 
-ChangeSummary Notifier::unknownChangeFor(const Record &hook) const
+ChangeSummary Notifier::unknownChangeFor(const ParsedHook &hook) const
 {
-    const ResourcePath subject = hook.path().subject();
+    const ResourcePath subject = hook.record.path().subject();
     ChangeSummary summary = unknownChange(m_store, subject);
-    if (parseHook(hook.body()).chat)
-        summary.chat = notesOfState(m_store, subject, deadHostsFor(hook));
+    if (hook.registration.chat)
+        summary.chat = notesOfState(m_store, subject, deadHostsFor(hook.record));
     return summary;
 }
 
-void Notifier::notify(const Record &hook, const ChangeSummary &summary, MonotonicMs now)
+void Notifier::notify(const ParsedHook &hook, const ChangeSummary &summary, MonotonicMs now)
 {
-    m_queue.changed(hook.path(), receiverOf(parseHook(hook.body()).endpoint), summary, now);
+    m_queue.changed(hook.record.path(), receiverOf(hook.registration.endpoint), summary, now);
 }
 
 // ---- Deliveries
@@ -278,11 +286,12 @@ std::optional<HookDelivery> Notifier::next(MonotonicMs now, qint64 clusterUs)
         }
         // Receivers ignore known ids, so a repeated notification cannot report a newer state than the first one.
         Sent &sent = m_sent[due->hook];
+        const ParsedHook parsed(*hook);
         const Checkpoint *last = m_checkpoints.find(due->hook);
         if (!due->isRepeated)
-            sent.state = stateOf(*hook);
+            sent.state = stateOf(parsed);
         else if (last && last->state != sent.state) // Nor can it correct what another leader has reported since.
-            notify(*hook, unknownChangeFor(*hook), now);
+            notify(parsed, unknownChangeFor(parsed), now);
         recordAttempt(*hook, sent.state, due->pendingMs, clusterUs);
         sent.revision = m_checkpoints.revisionOf(due->hook);
         m_waiting.push_back({*std::move(due), hook, sent.revision});
@@ -317,7 +326,7 @@ void Notifier::recordDue(qint64 clusterUs)
     States states(m_store, m_deadHosts());
     for (const ResourcePath &path : m_queue.ready()) {
         if (const RecordPointer hook = m_store.find(path))
-            recordAttempt(*hook, states[*hook], 0, clusterUs);
+            recordAttempt(*hook, states[ParsedHook(*hook)], 0, clusterUs);
     }
 }
 
@@ -350,7 +359,7 @@ void Notifier::ended(const HookDelivery &delivery, const DeliveryOutcome &outcom
     }
     const bool isRegisteredAgain = hook && hook->version() != delivery.record->version();
     if (m_isLeading && hook && (!isOnly || isRegisteredAgain))
-        notifyIfDue(*hook, now);
+        notifyIfDue(ParsedHook(*hook), now);
 }
 
 } // namespace nesoi

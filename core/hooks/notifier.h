@@ -5,6 +5,7 @@
 
 #include "hooks/checkpoint.h"
 #include "hooks/notificationqueue.h"
+#include "resource/hookregistration.h"
 #include "store/store.h"
 
 #include <algorithm>
@@ -22,6 +23,18 @@ namespace nesoi
 struct HookDelivery : DueDelivery {
     RecordPointer record{}; ///< The web-hook's record.
     quint64 revision = 0; ///< Checkpoints::revisionOf() when the delivery began.
+};
+
+/// The record of a web-hook with its parsed text.
+struct ParsedHook {
+    explicit ParsedHook(const Record &stored)
+        : record(stored)
+        , registration(parseHook(stored.body()))
+    {
+    }
+
+    const Record &record;
+    const HookRegistration registration;
 };
 
 /// Decides which web-hooks to notify of which changes, and what the next leader must know about that.
@@ -82,12 +95,12 @@ private:
     void changed(const Change &change, bool isRevived, MonotonicMs now);
     void hookChanged(const Change &change, MonotonicMs now);
     void expired(const Record &host, MonotonicMs now);
-    void notifyIfDue(const Record &hook, MonotonicMs now);
-    void notify(const Record &hook, const ChangeSummary &summary, MonotonicMs now);
+    void notifyIfDue(const ParsedHook &hook, MonotonicMs now);
+    void notify(const ParsedHook &hook, const ChangeSummary &summary, MonotonicMs now);
     void checkSettled(MonotonicMs now);
     [[nodiscard]] std::vector<RecordPointer> deadHostsFor(const Record &hook) const;
-    [[nodiscard]] quint64 stateOf(const Record &hook) const;
-    [[nodiscard]] ChangeSummary unknownChangeFor(const Record &hook) const;
+    [[nodiscard]] quint64 stateOf(const ParsedHook &hook) const;
+    [[nodiscard]] ChangeSummary unknownChangeFor(const ParsedHook &hook) const;
     void note(Checkpoint checkpoint, qint64 clusterUs);
     void recordAttempt(const Record &hook, quint64 state, MonotonicMs pendingMs, qint64 clusterUs);
 
