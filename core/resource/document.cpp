@@ -231,7 +231,8 @@ Result<Document, Problem> parseHookDocument(const ResourcePath &path, QByteArray
         return *std::move(problem);
     for (const QByteArrayView member : path.traits().addedMembers)
         object->remove(member);
-    const QByteArray seen = QByteArray::number(chat ? context.seenByChat : context.seen, 16).rightJustified(16, '0');
+    const quint64 state = !chat ? context.seen : context.seenByChat ? context.seenByChat() : 0;
+    const QByteArray seen = QByteArray::number(state, 16).rightJustified(16, '0');
     object->set({"_seen", Type::String, jsonString(seen), seen});
     return Document{path, object->print()};
 }

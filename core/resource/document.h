@@ -11,6 +11,7 @@
 
 #include <QByteArray>
 
+#include <functional>
 #include <limits>
 #include <optional>
 
@@ -47,7 +48,7 @@ inline constexpr DocumentLimits storedLimits{.maxDepth = maxStoredDepth, .accept
 struct DocumentContext {
     QByteArray currentSecret{}; ///< Secret of the hook that is replaced; `"secret": true` keeps it.
     quint64 seen = 0; ///< HookRegistration::seen.
-    quint64 seenByChat = 0; ///< The same if it is a chat web-hook.
+    std::function<quint64()> seenByChat{}; ///< Computes the same for a chat web-hook. If it is null, that is 0.
     QByteArray newSecret{}; ///< For a token, in case that it does not exist yet. Without one, a token is refused.
 };
 

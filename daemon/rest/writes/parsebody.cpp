@@ -15,7 +15,6 @@
 
 #include <array>
 #include <utility>
-#include <vector>
 
 namespace nesoi
 {
@@ -24,14 +23,12 @@ namespace
 {
 
 /// Returns the context for parsing a Hook. path: a Hook that may already exist, or Hooks.
-DocumentContext hookContext(const NodeContext &node, const ResourcePath &path, QByteArrayView json)
+DocumentContext hookContext(const NodeContext &node, const ResourcePath &path)
 {
     const RecordPointer current = path.kind() == ResourceKind::Hook ? node.store.find(path) : RecordPointer();
-    const std::vector<RecordPointer> dead = node.liveness.dead();
-    const bool mayBeChat = json.contains('+') || json.contains("\\u"); // Its state takes a look at each host.
     return {.currentSecret = current ? parseHook(current->body()).secret : QByteArray(),
-            .seen = subjectState(node.store, path.subject(), dead),
-            .seenByChat = mayBeChat ? chatState(node.store, path.subject(), dead) : 0};
+            .seen = subjectState(node.store, path.subject(), node.liveness.dead()),
+            .seenByChat = [&node, path] { return chatState(node.store, path.subject(), node.liveness.dead()); }};
 }
 
 /// Returns a new secret for a token: 160 random bits.
@@ -78,15 +75,14 @@ Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath 
     if (path.traits().hasIssuedSecret)
         return parseDocument(path, json, limits, {.newSecret = randomSecret()});
     if (path.kind() == ResourceKind::Hook)
-        return checkEndpoint(node.hookPolicy, parseDocument(path, json, limits, hookContext(node, path, json)));
+        return checkEndpoint(node.hookPolicy, parseDocument(path, json, limits, hookContext(node, path)));
     return parseDocument(path, json, limits);
 }
 
 Result<Document, Problem> parseNewHookBody(const NodeContext &node, const ResourcePath &hooks, QByteArrayView body)
 {
     const QByteArray json = asUtf8(body);
-    return checkEndpoint(node.hookPolicy,
-                         parseNewHook(hooks, json, documentLimits(node), hookContext(node, hooks, json)));
+    return checkEndpoint(node.hookPolicy, parseNewHook(hooks, json, documentLimits(node), hookContext(node, hooks)));
 }
 
 } // namespace nesoi
