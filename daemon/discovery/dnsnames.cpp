@@ -154,21 +154,15 @@ std::vector<RecordPointer> DnsNames::hostsInService(const QByteArray &service, b
 {
     if (service.isEmpty())
         return {};
-    std::vector<RecordPointer> hosts = m_store.members(*ResourcePath::services().member(service), {}).records;
-    std::erase_if(hosts, [this](const RecordPointer &host) { return !m_liveness.isInService(host->path()); });
-    if (onlyMaster) {
-        const RecordPointer master = masterAmong(hosts);
-        hosts.assign(master ? 1 : 0, master);
-    }
-    return hosts;
+    return m_liveness.select(m_store.members(*ResourcePath::services().member(service), {}).records,
+                             {.onlyInService = true, .onlyMaster = onlyMaster});
 }
 
 /// Returns the endpoints of a host that DNS can name. They are parsed once for each version of the host.
 DnsNames::Endpoints DnsNames::endpointsOf(const Record &host)
 {
-    const QByteArray path = host.pathText().toByteArray();
-    if (const Parsed *known = m_parsed.object(path); known && known->version == host.version())
-        return known->endpoints;
+    if (const Endpoints *known = m_parsed.find(host))
+        return *known;
     Endpoints endpoints;
     for (const ServiceEndpoint &one : nesoi::endpointsOf(host.body())) {
         const auto name = one.address.isNull() ? encodeDnsName(one.host) : std::nullopt;
@@ -181,7 +175,7 @@ DnsNames::Endpoints DnsNames::endpointsOf(const Record &host)
                           .machine = machine,
                           .service = one.port ? std::optional(DnsRecord::service(one.port, target)) : std::nullopt});
     }
-    m_parsed.insert(path, new Parsed{host.version(), endpoints}); // QCache owns it.
+    m_parsed.insert(host, endpoints);
     return endpoints;
 }
 

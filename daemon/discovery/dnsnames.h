@@ -4,12 +4,12 @@
 #pragma once
 
 #include "discovery/dnsmessage.h"
+#include "discovery/hostcache.h"
 #include "live/liveness.h"
 #include "store/store.h"
 
 #include <QByteArray>
 #include <QByteArrayList>
-#include <QCache>
 #include <QHostAddress>
 
 #include <optional>
@@ -56,10 +56,6 @@ private:
         std::optional<DnsRecord> service; ///< Nothing if it has no port.
     };
     using Endpoints = QList<Endpoint>;
-    struct Parsed {
-        RecordVersion version;
-        Endpoints endpoints;
-    };
 
     [[nodiscard]] std::optional<Records> findService(const QByteArrayList &labels, bool onlyMaster);
     [[nodiscard]] ServiceNames::Match match(const QByteArrayList &labels) const;
@@ -76,7 +72,7 @@ private:
     const QByteArray m_addresses; ///< addr.DOMAIN
     const QByteArray m_server; ///< ns.DOMAIN
     const DnsRecord m_soa;
-    QCache<QByteArray, Parsed> m_parsed; ///< By the path of the host.
+    HostCache<Endpoints> m_parsed;
 };
 
 } // namespace nesoi

@@ -55,6 +55,11 @@ std::optional<ServiceEndpoint> parse(const QString &name, const QString &value)
 
 } // namespace
 
+QByteArray ServiceEndpoint::hostAndPort() const
+{
+    return (host.contains(':') ? '[' + host + ']' : host) + ':' + QByteArray::number(port);
+}
+
 std::vector<ServiceEndpoint> endpointsOf(QByteArrayView hostText)
 {
     constexpr QByteArrayView key("\n  \"endpoints\": ");

@@ -22,6 +22,9 @@ struct ServiceEndpoint {
     quint16 port = 0; ///< 0: unknown. Without a port, it is 80 for http and 443 for https.
     QByteArray path{}; ///< With the slash at its beginning; may be empty.
     QByteArray query{}; ///< With the question mark at its beginning; may be empty.
+
+    /// Returns "HOST:PORT", with brackets around an IPv6 address.
+    [[nodiscard]] QByteArray hostAndPort() const;
 };
 
 /// Reads the endpoints from a host's canonical text. Leaves out those that name no machine.

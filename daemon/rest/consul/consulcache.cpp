@@ -44,15 +44,14 @@ std::optional<ConsulInstance> ConsulCache::instanceOf(const Record &host)
 {
     constexpr qsizetype overhead = 1024;
     constexpr qsizetype bytesAroundTag = 64;
-    const QByteArray path = host.pathText().toByteArray();
     std::unique_lock lock(m_mutex);
-    if (const ParsedHost *known = m_hosts.object(path); known && known->version == host.version())
-        return known->instance;
+    if (const auto *known = m_hosts.find(host))
+        return *known;
     lock.unlock();
     auto instance = consulInstanceOf(host);
     const qsizetype cost = overhead + host.body().size() + (instance ? instance->tags.size() * bytesAroundTag : 0);
     lock.lock();
-    m_hosts.insert(path, new ParsedHost{host.version(), instance}, cost); // QCache owns it.
+    m_hosts.insert(host, instance, cost);
     return instance;
 }
 

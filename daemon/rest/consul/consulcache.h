@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "discovery/hostcache.h"
 #include "rest/consul/consulinstance.h"
 #include "rest/consul/consulquery.h"
 #include "storage/writer.h"
@@ -46,11 +47,6 @@ public:
     void committed(const Commit &commit) override;
 
 private:
-    struct ParsedHost {
-        RecordVersion version;
-        std::optional<ConsulInstance> instance;
-    };
-
     void countChange(const Record &record);
 
     // The Store does not know which hosts have expired, so their changes are counted here.
@@ -58,7 +54,7 @@ private:
     std::array<std::atomic<quint64>, 1024> m_changes{}; ///< By the hash of a service's path.
     std::mutex m_mutex; ///< Guards what follows.
     QCache<QByteArray, Entry> m_entries{64 * 1024 * 1024};
-    QCache<QByteArray, ParsedHost> m_hosts{64 * 1024 * 1024}; ///< By path.
+    HostCache<std::optional<ConsulInstance>> m_hosts{64 * 1024 * 1024};
 };
 
 } // namespace nesoi

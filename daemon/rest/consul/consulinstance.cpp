@@ -51,16 +51,14 @@ std::optional<ConsulInstance> consulInstanceOf(const Record &host)
     const auto http = std::ranges::find(endpoints, QByteArray("http"), &ServiceEndpoint::name);
     const ServiceEndpoint &endpoint = http == endpoints.end() ? endpoints.front() : *http;
     const QByteArray service = host.path().subject().name().toByteArray();
-    const QByteArray port = QByteArray::number(endpoint.port);
     const QByteArray index = QByteArray::number(host.changedAt.toMicroseconds());
-    ConsulInstance instance{
-        .node = jsonString(host.name()),
-        .service = jsonString(service),
-        .id = jsonString(service + ':' + host.name().toByteArray()),
-        .address = jsonString(endpoint.host),
-        .port = port,
-        .output = jsonString((endpoint.host.contains(':') ? '[' + endpoint.host + ']' : endpoint.host) + ':' + port),
-        .indexes = R"("CreateIndex":)" + index + R"(,"ModifyIndex":)" + index};
+    ConsulInstance instance{.node = jsonString(host.name()),
+                            .service = jsonString(service),
+                            .id = jsonString(service + ':' + host.name().toByteArray()),
+                            .address = jsonString(endpoint.host),
+                            .port = QByteArray::number(endpoint.port),
+                            .output = jsonString(endpoint.hostAndPort()),
+                            .indexes = R"("CreateIndex":)" + index + R"(,"ModifyIndex":)" + index};
     readTagsAndMeta(instance, host.body());
     return instance;
 }

@@ -147,13 +147,8 @@ Representation representHosts(const Store &store, const Liveness &liveness, cons
 {
     const Selection all
         = read.onlyMaster ? Selection() : Selection{.prefix = read.selection.prefix, .after = read.selection.after};
-    std::vector<RecordPointer> hosts = store.members(read.path, all).records;
-    if (read.onlyAlive)
-        std::erase_if(hosts, [&](const RecordPointer &host) { return !liveness.isInService(host->path()); });
-    if (read.onlyMaster) {
-        const RecordPointer master = masterAmong(hosts);
-        hosts.assign(master ? 1 : 0, master);
-    }
+    std::vector<RecordPointer> hosts = liveness.select(
+        store.members(read.path, all).records, {.onlyInService = read.onlyAlive, .onlyMaster = read.onlyMaster});
     // This comes last: if the client may not read the master, no other host is the master instead.
     std::erase_if(hosts, [&](const RecordPointer &host) { return !mayRead(read.access, host->pathText()); });
     const bool more = cutPage(hosts, read.onlyMaster ? -1 : read.selection.limit);

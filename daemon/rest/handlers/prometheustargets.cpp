@@ -91,9 +91,7 @@ std::optional<QByteArray> groupOf(const Record &host, const QByteArray &name, co
     const auto endpoint = std::ranges::find(endpoints, name, &ServiceEndpoint::name);
     if (endpoint == endpoints.end() || !canBeScraped(*endpoint))
         return std::nullopt;
-    const bool isIPv6 = endpoint->host.contains(':');
-    const QByteArray encodedAddress
-        = (isIPv6 ? '[' + endpoint->host + ']' : endpoint->host) + ':' + QByteArray::number(endpoint->port);
+    const QByteArray encodedAddress = endpoint->hostAndPort();
     const QByteArray address = percentDecodedText(encodedAddress); // An IPv6 address may have a zone.
     QByteArrayList labels;
     addUrl(labels, *endpoint, encodedAddress);
