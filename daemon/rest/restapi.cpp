@@ -80,8 +80,7 @@ bool RestApi::lacksDataFor(const Request &request, const RouteMatch &match)
 
 std::optional<RestApi::Clock::time_point> RestApi::postpone(const Request &request)
 {
-    return lacksDataFor(request, matchRoute(request.rule, request.target.path)) ? std::optional(m_gate.endOfWait())
-                                                                                : std::nullopt;
+    return lacksDataFor(request, matchRoute(request)) ? std::optional(m_gate.endOfWait()) : std::nullopt;
 }
 
 Allowance RestApi::allowance(const Request &request) const
@@ -93,8 +92,7 @@ Allowance RestApi::allowance(const Request &request) const
         return {.maxBody = maxTransferBytes(m_node), .spoolBeside = m_node.dataFile};
     Allowance allowed{route.maxBody, route.access == Access::Members || route.access == Access::EverybodyWithoutTls};
     // What a GET returns can be sent back, also if it came from an import or from a node with higher limits.
-    const auto path
-        = route.method == Route::Method::Put ? matchRoute(request.rule, request.target.path).resource : std::nullopt;
+    const auto path = route.method == Route::Method::Put ? matchRoute(request).resource : std::nullopt;
     if (const RecordPointer current = path ? m_node.store.find(*path) : RecordPointer())
         allowed.maxBody = std::max(allowed.maxBody, current->body().size() + addedToResponses);
     return allowed;
@@ -102,7 +100,7 @@ Allowance RestApi::allowance(const Request &request) const
 
 std::optional<Problem> RestApi::refuse(const Request &request)
 {
-    const auto access = checkAccess(request, matchRoute(request.rule, request.target.path));
+    const auto access = checkAccess(request, matchRoute(request));
     return access ? std::nullopt : std::optional(access.error());
 }
 
@@ -115,7 +113,7 @@ Result<TokenPointer, Problem> RestApi::checkAccess(const Request &request, const
 
 std::optional<Response> RestApi::handle(const Request &request, Handling &handling)
 {
-    const RouteMatch match = matchRoute(request.rule, request.target.path);
+    const RouteMatch match = matchRoute(request);
     handling.route = match.label;
     if (request.head.method == "GET" || request.head.method == "HEAD")
         handling.fields = m_crossOrigin.fields(request.message);
@@ -126,8 +124,8 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
         return hookLoop();
     if (!request.rule || !match.route)
         return respondWithoutRoute(request, match);
-    auto response
-        = match.route->handler({m_node, m_context, request, request.target, match.resource, *access, handling});
+    auto response = match.route->handler({m_node, m_context, request, request.target, match.resource, *access, handling,
+                                          match.consulQuery ? &*match.consulQuery : nullptr});
     if (handling.isLongPoll) // The duration of a wait says nothing about the node's speed.
         handling.route = waitingLabel;
     return response;

@@ -241,4 +241,14 @@ RouteMatch matchRoute(std::optional<size_t> rule, const QByteArray &path)
     return match;
 }
 
+RouteMatch matchRoute(const Request &request)
+{
+    RouteMatch match = matchRoute(request.rule, request.target.path);
+    if (match.route && match.route->access == Access::Consul) {
+        if (const auto &query = match.consulQuery.emplace(ConsulQuery::parse(request.target)))
+            match.resource = query->scope;
+    }
+    return match;
+}
+
 } // namespace nesoi

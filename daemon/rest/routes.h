@@ -4,6 +4,7 @@
 #pragma once
 
 #include "rest/access/accesscontrol.h"
+#include "rest/consul/consulquery.h"
 #include "rest/handlers/handlers.h"
 
 #include <QByteArrayList>
@@ -64,9 +65,12 @@ struct RouteMatch {
     QByteArray allowed{};
     std::optional<ResourcePath> resource{}; ///< ApiCall::resource.
     std::optional<Problem> problem{}; ///< Why there is no route.
+    std::optional<Result<ConsulQuery, Problem>> consulQuery{}; ///< ApiCall::consulQuery.
 };
 
 /// rule: Request::rule. path: Target::path.
 [[nodiscard]] RouteMatch matchRoute(std::optional<size_t> rule, const QByteArray &path);
+/// The same for a whole request. For Access::Consul it also parses the query, whose scope becomes the resource.
+[[nodiscard]] RouteMatch matchRoute(const Request &request);
 
 } // namespace nesoi

@@ -177,8 +177,8 @@ std::optional<QByteArray> missingRight(const Token &token, const Request &reques
     case Access::Administrator:
         return unless(rules.allowsAllBelow("/tokens", Right::Write), Right::Write, "/tokens");
     case Access::Consul:
-        if (const auto query = ConsulQuery::parse(request.target); query && query->scope)
-            return missingRight(rules, request.head, *query->scope);
+        if (resource)
+            return missingRight(rules, request.head, *resource);
         break;
     case Access::SomeWrite:
         if (!rules.allowsSomeBelow("/", Right::Write))

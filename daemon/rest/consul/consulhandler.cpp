@@ -151,7 +151,7 @@ Response evaluateConsulQuery(const NodeContext &node, const ConsulQuery &query, 
 
 std::optional<Response> getConsul(const ApiCall &call)
 {
-    auto query = ConsulQuery::parse(call.target);
+    const auto &query = *call.consulQuery;
     if (!query)
         return Response::of(query.error());
     if (!query->scope) {
@@ -162,7 +162,7 @@ std::optional<Response> getConsul(const ApiCall &call)
     if (query->index == 0)
         return evaluateConsulQuery(call.node, *query, call.access);
     Read read{.path = *query->scope, .access = call.access};
-    read.consul = std::make_shared<const ConsulQuery>(*std::move(query));
+    read.consul = std::make_shared<const ConsulQuery>(*query);
     auto response = call.worker.longPolls.begin(call.request.token, std::move(read), LongPolls::Clock::now());
     call.handling.isLongPoll = !response;
     return response;

@@ -20,6 +20,7 @@ class LongPolls;
 class RequestBatches; // NOLINT(cppcoreguidelines-virtual-class-destructor): it is final.
 class Searches;
 class Transfers;
+struct ConsulQuery;
 
 /// What the handlers of one worker share.
 struct WorkerContext {
@@ -38,10 +39,11 @@ struct ApiCall {
     const Request &request;
     const Target &target;
     /// The resource or collection with which the path begins. Only routes with Access::Resource or Registration have
-    /// it.
+    /// it. For Access::Consul, it is the scope of the query, if there is one.
     const std::optional<ResourcePath> &resource;
     const TokenPointer &access; ///< The client's token.
     Handling &handling;
+    const Result<ConsulQuery, Problem> *consulQuery; ///< Null unless the route has Access::Consul.
 
     /// Returns the path behind the resource, such as "/history/previous", without a slash at its end.
     [[nodiscard]] QByteArrayView rest() const;
