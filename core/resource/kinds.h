@@ -22,7 +22,7 @@ struct Document;
 struct DocumentContext;
 struct DocumentLimits;
 
-/// What a ResourcePath addresses. The numbers are neither stored nor sent.
+/// What a ResourcePath addresses. The numbers are neither stored nor sent. Add new kinds before Revocation.
 enum class ResourceKind : quint8 {
     Applications,
     Application,
@@ -42,7 +42,7 @@ enum class ResourceKind : quint8 {
     Unknown, ///< A record of a later version. Nodes store it and pass it on, but clients never see it.
     UnknownBelowTokens ///< The same; like a token, it needs a cluster key, and its tombstone stays for ever.
 };
-inline constexpr size_t kindCount = 17;
+inline constexpr size_t kindCount = static_cast<size_t>(ResourceKind::UnknownBelowTokens) + 1;
 
 /// All that depends on the kind of a resource or a collection: one row of the table in kinds.cpp.
 struct KindTraits {
@@ -58,6 +58,7 @@ struct KindTraits {
     bool hasHooks = false; ///< "web-hooks" below it stands for its Hooks.
 
     // Only for records:
+    QByteArrayView label{}; ///< Its name in the metrics. Each known kind of record has one.
     bool isKnown = true; ///< False for revocations and records of later versions: no parse, no collection.
     int level = 0; ///< Clients can write it only if all members have this level. Wire format 2 has only level 0.
     Parse *parse = nullptr; ///< Implements parseDocument().

@@ -103,7 +103,7 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
         if (!situation.leads)
             m_watches.clear();
         m_noticed.clear();
-        return {.isBusy = situation.leads && m_store.size().rollouts > 0};
+        return {.isBusy = situation.leads && m_store.size().of(ResourceKind::Rollout) > 0};
     }
     if (!hasLed)
         beginToLead(now);

@@ -87,8 +87,9 @@ bool anySelects(std::span<const QByteArray> paths, const Record &record)
 ExportRecords::ExportRecords(const Store &store, std::vector<QByteArray> paths, Tombstones tombstones)
     : m_paths(std::move(paths))
 {
-    std::ranges::move(store.snapshot(tombstones == Tombstones::Included ? &m_queues.back() : nullptr),
-                      m_queues.begin());
+    RecordQueue deleted;
+    m_queues = store.snapshot(tombstones == Tombstones::Included ? &deleted : nullptr);
+    m_queues.push_back(std::move(deleted));
 }
 
 bool ExportRecords::isEmpty() const

@@ -10,7 +10,6 @@
 
 #include <QByteArray>
 
-#include <array>
 #include <map>
 #include <span>
 #include <vector>
@@ -87,7 +86,7 @@ public:
     [[nodiscard]] RecordPointer takeFirst();
 
 private:
-    std::array<RecordQueue, 6> m_queues;
+    std::vector<RecordQueue> m_queues;
     std::vector<QByteArray> m_paths;
 };
 

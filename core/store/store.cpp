@@ -127,7 +127,7 @@ RecordPointer Store::findIncludingTombstone(const ResourcePath &path) const
 RecordPointer Store::maintenanceOf(const ResourcePath &host) const
 {
     const std::shared_lock lock(m_mutex);
-    return m_size.maintenance == 0 ? RecordPointer() : findLive(host.part(Kind::Maintenance));
+    return m_size.of(Kind::Maintenance) == 0 ? RecordPointer() : findLive(host.part(Kind::Maintenance));
 }
 
 RecordPointer Store::firstWithSameSecret(const ResourcePath &token) const
@@ -191,28 +191,28 @@ std::pair<RecordQueue, QByteArray> Store::allMembers(const ResourcePath &path) c
     return collection ? all(*collection) : all(NamedCollection());
 }
 
-std::array<RecordQueue, 5> Store::snapshot(RecordQueue *tombstones) const
+std::vector<RecordQueue> Store::snapshot(RecordQueue *tombstones) const
 {
-    std::array<RecordQueue, 5> queues;
-    auto &[applications, hosts, hooks, schemas, maintenance] = queues;
+    std::vector<RecordQueue> queues;
     const std::shared_lock lock(m_mutex);
-    if (const NamedCollection *collection = collectionOf(ResourcePath::applications()))
-        collection->members.appendTo(applications);
-    m_allHooks.members.appendTo(hooks);
-    m_allMaintenance.members.appendTo(maintenance);
     if (tombstones)
         m_tombstones.appendTo(*tombstones);
-    const auto appendAll = [this](Kind kind, RecordQueue &queue) {
+    for (const KindTraits &traits : resourceKinds) {
+        if (!traits.isExported)
+            continue;
+        RecordQueue &queue = queues.emplace_back();
+        if (traits.kind == Kind::Hook || traits.kind == Kind::Maintenance) { // Their lists need no sorting.
+            (traits.kind == Kind::Hook ? m_allHooks : m_allMaintenance).members.appendTo(queue);
+            continue;
+        }
         std::vector<const NamedCollection *> all;
-        for (const auto &[text, collection] : collectionsOf(kind))
+        for (const auto &[text, collection] : collectionsOf(traits.kind))
             all.push_back(&collection);
         // "/srv/a" comes before "/srv/a-b", but its hosts do not.
         std::ranges::sort(all, {}, [](const NamedCollection *one) { return (*one->members.begin())->pathText(); });
         for (const NamedCollection *collection : all)
             collection->members.appendTo(queue);
-    };
-    appendAll(Kind::Host, hosts);
-    appendAll(Kind::Schema, schemas);
+    }
     return queues;
 }
 
@@ -354,6 +354,11 @@ Store::Size Store::size() const
 {
     const std::shared_lock lock(m_mutex);
     Size size = m_size;
+    size.applications = size.of(Kind::Application);
+    size.hosts = size.of(Kind::Host);
+    size.hooks = size.of(Kind::Hook);
+    size.tokens = size.of(Kind::Token);
+    size.unknown = size.of(Kind::Revocation) + size.of(Kind::Unknown) + size.of(Kind::UnknownBelowTokens);
     size.services = std::ssize(collectionsOf(Kind::Host));
     size.tombstones = m_tombstones.size() - size.revocations;
     return size;
@@ -439,15 +444,8 @@ void Store::Collection<KeyOf>::erase(const Record &record)
 
 void Store::count(const Record &live, qsizetype by)
 {
-    qsizetype &kind = live.pathKind() == Kind::Application ? m_size.applications
-        : live.pathKind() == Kind::Token                   ? m_size.tokens
-        : live.pathKind() == Kind::Host                    ? m_size.hosts
-        : live.pathKind() == Kind::Hook                    ? m_size.hooks
-        : live.pathKind() == Kind::Schema                  ? m_size.schemas
-        : live.pathKind() == Kind::Rollout                 ? m_size.rollouts
-        : live.pathKind() == Kind::Maintenance             ? m_size.maintenance
-                                                           : m_size.unknown;
-    kind += by;
+    m_size.byKind[size_t(live.pathKind())] += by;
+    m_size.live += by;
     m_size.bytes += by * live.body().size();
 }
 

@@ -134,9 +134,9 @@ public:
     /// Returns all members of a collection and membersTag(), without a look at each member. For Services,
     /// these are all hosts, ordered by the names of their services, and servicesTag().
     [[nodiscard]] std::pair<RecordQueue, QByteArray> allMembers(const ResourcePath &path) const;
-    /// Returns all applications, hosts, web-hooks, schemas and Maintenance at one moment. Each queue is ordered by the
-    /// bytes of the paths. tombstones: receives those of the same moment, also of unknown kinds.
-    [[nodiscard]] std::array<RecordQueue, 5> snapshot(RecordQueue *tombstones = nullptr) const;
+    /// Returns the records of one moment, a queue for each kind that is exported. Each queue is ordered by the bytes of
+    /// the paths. tombstones: receives those of the same moment, also of unknown kinds.
+    [[nodiscard]] std::vector<RecordQueue> snapshot(RecordQueue *tombstones = nullptr) const;
 
     /// Returns the services that have hosts.
     [[nodiscard]] Services services(const Selection &selection) const;
@@ -178,8 +178,13 @@ public:
     /// nothing is there. The Maintenance of a service's hosts counts, too.
     [[nodiscard]] quint64 changesOf(const ResourcePath &subject) const;
     struct Size {
-        qsizetype applications = 0, services = 0, hosts = 0, hooks = 0, tokens = 0, tombstones = 0;
-        qsizetype schemas = 0, rollouts = 0, maintenance = 0;
+        /// Returns the number of live records of a kind.
+        [[nodiscard]] qsizetype of(ResourceKind kind) const { return byKind[size_t(kind)]; }
+
+        std::array<qsizetype, kindCount> byKind{};
+        qsizetype live = 0; ///< Of all kinds.
+        qsizetype applications = 0, hosts = 0, hooks = 0, tokens = 0; ///< Short for of() these kinds.
+        qsizetype services = 0, tombstones = 0;
         qsizetype revocations = 0; ///< They do not count as tombstones.
         qsizetype unknown = 0; ///< Live records of later versions.
         qint64 bytes = 0; ///< Total size of the live bodies.

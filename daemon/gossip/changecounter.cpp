@@ -52,8 +52,7 @@ qint64 ChangeCounter::behind(const ClusterView &view, const Member &member) cons
     if (member.id == view.self)
         return lacking(view);
     const Store::Size size = m_store.size();
-    const qint64 records = size.applications + size.schemas + size.rollouts + size.maintenance + size.hosts + size.hooks
-        + size.tokens + size.tombstones + size.revocations + size.unknown;
+    const qint64 records = size.live + size.tombstones + size.revocations;
     if (member.holdsUntil < 0)
         return records;
     const std::lock_guard lock(m_mutex);

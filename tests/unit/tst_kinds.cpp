@@ -22,6 +22,7 @@ class TestKinds : public QObject
 
 private Q_SLOTS:
     void rowsAreInTheOrderOfTheKinds();
+    void everyKnownRecordHasANameInTheMetrics();
     void everyKindHasAPathThatLeadsBack();
     void whatClientsSeeHasNoSecretAndCanBeWrittenBack();
     void addedMembersAreNotTakenFromClients();
@@ -95,6 +96,12 @@ void TestKinds::rowsAreInTheOrderOfTheKinds()
 {
     for (size_t i = 0; i < resourceKinds.size(); ++i)
         QCOMPARE(size_t(resourceKinds.at(i).kind), i);
+}
+
+void TestKinds::everyKnownRecordHasANameInTheMetrics()
+{
+    for (const KindTraits &traits : resourceKinds)
+        QCOMPARE(!traits.label.isEmpty(), traits.parse != nullptr);
 }
 
 void TestKinds::everyKindHasAPathThatLeadsBack()

@@ -172,14 +172,11 @@ void addStore(const NodeContext &node, MetricsText &text)
 {
     const Store::Size size = node.store.size();
     text.family("nesoi_store_resources", "gauge", "Resources held, by kind.");
-    text.sample(double(size.applications), "kind=\"application\"");
-    text.sample(double(size.schemas), "kind=\"schema\"");
-    text.sample(double(size.rollouts), "kind=\"rollout\"");
+    for (const KindTraits &traits : resourceKinds) {
+        if (!traits.label.isEmpty())
+            text.sample(double(size.of(traits.kind)), "kind=\"" + traits.label.toByteArray() + '"');
+    }
     text.sample(double(size.services), "kind=\"service\"");
-    text.sample(double(size.hosts), "kind=\"host\"");
-    text.sample(double(size.maintenance), "kind=\"maintenance\"");
-    text.sample(double(size.hooks), "kind=\"web_hook\"");
-    text.sample(double(size.tokens), "kind=\"token\"");
     text.sample(double(size.tombstones), "kind=\"tombstone\"");
     text.single("nesoi_store_bytes", "gauge", "Bytes of all live resources.", double(size.bytes));
     text.single("nesoi_store_used_ratio", "gauge", "How much of --max-storage is used, 0 to 1.",
