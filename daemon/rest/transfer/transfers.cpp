@@ -31,7 +31,7 @@ namespace
 constexpr QByteArrayView jsonLines("application/x-ndjson");
 constexpr int transferThreads = 2;
 constexpr size_t maxTransfers = 64; ///< Of a worker, also those that wait for a thread.
-constexpr int progressIntervalMs = 500;
+constexpr int transferProgressMs = 500;
 
 /// Prints the changes of a report as one object, or as lines of JSON.
 class ChangesSource : public BodySource
@@ -154,7 +154,7 @@ void runTransfer(const NodeContext &node, TransferRequest &request, Transfer &tr
     QElapsedTimer sinceProgress;
     sinceProgress.start();
     const Pass::Progress progress = [&](bool isWriting, qint64 done, qint64 total) {
-        if (request.wantsProgress && sinceProgress.hasExpired(progressIntervalMs)) {
+        if (request.wantsProgress && sinceProgress.hasExpired(transferProgressMs)) {
             sinceProgress.start();
             const std::lock_guard lock(transfer.mutex);
             transfer.progress = R"({"phase":)" + jsonString(isWriting ? "writing" : "checking") + R"(,"done":)"
