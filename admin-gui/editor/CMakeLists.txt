@@ -5,7 +5,6 @@
 file(GLOB sources CONFIGURE_DEPENDS text/*.cpp)
 add_library(nesoi-console-text STATIC ${sources})
 nesoi_target(nesoi-console-text)
-target_include_directories(nesoi-console-text SYSTEM PRIVATE ${DTL_INCLUDE_DIR})
 target_include_directories(nesoi-console-text PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/..)
 target_link_libraries(nesoi-console-text PUBLIC nesoi-core)
 

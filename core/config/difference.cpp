@@ -3,15 +3,13 @@
 
 #include "config/difference.h"
 
+#include "config/itemchanges.h"
 #include "config/jsonsyntax.h"
-
-#include <dtl/dtl.hpp>
 
 #include <algorithm>
 #include <iterator>
 #include <map>
 #include <string_view>
-#include <unordered_map>
 #include <utility>
 
 namespace nesoi
@@ -21,15 +19,8 @@ namespace
 {
 
 using ItemTexts = std::vector<std::string>;
-using ItemIds = std::vector<std::size_t>;
 
 constexpr std::size_t noItem = std::string::npos;
-
-/// Bounds the time of dtl: after a number of comparisons, all items are equal, so that its search ends.
-struct LimitedComparison {
-    mutable std::ptrdiff_t remaining = 0;
-    [[nodiscard]] bool impl(std::size_t a, std::size_t b) const { return --remaining < 0 || a == b; }
-};
 
 /// The indexes of an item that was replaced. One of them is noItem if it was added or removed.
 struct ItemPair {
@@ -37,54 +28,18 @@ struct ItemPair {
     std::size_t after = noItem;
 };
 
-/// Returns the pairs of equal items, in ascending order. It may miss some if there are thousands of differences.
-std::vector<ItemPair> findCommonItems(const ItemIds &before, const ItemIds &after)
-{
-    std::vector<ItemPair> common;
-    if (before.empty() || after.empty())
-        return common;
-    dtl::Diff<std::size_t, ItemIds, LimitedComparison> diff(before, after,
-                                                            LimitedComparison{2'000'000 + std::ssize(before)});
-    diff.compose();
-    ItemPair next{0, 0};
-    for (const auto &[id, info] : diff.getSes().getSequence()) {
-        if (info.type == dtl::SES_COMMON && before[next.before] == after[next.after])
-            common.push_back(next);
-        next.before += info.type == dtl::SES_ADD ? 0 : 1;
-        next.after += info.type == dtl::SES_DELETE ? 0 : 1;
-    }
-    return common;
-}
-
 /// Returns the items that differ. Those between the same two common items are paired in their order.
 std::vector<ItemPair> findChangedItems(const ItemTexts &before, const ItemTexts &after)
 {
-    const auto [b, a] = std::ranges::mismatch(before, after);
-    const auto [bEnd, aEnd]
-        = std::mismatch(before.rbegin(), std::make_reverse_iterator(b), after.rbegin(), std::make_reverse_iterator(a));
-    std::unordered_map<std::string_view, std::size_t> numbers;
-    const auto number = [&numbers](auto begin, auto end) {
-        ItemIds ids;
-        for (; begin != end; ++begin)
-            ids.push_back(numbers.try_emplace(*begin, numbers.size()).first->second);
-        return ids;
-    };
-    const ItemIds beforeIds = number(b, bEnd.base());
-    const ItemIds afterIds = number(a, aEnd.base());
-    std::vector<ItemPair> common = findCommonItems(beforeIds, afterIds);
-    common.push_back({beforeIds.size(), afterIds.size()});
-
-    const auto offset = static_cast<std::size_t>(b - before.begin());
     std::vector<ItemPair> changed;
-    ItemPair next{0, 0};
-    for (const ItemPair &end : common) {
-        while (next.before < end.before || next.after < end.after) {
-            const ItemPair pair{next.before < end.before ? offset + next.before++ : noItem,
-                                next.after < end.after ? offset + next.after++ : noItem};
+    for (ItemChange rest :
+         diffItems({before.begin(), before.end()}, {after.begin(), after.end()}, DiffEffort::Limited)) {
+        while (rest.before < rest.beforeEnd || rest.after < rest.afterEnd) {
+            const ItemPair pair{rest.before < rest.beforeEnd ? rest.before++ : noItem,
+                                rest.after < rest.afterEnd ? rest.after++ : noItem};
             if (pair.before == noItem || pair.after == noItem || before[pair.before] != after[pair.after])
                 changed.push_back(pair);
         }
-        next = {end.before + 1, end.after + 1};
     }
     return changed;
 }

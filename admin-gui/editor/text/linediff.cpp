@@ -3,12 +3,10 @@
 
 #include "editor/text/linediff.h"
 
-#include <dtl/dtl.hpp>
+#include "config/itemchanges.h"
 
 #include <algorithm>
-#include <array>
 #include <string_view>
-#include <unordered_map>
 
 namespace nesoi
 {
@@ -16,60 +14,28 @@ namespace nesoi
 namespace
 {
 
-using Ids = std::vector<size_t>;
-
 QByteArrayView lineOf(const Lines &lines, int line)
 {
     return lines[static_cast<size_t>(line)];
 }
 
-/// Gives equal texts equal numbers, because numbers are faster to compare.
-std::array<Ids, 2> numberTexts(const Lines &before, const Lines &after)
+/// Returns the changes between lines, or between the words of two lines.
+std::vector<LineChange> diffTexts(const Lines &before, const Lines &after)
 {
-    std::unordered_map<std::string_view, size_t> numbers;
-    std::array<Ids, 2> ids;
-    for (size_t side = 0; side < ids.size(); ++side) {
-        for (const QByteArrayView text : side == 0 ? before : after)
-            ids[side].push_back(numbers.try_emplace({text.begin(), text.end()}, numbers.size()).first->second);
-    }
-    return ids;
-}
-
-/// Returns the changes between two sequences without their common beginning and end. offset: length of this beginning.
-std::vector<LineChange> diffMiddle(const Ids &before, const Ids &after, int offset)
-{
-    dtl::Diff<size_t, Ids> diff(before, after);
-    diff.onHuge(); // Allocates memory once. This also limits memory and time.
-    diff.compose();
+    const auto itemsOf = [](const Lines &texts) {
+        std::vector<std::string_view> items;
+        items.reserve(texts.size());
+        for (const QByteArrayView text : texts)
+            items.emplace_back(text.begin(), text.end());
+        return items;
+    };
+    const auto rangeOf = [](size_t begin, size_t end) {
+        return LineRange{static_cast<int>(begin), static_cast<int>(end - begin)};
+    };
     std::vector<LineChange> changes;
-    LineChange open{{offset, 0}, {offset, 0}};
-    for (const auto &[id, info] : diff.getSes().getSequence()) {
-        if (info.type != dtl::SES_COMMON) {
-            ++(info.type == dtl::SES_DELETE ? open.before : open.after).size;
-            continue;
-        }
-        if (open.before.size + open.after.size > 0)
-            changes.push_back(open);
-        open = {{open.before.end() + 1, 0}, {open.after.end() + 1, 0}};
-    }
-    if (open.before.size + open.after.size > 0)
-        changes.push_back(open);
+    for (const ItemChange &change : diffItems(itemsOf(before), itemsOf(after), DiffEffort::Full))
+        changes.push_back({rangeOf(change.before, change.beforeEnd), rangeOf(change.after, change.afterEnd)});
     return changes;
-}
-
-std::vector<LineChange> diffIds(const Ids &before, const Ids &after)
-{
-    const auto [b, a] = std::mismatch(before.begin(), before.end(), after.begin(), after.end());
-    const auto [bEnd, aEnd]
-        = std::mismatch(before.rbegin(), std::make_reverse_iterator(b), after.rbegin(), std::make_reverse_iterator(a));
-    const Ids beforeMiddle(b, bEnd.base());
-    const Ids afterMiddle(a, aEnd.base());
-    const auto offset = static_cast<int>(b - before.begin());
-    if (beforeMiddle.empty() && afterMiddle.empty())
-        return {};
-    if (beforeMiddle.empty() || afterMiddle.empty())
-        return {{{offset, static_cast<int>(beforeMiddle.size())}, {offset, static_cast<int>(afterMiddle.size())}}};
-    return diffMiddle(beforeMiddle, afterMiddle, offset);
 }
 
 // ---- Sliding: "a b [a b] c" and "a [b a] b c" describe the same insertion
@@ -90,16 +56,16 @@ qsizetype costOfBeginning(QByteArrayView line)
 
 /// Moves an insertion or removal to the equivalent place that is easiest to read. If several are equally good, chooses
 /// the lowest. roomAbove, roomBelow: unchanged lines around the change.
-void slide(LineChange &change, const Lines &lines, const Ids &ids, LineRange LineChange::*side, int roomAbove,
-           int roomBelow)
+void slide(LineChange &change, const Lines &lines, LineRange LineChange::*side, int roomAbove, int roomBelow)
 {
     const LineRange range = change.*side;
-    const auto id = [&](int line) { return ids[static_cast<size_t>(line)]; };
+    const auto areEndsEqual
+        = [&](int by) { return lineOf(lines, range.begin + by) == lineOf(lines, range.end() + by); };
     int lowest = 0;
-    while (lowest < roomBelow && id(range.begin + lowest) == id(range.end() + lowest))
+    while (lowest < roomBelow && areEndsEqual(lowest))
         ++lowest;
     int highest = 0;
-    while (-highest < roomAbove && id(range.begin + highest - 1) == id(range.end() + highest - 1))
+    while (-highest < roomAbove && areEndsEqual(highest - 1))
         --highest;
     const auto cost = [&](int by) { return costOfBeginning(lineOf(lines, range.begin + by)); };
     int best = lowest;
@@ -111,8 +77,7 @@ void slide(LineChange &change, const Lines &lines, const Ids &ids, LineRange Lin
     change.after.begin += best;
 }
 
-void slideAll(std::vector<LineChange> &changes, const Lines &before, const Ids &beforeIds, const Lines &after,
-              const Ids &afterIds)
+void slideAll(std::vector<LineChange> &changes, const Lines &before, const Lines &after)
 {
     for (size_t i = 0; i < changes.size(); ++i) {
         LineChange &change = changes[i];
@@ -123,9 +88,9 @@ void slideAll(std::vector<LineChange> &changes, const Lines &before, const Ids &
         const int below = i + 1 < changes.size() ? changes[i + 1].before.begin - change.before.end() - 1
                                                  : static_cast<int>(before.size()) - change.before.end();
         if (change.after.size > 0)
-            slide(change, after, afterIds, &LineChange::after, above, below);
+            slide(change, after, &LineChange::after, above, below);
         else
-            slide(change, before, beforeIds, &LineChange::before, above, below);
+            slide(change, before, &LineChange::before, above, below);
     }
 }
 
@@ -223,9 +188,8 @@ Lines splitLines(QByteArrayView text)
 
 std::vector<LineChange> diffLines(const Lines &before, const Lines &after)
 {
-    const auto [beforeIds, afterIds] = numberTexts(before, after);
-    std::vector<LineChange> changes = diffIds(beforeIds, afterIds);
-    slideAll(changes, before, beforeIds, after, afterIds);
+    std::vector<LineChange> changes = diffTexts(before, after);
+    slideAll(changes, before, after);
     return changes;
 }
 
@@ -251,9 +215,8 @@ WordDiff diffWords(QByteArrayView before, QByteArrayView after)
 {
     const std::vector<QByteArrayView> beforeWords = wordsOf(before);
     const std::vector<QByteArrayView> afterWords = wordsOf(after);
-    const auto [beforeIds, afterIds] = numberTexts(beforeWords, afterWords);
     WordDiff diff;
-    for (const LineChange &change : diffIds(beforeIds, afterIds)) {
+    for (const LineChange &change : diffTexts(beforeWords, afterWords)) {
         append(diff.before, beforeWords, change.before, before);
         append(diff.after, afterWords, change.after, after);
     }

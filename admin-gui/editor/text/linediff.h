@@ -32,10 +32,9 @@ struct LineChange {
     bool operator==(const LineChange &) const = default;
 };
 
-/// Returns the changes in order, with at least one unchanged line between them. Uses the O(NP) algorithm of Wu, Manber,
-/// Myers and Miller (1990). If a change can be described in several ways, it chooses the most readable one: it begins
-/// with the line that has the smallest indentation and no closing bracket. Two completely different texts with 30,000
-/// lines each take half a second.
+/// Returns the changes in order, with at least one unchanged line between them. If a change can be described in several
+/// ways, it chooses the most readable one: it begins with the line that has the smallest indentation and no closing
+/// bracket. Two completely different texts with 30,000 lines each take half a second.
 [[nodiscard]] std::vector<LineChange> diffLines(const Lines &before, const Lines &after);
 
 /// Two lines that are shown side by side. −1: none on this side.
