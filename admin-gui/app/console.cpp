@@ -87,7 +87,6 @@ void Console::addPages()
             },
         .visit = [this](const Place &place) { m_window.visit(place); },
         .compare = [this](const QString &path) { m_comparisons.choose(path); },
-        .signIn = [this] { m_client.requestSignIn(); },
         .connectionName = [this] { return m_window.connectionState().title; },
     };
     // In the order of the sidebar.

@@ -27,7 +27,6 @@ struct PageContext {
     std::function<void(const Place &)> visit; ///< Adds a place on the current page to the history.
     /// Compares the resources whose path contains this text with those of another cluster, which the user chooses.
     std::function<void(const QString &path)> compare;
-    std::function<void()> signIn = [] {}; ///< Opens the dialog in which the user enters another token.
     /// Returns the title of the current connection, as the window shows it.
     std::function<QString()> connectionName = [] { return QString(); };
 };

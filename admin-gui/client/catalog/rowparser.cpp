@@ -4,6 +4,7 @@
 #include "client/catalog/rowparser.h"
 
 #include "client/transport/timeparser.h"
+#include "config/rolloutstate.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -30,8 +31,8 @@ qint64 timeIn(const QJsonObject &object, QLatin1StringView key)
 /// Ignores members that are no versions of applications: users may have attributes of their own with these names.
 QList<ApplicationUse> parseUses(const QJsonObject &host)
 {
-    const QJsonObject used = host.value("using"_L1).toObject();
-    const QJsonObject refused = host.value("refused"_L1).toObject();
+    const QJsonObject used = host.value(QLatin1StringView(host_attribute::used)).toObject();
+    const QJsonObject refused = host.value(QLatin1StringView(host_attribute::refused)).toObject();
     QStringList paths = used.keys() + refused.keys();
     paths.removeDuplicates();
     QList<ApplicationUse> uses;

@@ -45,13 +45,7 @@ void EventFeed::open(const NodeAddress &node, const QByteArray &lastEventId)
 void EventFeed::close()
 {
     m_timeout.stop();
-    if (!m_reply)
-        return;
-    m_reply->disconnect(this);
-    if (m_reply->isRunning() && m_reply->error() == QNetworkReply::NoError) // A reply with an error finishes by itself.
-        m_reply->abort();
-    m_reply->deleteLater();
-    m_reply.clear();
+    dropReply(m_reply, *this);
 }
 
 void EventFeed::readInput()

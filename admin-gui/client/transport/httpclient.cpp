@@ -152,6 +152,17 @@ NetworkError networkErrorOf(const QNetworkReply &reply, const NodeAddress &node)
     }
 }
 
+void dropReply(QPointer<QNetworkReply> &reply, const QObject &receiver)
+{
+    if (!reply)
+        return;
+    reply->disconnect(&receiver);
+    if (reply->isRunning() && reply->error() == QNetworkReply::NoError) // A reply with an error finishes by itself.
+        reply->abort();
+    reply->deleteLater();
+    reply.clear();
+}
+
 PendingRequest::PendingRequest(NodeAddress node, const QObject *context, HttpClient::Callback callback, QObject *parent)
     : QObject(parent)
     , m_node(std::move(node))
@@ -164,7 +175,7 @@ PendingRequest::PendingRequest(NodeAddress node, const QObject *context, HttpCli
 
 PendingRequest::~PendingRequest()
 {
-    abortReply();
+    dropReply(m_reply, *this);
 }
 
 void PendingRequest::setReply(QNetworkReply *reply, const RequestLimits &limits)
@@ -236,19 +247,8 @@ void PendingRequest::finish(ApiResponse response)
 void PendingRequest::cancel()
 {
     m_callback = {};
-    abortReply();
+    dropReply(m_reply, *this);
     deleteLater();
-}
-
-void PendingRequest::abortReply()
-{
-    if (!m_reply)
-        return;
-    m_reply->disconnect(this);
-    if (m_reply->isRunning() && m_reply->error() == QNetworkReply::NoError) // A reply with an error finishes by itself.
-        m_reply->abort();
-    m_reply->deleteLater();
-    m_reply.clear();
 }
 
 } // namespace nesoi

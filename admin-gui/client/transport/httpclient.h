@@ -79,6 +79,8 @@ private:
 
 /// Returns why a request got no response.
 [[nodiscard]] NetworkError networkErrorOf(const QNetworkReply &reply, const NodeAddress &node);
+/// Aborts and deletes the reply, if there is one, and clears the pointer. The receiver gets no more signals from it.
+void dropReply(QPointer<QNetworkReply> &reply, const QObject &receiver);
 
 /// One request and its response. HttpClient creates it; it deletes itself.
 class PendingRequest : public QObject
@@ -97,7 +99,6 @@ public:
 private:
     void readInput();
     void finished();
-    void abortReply();
 
     const NodeAddress m_node;
     const QPointer<const QObject> m_context;

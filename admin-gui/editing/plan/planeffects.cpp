@@ -8,6 +8,7 @@
 #include "config/configfile.h"
 #include "config/format.h"
 #include "config/names.h"
+#include "config/rolloutstate.h"
 #include "resource/application.h"
 #include "resource/document.h"
 
@@ -226,7 +227,7 @@ QStringList PlanEffects::warningsOf(const PlanItem &item) const
         warnings << tr("The present secret of the web-hook is lost. Undo cannot bring it back.");
     if (item.path.kind() != ResourceKind::Host || item.text.isNull())
         return warnings;
-    if (!topLevelMember(before, "nesoi_files").isNull())
+    if (!topLevelMember(before, host_attribute::fileSupport).isNull())
         //: Do not translate “nesoi run”.
         warnings << tr("“nesoi run” writes this host, so its next heartbeat reverts the change.");
     else if (!topLevelMember(before, "ttl").isNull())

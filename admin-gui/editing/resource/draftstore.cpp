@@ -4,11 +4,12 @@
 #include "editing/resource/draftstore.h"
 
 #include "editing/resource/drafts.h"
+#include "editing/resource/fileexchange.h"
 
 #include <QCryptographicHash>
+#include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 #include <QUuid>
 
 #include <algorithm>
@@ -94,15 +95,13 @@ bool DraftStore::write()
                                                             {u"text"_s, QString::fromUtf8(draft.text)}};
     }
     // Drafts can contain secrets.
-    constexpr auto onlyOwner = QFile::ReadOwner | QFile::WriteOwner;
-    if (!m_lock && m_folder.mkpath(u"."_s) && QFile::setPermissions(m_folder.path(), onlyOwner | QFile::ExeOwner))
+    constexpr auto onlyOwner = QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner;
+    if (!m_lock && m_folder.mkpath(u"."_s) && QFile::setPermissions(m_folder.path(), onlyOwner))
         m_lock.emplace(m_path + u".lock"_s).tryLock(0);
-    QSaveFile file(m_path);
-    const bool isWritten = file.open(QIODevice::WriteOnly) && file.setPermissions(onlyOwner)
-        && file.write(QJsonDocument(all).toJson()) > 0 && file.commit();
-    if (!std::exchange(m_hasFailed, !isWritten) && !isWritten)
-        Q_EMIT failed(m_folder.path() + u": "_s + file.errorString());
-    return isWritten;
+    const std::optional<QString> error = writePrivateFile(m_path, QJsonDocument(all).toJson());
+    if (!std::exchange(m_hasFailed, error.has_value()) && error)
+        Q_EMIT failed(m_folder.path() + u": "_s + *error);
+    return !error;
 }
 
 } // namespace nesoi

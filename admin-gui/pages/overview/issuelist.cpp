@@ -4,6 +4,8 @@
 #include "pages/overview/issuelist.h"
 
 #include "pages/overview/issuebutton.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
@@ -36,7 +38,8 @@ IssueList::IssueList(QWidget &page)
     m_column->setSpacing(6);
     m_column->addWidget(m_noIssues);
     showIcon();
-    retranslate();
+    onEvents(*this, {QEvent::PaletteChange}, [this] { showIcon(); });
+    keepTranslated(*this, [this] { m_noIssuesText->setText(HealthSummary::noIssuesText()); });
 }
 
 void IssueList::setEntries(const QList<HealthIssue> &entries)
@@ -58,23 +61,9 @@ void IssueList::setEntries(const QList<HealthIssue> &entries)
     m_noIssues->setVisible(entries.isEmpty());
 }
 
-void IssueList::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
-    else if (event->type() == QEvent::PaletteChange)
-        showIcon();
-}
-
 void IssueList::showIcon()
 {
     m_icon->setPixmap(symbol(u"good"_s, Theme::current().good).pixmap(QSize(22, 22), devicePixelRatioF()));
-}
-
-void IssueList::retranslate()
-{
-    m_noIssuesText->setText(HealthSummary::noIssuesText());
 }
 
 } // namespace nesoi

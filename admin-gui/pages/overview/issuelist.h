@@ -31,12 +31,8 @@ public:
 Q_SIGNALS:
     void chosen(const nesoi::HealthIssue &issue);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void showIcon();
-    void retranslate();
 
     QWidget &m_page;
     QVBoxLayout *m_column;

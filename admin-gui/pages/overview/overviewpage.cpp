@@ -15,12 +15,12 @@
 #include "pages/overview/issuelist.h"
 #include "pages/overview/overviewtiles.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
-#include <QEvent>
 #include <QHeaderView>
 #include <QHostAddress>
 #include <QLocale>
@@ -75,7 +75,11 @@ OverviewPage::OverviewPage(PageContext context, const ClusterRecorder &recorder,
 {
     createLayout();
     connectSignals();
-    retranslate();
+    keepTranslated(*this, [this] {
+        m_changes->retranslate();
+        retranslate();
+        m_health->setEntries(HealthSummary::of(facts()));
+    });
     refresh();
 }
 
@@ -262,16 +266,6 @@ void OverviewPage::openIssue(const HealthIssue &issue)
 void OverviewPage::showCopiedBanner()
 {
     m_context.banners.post(Banner::done(tr("Copied. Paste it into a terminal."), u"copied"_s, 4s));
-}
-
-void OverviewPage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    m_changes->retranslate();
-    retranslate();
-    m_health->setEntries(HealthSummary::of(facts()));
 }
 
 void OverviewPage::resizeEvent(QResizeEvent *event)

@@ -37,7 +37,6 @@ public:
     OverviewPage(PageContext context, const ClusterRecorder &recorder, QWidget *parent = nullptr);
 
 protected:
-    void changeEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
