@@ -1430,16 +1430,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Discard what you have entered?</source>
         <translation>入力した内容を破棄しますか?</translation>
     </message>
-    <message>
-        <source>Keep &amp;Editing</source>
-        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
-        <translation>編集を続ける(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;Discard Changes</source>
-        <extracomment>Button: discards the unsaved changes.</extracomment>
-        <translation>変更を破棄(&amp;D)</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -2857,13 +2847,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The file is incomplete: its member “gaps” lists what is missing.</source>
         <translation>ファイルは不完全です: 欠けているものはメンバー「gaps」に記載されています。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %Ln more</source>
-        <extracomment>%1: a list of paths.</extracomment>
-        <translation>
-            <numerusform>%1 ほか %Ln 件</numerusform>
-        </translation>
     </message>
     <message>
         <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
@@ -5658,13 +5641,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…ほか %n 件</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Unsaved Changes</source>
         <translation>未保存の変更</translation>

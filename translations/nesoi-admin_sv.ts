@@ -1443,16 +1443,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Discard what you have entered?</source>
         <translation>Vill du förkasta det du har angett?</translation>
     </message>
-    <message>
-        <source>Keep &amp;Editing</source>
-        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
-        <translation>Fortsätt &amp;redigera</translation>
-    </message>
-    <message>
-        <source>&amp;Discard Changes</source>
-        <extracomment>Button: discards the unsaved changes.</extracomment>
-        <translation>&amp;Förkasta ändringarna</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -2892,14 +2882,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The file is incomplete: its member “gaps” lists what is missing.</source>
         <translation>Filen är ofullständig: fältet ”gaps” listar det som saknas.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %Ln more</source>
-        <extracomment>%1: a list of paths.</extracomment>
-        <translation>
-            <numerusform>%1 och %Ln till</numerusform>
-            <numerusform>%1 och %Ln till</numerusform>
-        </translation>
     </message>
     <message>
         <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
@@ -5750,14 +5732,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…och %n till</numerusform>
-            <numerusform>…och %n till</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Unsaved Changes</source>
         <translation>Osparade ändringar</translation>

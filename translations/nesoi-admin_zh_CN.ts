@@ -1430,16 +1430,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Discard what you have entered?</source>
         <translation>放弃已输入的内容？</translation>
     </message>
-    <message>
-        <source>Keep &amp;Editing</source>
-        <extracomment>Button: closes this question, so that the user can save the changes.</extracomment>
-        <translation>继续编辑(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;Discard Changes</source>
-        <extracomment>Button: discards the unsaved changes.</extracomment>
-        <translation>放弃更改(&amp;D)</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -2857,13 +2847,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The file is incomplete: its member “gaps” lists what is missing.</source>
         <translation>文件不完整：其成员“gaps”列出了缺少的内容。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %Ln more</source>
-        <extracomment>%1: a list of paths.</extracomment>
-        <translation>
-            <numerusform>%1 以及另外 %Ln 个</numerusform>
-        </translation>
     </message>
     <message>
         <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
@@ -5658,13 +5641,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>
-    <message numerus="yes">
-        <source>…and %n more</source>
-        <extracomment>Below a list that does not show all names.</extracomment>
-        <translation>
-            <numerusform>…以及另外 %n 个</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Unsaved Changes</source>
         <translation>未保存的更改</translation>

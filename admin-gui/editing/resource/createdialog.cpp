@@ -11,6 +11,7 @@
 #include "editing/resource/fileexchange.h"
 #include "editing/resource/fileintake.h"
 #include "editing/resource/secretdialog.h"
+#include "editing/resource/unsavedguard.h"
 #include "editor/errortext.h"
 #include "editor/jsoneditor.h"
 #include "resource/application.h"
@@ -126,16 +127,8 @@ void CreateDialog::reject()
         Dialog::reject();
         return;
     }
-    auto *question = new QMessageBox(QMessageBox::Warning, windowTitle(), tr("Discard what you have entered?"),
-                                     QMessageBox::NoButton, this);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    //: Button: closes this question, so that the user can save the changes.
-    question->setDefaultButton(question->addButton(tr("Keep &Editing"), QMessageBox::RejectRole));
-    //: Button: discards the unsaved changes.
-    QPushButton *discard = question->addButton(tr("&Discard Changes"), QMessageBox::DestructiveRole);
-    discard->setObjectName(u"discard"_s);
-    connect(discard, &QPushButton::clicked, this, [this] { Dialog::reject(); });
-    question->open();
+    const auto discard = [this] { Dialog::reject(); };
+    UnsavedGuard::makeQuestion(*this, windowTitle(), tr("Discard what you have entered?"), discard)->open();
 }
 
 void CreateDialog::setForm(const ResourceForm::Maker &makeForm)

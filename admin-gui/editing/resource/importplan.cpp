@@ -5,6 +5,7 @@
 
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
+#include "editing/plan/planeffects.h"
 #include "editor/errortext.h"
 #include "resource/application.h"
 #include "resource/document.h"
@@ -64,10 +65,11 @@ Plan ImportPlan::of(const ExportDocument &document)
 QString ImportPlan::shortList(const QByteArrayList &paths)
 {
     constexpr qsizetype maxNamed = 5;
-    constexpr qsizetype maxLength = 1000;
-    const QString named = QString::fromUtf8(paths.mid(0, maxNamed).join(", ")).left(maxLength);
-    //: %1: a list of paths.
-    return paths.size() > maxNamed ? tr("%1 and %Ln more", nullptr, int(paths.size() - maxNamed)).arg(named) : named;
+    constexpr qsizetype maxLength = 200; // The keys of a file can be any text.
+    QStringList names;
+    for (const QByteArray &path : paths)
+        names << QString::fromUtf8(path).left(maxLength);
+    return joinFirst(names, QStringLiteral(", "), maxNamed);
 }
 
 } // namespace nesoi

@@ -3,6 +3,7 @@
 
 #include "editing/resource/unsavedguard.h"
 
+#include "editing/plan/planeffects.h"
 #include "editing/resource/drafts.h"
 
 #include <QEvent>
@@ -38,32 +39,32 @@ void UnsavedGuard::confirmDiscard(const std::function<void()> &proceed)
         m_question->raise();
         return;
     }
-    const QList<ResourcePath> paths = m_drafts.paths();
     constexpr qsizetype maxNames = 8;
     QStringList names;
-    for (const ResourcePath &path : paths.first(std::min(paths.size(), maxNames)))
+    for (const ResourcePath &path : m_drafts.paths())
         names << QString::fromLatin1(path.text());
-    if (paths.size() > maxNames)
-        //: Below a list that does not show all names.
-        names << tr("…and %n more", nullptr, static_cast<int>(paths.size() - maxNames));
-
-    m_question = new QMessageBox(&m_window);
-    m_question->setAttribute(Qt::WA_DeleteOnClose);
-    m_question->setIcon(QMessageBox::Warning);
-    m_question->setWindowTitle(tr("Unsaved Changes"));
-    m_question->setText(tr("%n change(s) were not saved. Discard them?", nullptr, static_cast<int>(paths.size())));
-    m_question->setInformativeText(names.join(u'\n'));
-    //: Button: closes this question, so that the user can save the changes.
-    auto *stay = m_question->addButton(tr("Keep &Editing"), QMessageBox::RejectRole);
-    //: Button: discards the unsaved changes.
-    const auto *discard = m_question->addButton(tr("&Discard Changes"), QMessageBox::DestructiveRole);
-    m_question->setDefaultButton(stay);
-    m_question->setEscapeButton(stay);
-    connect(discard, &QAbstractButton::clicked, this, [this, proceed] {
+    const QString text = tr("%n change(s) were not saved. Discard them?", nullptr, static_cast<int>(names.size()));
+    m_question = makeQuestion(m_window, tr("Unsaved Changes"), text, [this, proceed] {
         m_drafts.clear();
         proceed();
     });
+    m_question->setInformativeText(joinFirst(names, QStringLiteral("\n"), maxNames));
     m_question->open();
+}
+
+QMessageBox *UnsavedGuard::makeQuestion(QWidget &parent, const QString &title, const QString &text,
+                                        const std::function<void()> &discard)
+{
+    auto *question = new QMessageBox(QMessageBox::Warning, title, text, QMessageBox::NoButton, &parent);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    //: Button: closes this question, so that the user can save the changes.
+    QPushButton *stay = question->addButton(tr("Keep &Editing"), QMessageBox::RejectRole);
+    //: Button: discards the unsaved changes.
+    const QPushButton *leave = question->addButton(tr("&Discard Changes"), QMessageBox::DestructiveRole);
+    question->setDefaultButton(stay);
+    question->setEscapeButton(stay);
+    connect(leave, &QPushButton::clicked, question, discard);
+    return question;
 }
 
 } // namespace nesoi

@@ -16,7 +16,7 @@ namespace nesoi
 
 class Drafts;
 
-/// Asks for confirmation before unsaved changes are lost: when the window closes, and when ask() is called.
+/// Asks for confirmation before unsaved changes are lost: when the window closes, and in confirmDiscard().
 class UnsavedGuard : public QObject
 {
     Q_OBJECT
@@ -26,6 +26,10 @@ public:
 
     /// Calls proceed. If there are unsaved changes, the user must first agree to discard them.
     void confirmDiscard(const std::function<void()> &proceed);
+
+    /// Returns a question, not open yet, whether to discard changes or to keep editing. It deletes itself.
+    [[nodiscard]] static QMessageBox *makeQuestion(QWidget &parent, const QString &title, const QString &text,
+                                                   const std::function<void()> &discard);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
