@@ -61,6 +61,7 @@ public:
     [[nodiscard]] const SortedTable<HostRow> &hosts() const { return m_services.hosts(); }
     [[nodiscard]] const SortedTable<HookRow> &hooks() const { return m_hooks.table(); }
 
+    /// Compat(0.1.0): returns whether the node can take hosts out of service.
     [[nodiscard]] bool knowsMaintenance() const { return m_maintenance.isSupported(); }
 
     /// Returns the paths of all applications and services, such as "/app/shop".

@@ -17,6 +17,7 @@ MaintenanceCatalog::MaintenanceCatalog(ClusterClient &client, ServiceCatalog &se
 {
     connect(&m_reader, &CollectionReader::pageRead, this, &MaintenanceCatalog::addPage);
     connect(&m_reader, &CollectionReader::finished, this, [this] { finish(true); });
+    // Compat(0.1.0): such nodes do not have the collection.
     connect(&m_reader, &CollectionReader::notFound, this, [this] { finish(false); });
 }
 

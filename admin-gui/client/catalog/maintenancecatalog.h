@@ -23,7 +23,8 @@ public:
     void apply(const ChangeEvent &event) override;
     void clear() override;
     [[nodiscard]] bool isComplete() const override { return m_isComplete; }
-    [[nodiscard]] bool isSupported() const { return m_isSupported; } ///< False with a node of 0.1.0.
+    /// Compat(0.1.0): returns false for such a node, which cannot take hosts out of service.
+    [[nodiscard]] bool isSupported() const { return m_isSupported; }
 
 private:
     void addPage(const CollectionPage &page);
@@ -34,7 +35,7 @@ private:
     ServiceCatalog::Reasons m_read;
     bool m_isOutdated = false; ///< There was an event since the reading began.
     bool m_isComplete = false;
-    bool m_isSupported = false;
+    bool m_isSupported = false; ///< Compat(0.1.0): the node has /maintenance.
 };
 
 } // namespace nesoi

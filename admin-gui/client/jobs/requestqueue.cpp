@@ -121,7 +121,7 @@ void RequestQueue::sendPending()
     while (m_inFlight < maxQueueRequestsInFlight && !m_pending.empty()) {
         Batch batch = std::move(m_pending.front());
         m_pending.pop_front();
-        while (!m_usesBatches && batch.size() > 1)
+        while (!m_usesBatches && batch.size() > 1) // Compat(0.1.0): sends the requests one by one.
             m_pending.push_front({batch.takeLast()});
         ApiRequest request = batch.first().request;
         if (batch.size() > 1) {
@@ -151,7 +151,7 @@ void RequestQueue::receive(const Batch &batch, const ApiResponse &response)
     if (batch.size() == 1)
         return batch.first().callback(response);
     const bool isRefused = response.status >= 400 && response.status < 500; // Nothing of the batch was done.
-    m_usesBatches = m_usesBatches && response.status != 404; // Older nodes have none.
+    m_usesBatches = m_usesBatches && response.status != 404; // Compat(0.1.0): such nodes have no batches.
     const auto json = parseStrictJson(asStd(response.body));
     const ConfigValue *list = json ? json->find("responses") : nullptr;
     const bool isComplete = list && std::ssize(list->children) == batch.size();

@@ -56,7 +56,7 @@ private:
     std::deque<Batch> m_pending; ///< A batch with one entry is sent as a single request.
     int m_inFlight = 0;
     bool m_isDropped = false; ///< dropPending() was called after the last add().
-    bool m_usesBatches = true;
+    bool m_usesBatches = true; ///< Compat(0.1.0): false once the node has said that it has no /batch.
 };
 
 } // namespace nesoi

@@ -42,7 +42,7 @@ bool isBlocked(const PlanItem &item)
     return item.isChosen && item.state != PlanItem::State::Failed && !item.problem.isEmpty();
 }
 
-/// Nodes of 0.1.0 would drop a reason without a notice.
+/// Compat(0.1.0): such nodes would drop a reason without a notice.
 bool keepsReasons(const ClusterStatus &status)
 {
     const auto node = std::ranges::find(status.members, status.self, &MemberStatus::id);

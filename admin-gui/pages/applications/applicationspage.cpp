@@ -64,7 +64,7 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     QWidget *schemaTab = editor.addSchemaTab(proposedSchemaText);
     m_rollout = new RolloutView(m_context, editor);
     connect(&m_rollout->watch(), &RolloutWatch::changed, this, [this, &editor, schemaTab] {
-        // Schemas came with the same release as rollouts.
+        // Compat(0.1.0): a node without rollouts has no schemas either.
         if (const auto status = m_rollout->watch().reading().status; status != RolloutWatch::Status::Unread)
             editor.setTabVisible(schemaTab, status != RolloutWatch::Status::Unsupported);
     });

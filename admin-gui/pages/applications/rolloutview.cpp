@@ -55,6 +55,7 @@ QString nameOfHostPath(const QByteArray &path)
 
 QStringList skippedHostTexts(const Rollout &rollout)
 {
+    // Compat(0.1.0): only a client of that release is an "old-client".
     //: %1: names of hosts.
     const QHash<QByteArray, QString> texts{{"dead", RolloutView::tr("Skipped because not alive: %1")},
                                            {"maintenance", RolloutView::tr("Skipped because out of service: %1")},
@@ -122,7 +123,7 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
     using enum RolloutWatch::Status;
     if (reading.status == Unread)
         return {RolloutView::tr("Reading the rollout…")};
-    if (reading.status == Unsupported)
+    if (reading.status == Unsupported) // Compat(0.1.0): such nodes have neither.
         return {.state = RolloutView::tr("This node is too old for rollouts and schemas"),
                 .details = {RolloutView::tr("Upgrade all members to use them.")}};
     if (reading.status != Read)
@@ -285,7 +286,7 @@ void RolloutView::enableActions()
     const bool mayRollOut = mayWrite && m_context.client.mayWrite(path->part(ResourceKind::Rollout));
     const bool isPromoted = reading.rollout && reading.rollout->state == RolloutState::Promoted;
     const bool canStart = mayRollOut && m_editor.isEdited() && !reading.isRunning()
-        && reading.status != RolloutWatch::Status::Unsupported;
+        && reading.status != RolloutWatch::Status::Unsupported; // Compat(0.1.0): such nodes have no rollouts.
     m_start->setEnabled(canStart);
     m_startButton->setEnabled(canStart);
     for (QPushButton *button : {m_promote, m_abort}) {

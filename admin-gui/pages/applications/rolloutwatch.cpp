@@ -32,6 +32,7 @@ void RolloutWatch::follow(const std::optional<ResourcePath> &application)
 
 void RolloutWatch::poll()
 {
+    // Compat(0.1.0): a node without rollouts is not asked again.
     const bool isUseless = m_reading.status == Status::Unsupported || m_reading.status == Status::Forbidden;
     if (!m_path || isUseless || m_request.isActive() || !m_client.isOnline())
         return;

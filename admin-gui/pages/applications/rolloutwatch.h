@@ -21,7 +21,7 @@ class RolloutWatch : public QObject
     Q_OBJECT
 
 public:
-    /// Unsupported: the node is from before rollouts.
+    /// Compat(0.1.0): Unsupported means that the node has no rollouts.
     enum class Status : quint8 { Unread, Read, Unsupported, Forbidden, Failed };
 
     /// What is known about the application's rollout.

@@ -62,7 +62,7 @@ private:
     std::optional<HookRow> m_row; ///< The web-hook's row in the catalog.
     std::optional<QList<DeliveryAttempt>> m_attempts; ///< With their secrets. Nothing: not read yet.
     bool m_showsSecrets = false;
-    bool m_isGone = false; ///< The web-hook does not exist, or an old node does not know deliveries.
+    bool m_isGone = false; ///< The web-hook does not exist.
     QString m_failure; ///< Why the deliveries could not be read.
     RequestHandle m_reading;
     RequestHandle m_testing;

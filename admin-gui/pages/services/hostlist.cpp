@@ -55,6 +55,7 @@ HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     view().header()->moveSection(view().header()->visualIndex(HostModel::Service), 0);
     for (const int column : {HostModel::Name, HostModel::Service})
         view().header()->resizeSection(column, 110);
+    // Compat(preview): the columns in the settings of that release.
     setEarlierColumns(*view().header(),
                       {HostModel::Name, HostModel::Status, HostModel::Endpoints, HostModel::Master, HostModel::Ttl,
                        HostModel::Updated});

@@ -346,6 +346,7 @@ void ServicesPage::create()
 
 QList<ResourcePath> ServicesPage::hostsToSwitch(bool takesOut) const
 {
+    // Compat(0.1.0): such nodes cannot take hosts out of service.
     QList<ResourcePath> paths = m_context.catalog.knowsMaintenance() ? m_hosts->selected() : QList<ResourcePath>();
     paths.removeIf([&](const ResourcePath &path) {
         return isOutOfService(m_context.catalog, path) == takesOut

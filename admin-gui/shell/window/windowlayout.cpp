@@ -20,7 +20,7 @@ namespace
 {
 
 constexpr QLatin1StringView geometryKey{"window/geometry"};
-constexpr const char *earlierColumnsProperty = "earlierColumns";
+constexpr const char *earlierColumnsProperty = "earlierColumns"; // Compat(preview): see setEarlierColumns().
 
 QByteArray stateOf(const QTabWidget &tabs)
 {
@@ -37,8 +37,8 @@ void setState(QTabWidget &tabs, const QByteArray &state)
     tabs.setCurrentIndex(state.toInt());
 }
 
-/// Copies what a user can change: the order of the columns, their widths and the sorting. columns: for each column of
-/// `earlier`, its number in `header`.
+/// Compat(preview): copies what a user can change: the order of the columns, their widths and the sorting. columns: for
+/// each column of `earlier`, its number in `header`.
 void copyColumns(const QHeaderView &earlier, QHeaderView &header, const QList<int> &columns)
 {
     QList<int> positions;
@@ -57,6 +57,7 @@ void copyColumns(const QHeaderView &earlier, QHeaderView &header, const QList<in
     header.setSortIndicator(columns.value(earlier.sortIndicatorSection()), earlier.sortIndicatorOrder());
 }
 
+/// Compat(preview): also restores a state with fewer columns.
 void setState(QHeaderView &header, const QByteArray &state)
 {
     const auto columns = header.property(earlierColumnsProperty).value<QList<int>>();

@@ -23,8 +23,8 @@ bool restoreWindow(QSettings &settings, QMainWindow &window);
 /// The settings identify the page by its objectName().
 void saveLayout(QSettings &settings, const QWidget &page);
 void restoreLayout(QSettings &settings, const QWidget &page);
-/// Lets restoreLayout() use the settings of a release in which this table had fewer columns. columns: the present
-/// numbers of the columns of that release.
+/// Compat(preview): lets restoreLayout() use the settings of a release in which this table had fewer columns. columns:
+/// the present numbers of the columns of that release.
 void setEarlierColumns(QHeaderView &header, const QList<int> &columns);
 
 } // namespace nesoi
