@@ -6,6 +6,7 @@
 #include "app/signindialog.h"
 #include "shell/connection/connectionband.h"
 #include "shell/connection/savedconnections.h"
+#include "shell/look/dialog.h"
 
 #include <QMessageBox>
 #include <QPushButton>
@@ -214,6 +215,7 @@ void Connector::askAboutCertificate(const QSslCertificate &certificate, const QS
     dialog->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto *accept = dialog->addButton(tr("Accept Certificate"), QMessageBox::AcceptRole);
     dialog->setDefaultButton(dialog->addButton(QMessageBox::Cancel));
+    ignoreTyping(*dialog);
     connect(accept, &QPushButton::clicked, this, [this, fingerprint] {
         Credentials credentials = m_client.credentials();
         credentials.certificates.insert(fingerprint);

@@ -32,10 +32,17 @@ void RejectingProxy::accept()
         auto *node = new QTcpSocket(client);
         node->connectToHost(QHostAddress::LocalHost, m_nodePort);
         connect(client, &QTcpSocket::readyRead, node, [this, client, node] { pass(client, node); });
-        connect(node, &QTcpSocket::readyRead, client, [client, node] { client->write(node->readAll()); });
+        connect(node, &QTcpSocket::readyRead, client,
+                [this, client, node] { client->write(editResponse(node->readAll())); });
         connect(client, &QTcpSocket::disconnected, node, &QTcpSocket::disconnectFromHost);
         connect(node, &QTcpSocket::disconnected, client, &QTcpSocket::disconnectFromHost);
     }
+}
+
+QByteArray RejectingProxy::editResponse(const QByteArray &bytes) const
+{
+    static const QRegularExpression version(QStringLiteral(R"((?<="version": ")\d\.\d\.)"));
+    return m_reportsOldRelease ? QString::fromLatin1(bytes).replace(version, QStringLiteral("0.1.")).toLatin1() : bytes;
 }
 
 void RejectingProxy::pass(QTcpSocket *client, QTcpSocket *node)

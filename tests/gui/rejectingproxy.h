@@ -26,14 +26,18 @@ public:
     [[nodiscard]] quint16 port() const { return m_server.serverPort(); }
     /// Returns the requests so far that have this beginning.
     [[nodiscard]] QByteArrayList requests(QByteArrayView beginning) const;
+    /// Makes the node claim to be of release 0.1.0.
+    void reportOldRelease() { m_reportsOldRelease = true; }
 
 private:
     void accept();
     void pass(QTcpSocket *client, QTcpSocket *node);
+    [[nodiscard]] QByteArray editResponse(const QByteArray &bytes) const;
 
     const quint16 m_nodePort;
     const QByteArrayList m_rejected;
     const QByteArray m_status;
+    bool m_reportsOldRelease = false;
     QByteArrayList m_requests;
     QTcpServer m_server;
 };

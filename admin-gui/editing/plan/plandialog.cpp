@@ -13,6 +13,7 @@
 #include "shell/look/label.h"
 #include "store/recordfields.h"
 
+#include <QCoreApplication>
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QProgressBar>
@@ -67,6 +68,7 @@ PlanDialog::PlanDialog(PlanTarget target, Plan plan, QWidget *parent)
 {
     createLayout();
     connectSignals();
+    redirectTyping();
     setPhase(Phase::Reading);
     m_run.prepare();
 }
@@ -153,6 +155,31 @@ void PlanDialog::connectSignals()
     connect(this, &QDialog::finished, this, [this] { m_run.abandon(); });
 }
 
+/// A character that is typed in a list, in the difference or on a button moves the focus. So the spaces that follow it
+/// go to the reason, too.
+void PlanDialog::redirectTyping()
+{
+    if (m_reason->isHidden()) // Compat(0.1.0): there is no field for the text.
+        ignoreTyping(*this);
+    const auto redirect = [this](QEvent &event) {
+        if (!isTypedCharacter(event))
+            return false;
+        typingTarget().setFocus();
+        QCoreApplication::sendEvent(&typingTarget(), &event);
+        return true;
+    };
+    const QWidget *options = m_run.plan().options;
+    for (QWidget *widget : findChildren<QWidget *>()) {
+        if (!qobject_cast<QLineEdit *>(widget) && !(options && options->isAncestorOf(widget)))
+            filterEvents(*widget, {QEvent::KeyPress}, redirect);
+    }
+}
+
+QWidget &PlanDialog::typingTarget()
+{
+    return m_reason->isHidden() ? static_cast<QWidget &>(*this) : *m_reason;
+}
+
 // ---- Steps
 
 void PlanDialog::proceed()
@@ -190,11 +217,14 @@ void PlanDialog::reject()
 void PlanDialog::setPhase(Phase phase)
 {
     m_phase = phase;
+    if (phase != Phase::Reviewing) // The user may have gone to another field while the dialog was reading.
+        typingTarget().setFocus();
+    m_reason->setReadOnly(phase == Phase::Sending); // A disabled field would pass the focus on to a button.
     const bool isBusy = phase == Phase::Reading || phase == Phase::Sending;
     m_progress->setVisible(isBusy);
     m_progress->setRange(0, 0);
-    for (QWidget *input : std::initializer_list<QWidget *>{m_list, m_changes, m_reason})
-        input->setEnabled(!isBusy);
+    m_list->setEnabled(!isBusy);
+    m_changes->setEnabled(!isBusy);
     if (!isBusy) {
         m_effects = PlanEffects(m_target, m_run.plan(), m_run.items());
         m_model->reload(phase == Phase::Reviewing && !m_run.plan().isIndivisible);
@@ -204,8 +234,6 @@ void PlanDialog::setPhase(Phase phase)
         updateTexts();
     else
         showChanges();
-    // Never a button: a space in what the user types would press it.
-    (m_reason->isEnabled() && !m_reason->isHidden() ? static_cast<QWidget *>(m_reason) : this)->setFocus();
 }
 
 // ---- Texts

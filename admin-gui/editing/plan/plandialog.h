@@ -21,6 +21,8 @@ class PlanModel;
 
 /// Shows what a Plan would do. The user can leave resources and single changes out, and then sends the rest, also with
 /// Ctrl+Enter. The dialog is accepted if this succeeds. Otherwise it says what went wrong, and offers another review.
+///
+/// Typed text goes to the reason from the start, and never presses a button or ticks a box.
 class PlanDialog : public Dialog
 {
     Q_OBJECT
@@ -39,6 +41,8 @@ public:
 private:
     void createLayout();
     void connectSignals();
+    void redirectTyping();
+    [[nodiscard]] QWidget &typingTarget(); ///< Returns the field for the reason, or the dialog if it has none.
     void proceed();
     void stepFinished();
     void setPhase(Phase phase);

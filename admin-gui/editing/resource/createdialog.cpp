@@ -171,6 +171,7 @@ void CreateDialog::create()
     connect(m_writer, &ResourceWriter::finished, this,
             [this, path = *path](const WriteOutcome &outcome) { finished(path, outcome); });
     m_writer->start();
+    setFocus(); // The disabled fields would pass it on to a button, which a typed space presses.
     showState();
 }
 
@@ -179,6 +180,7 @@ void CreateDialog::finished(const ResourcePath &path, const WriteOutcome &outcom
     m_writer->deleteLater();
     m_writer = nullptr;
     showState();
+    m_document->restoreFocus();
     switch (outcome.kind) {
     case WriteOutcome::Kind::Written:
         Q_EMIT created(path, outcome.now);

@@ -92,6 +92,7 @@ void MergeDialog::mergeFiles(const QByteArray &otherMembers)
     m_view->setFiles(withLastLineEnd(mine), withLastLineEnd(base), withLastLineEnd(theirs),
                      mergedValue(base.format, mine.format, theirs.format));
     m_view->result().setCheck([this](const QByteArray &file) { return m_check(documentOf(file)); });
+    m_view->setFocus(); // Otherwise it stays on the button that has ended the first merge.
 }
 
 QByteArray MergeDialog::documentOf(const QByteArray &result) const

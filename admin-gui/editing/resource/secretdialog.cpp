@@ -3,6 +3,8 @@
 
 #include "editing/resource/secretdialog.h"
 
+#include "shell/look/dialog.h"
+
 #include <QClipboard>
 #include <QCoreApplication>
 #include <QGuiApplication>
@@ -40,6 +42,7 @@ void showSecret(const ResourcePath &token, const QString &secret, QWidget *paren
     auto *copy = dialog->addButton(SecretDialog::tr("&Copy and Close"), QMessageBox::AcceptRole);
     dialog->addButton(QMessageBox::Close);
     dialog->setDefaultButton(copy);
+    ignoreTyping(*dialog);
     QObject::connect(copy, &QPushButton::clicked, dialog, [secret] { QGuiApplication::clipboard()->setText(secret); });
     dialog->open();
 }

@@ -5,6 +5,7 @@
 
 #include "editing/plan/planeffects.h"
 #include "editing/resource/drafts.h"
+#include "shell/look/dialog.h"
 
 #include <QEvent>
 #include <QMessageBox>
@@ -63,6 +64,7 @@ QMessageBox *UnsavedGuard::makeQuestion(QWidget &parent, const QString &title, c
     const QPushButton *leave = question->addButton(tr("&Discard Changes"), QMessageBox::DestructiveRole);
     question->setDefaultButton(stay);
     question->setEscapeButton(stay);
+    ignoreTyping(*question);
     connect(leave, &QPushButton::clicked, question, discard);
     return question;
 }

@@ -3,8 +3,10 @@
 
 #include "shell/look/dialog.h"
 
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
+#include <QKeyEvent>
 #include <QPushButton>
 
 namespace nesoi
@@ -43,6 +45,21 @@ QPushButton *Dialog::addButton(const QString &objectName)
     button->setAutoDefault(false);
     m_buttons->addWidget(button);
     return button;
+}
+
+bool isTypedCharacter(const QEvent &event)
+{
+    const auto *key = event.type() == QEvent::KeyPress ? static_cast<const QKeyEvent *>(&event) : nullptr;
+    if (!key || key->text().isEmpty() || key->modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier))
+        return false;
+    return key->text().front().isPrint() && !key->text().front().isSpace();
+}
+
+void ignoreTyping(QDialog &dialog)
+{
+    filterEvents(dialog, {QEvent::KeyPress}, isTypedCharacter);
+    dialog.setFocusPolicy(Qt::ClickFocus); // Otherwise Qt gives the focus to the default button.
+    dialog.setFocus();
 }
 
 } // namespace nesoi

@@ -36,4 +36,13 @@ private:
     QPushButton *m_cancel;
 };
 
+/// Returns whether this is the press of a key that types a character other than a space. Shortcuts do not count.
+[[nodiscard]] bool isTypedCharacter(const QEvent &event);
+
+/// Keeps typed text from pressing the buttons of a dialog that has no field for it. The dialog itself takes the focus,
+/// so Space presses a button only after Tab. Letters need Alt, also in a message box. Enter and Esc work as usual.
+///
+/// Call it after choosing the default button.
+void ignoreTyping(QDialog &dialog);
+
 } // namespace nesoi
