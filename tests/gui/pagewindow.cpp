@@ -3,7 +3,9 @@
 
 #include "pagewindow.h"
 
+#include "keyfile.h"
 #include "patientclients.h"
+#include "rejectingproxy.h"
 #include "shell/banner/bannerstack.h"
 
 #include <QAbstractButton>
@@ -48,6 +50,20 @@ bool PageWindow::start(const QStringList &options)
         return false;
     m_rest.emplace(node.port());
     client.connectTo({address()});
+    return waitUntilRead();
+}
+
+bool PageWindow::startWithKey(KeyFile &key)
+{
+    if (!key.create() || !node.start(key.options()))
+        return false;
+    client.connectTo({address()}, {.token = key.adminToken()});
+    return waitUntilRead();
+}
+
+bool PageWindow::connectThrough(const RejectingProxy &proxy)
+{
+    client.connectTo({{QStringLiteral("127.0.0.1"), proxy.port()}});
     return waitUntilRead();
 }
 

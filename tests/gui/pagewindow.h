@@ -22,6 +22,9 @@
 namespace nesoi
 {
 
+class KeyFile;
+class RejectingProxy;
+
 /// The environment of a page in the console: a real node, a client and the catalog of its cluster, banners and a
 /// window.
 class PageWindow
@@ -32,6 +35,10 @@ public:
 
     /// Starts the node and connects to it.
     [[nodiscard]] bool start(const QStringList &options = {});
+    /// Starts the node with a new cluster key, and connects to it as its administrator.
+    [[nodiscard]] bool startWithKey(KeyFile &key);
+    /// Connects to the node through a proxy.
+    [[nodiscard]] bool connectThrough(const RejectingProxy &proxy);
     [[nodiscard]] bool waitUntilRead() const;
     /// Shows a widget in the window, which takes ownership.
     void show(QWidget *widget);

@@ -46,11 +46,6 @@ struct Fixture : PageWindow {
         show(new QWidget);
         return start(options);
     }
-    [[nodiscard]] bool connectThrough(const RejectingProxy &proxy)
-    {
-        client.connectTo({{u"127.0.0.1"_s, proxy.port()}});
-        return waitUntilRead();
-    }
     [[nodiscard]] PlanReview open(const Plan &plan)
     {
         review(PlanTarget::of(context), plan, window);
@@ -95,6 +90,7 @@ private Q_SLOTS:
     void checksTheSchemaAndLeavesSecretsOut();
     void changesApplicationAndSchemaTogether();
     void namesInstancesAndWarnsOfPatches();
+    void aHostWithItsNameAsALabelGetsThatPatchOnce();
     void saysIfInstancesAreUnknown();
     void conflictKeepsTheChoiceForAnotherReview();
     void handsAFailureOverIfAsked();
@@ -267,14 +263,28 @@ void PlansTest::namesInstancesAndWarnsOfPatches()
     }
 }
 
+void PlansTest::aHostWithItsNameAsALabelGetsThatPatchOnce()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const auto withPatch = [](const QByteArray &own) {
+        return applicationBody("shop", R"({}, "for": {"canary": {"theme": "new"}, "web1": {"theme": )" + own + "}}");
+    };
+    f.rest().put("/app/shop", withPatch("1"));
+    f.rest().put("/srv/shop/web1", instanceBody("web1", R"(, "labels": ["web1", "canary"])"));
+    QVERIFY(f.waitForHosts(1));
+    const PlanReview review = f.open(planOf({{"/app/shop", withPatch("2")}}));
+    QVERIFY2(review.text().split(u'\n').contains(u"Patches for shop/web1: web1 (theme) + canary (theme)"_s),
+             qPrintable(review.text()));
+    VERIFY_SHOWN(review, u"No registered instance is affected."_s); // The later patch hides the change.
+}
+
 void PlansTest::saysIfInstancesAreUnknown()
 {
     Fixture f;
     KeyFile key;
     f.show(new QWidget);
-    QVERIFY(key.create() && f.node.start(key.options()));
-    f.client.connectTo({f.address()}, {.token = key.adminToken()});
-    QVERIFY(f.waitUntilRead());
+    QVERIFY(f.startWithKey(key));
     Plan create = planOf({{"/tokens/ci", R"({"name": "ci", "allow": {"/app": "read", "/app/b": "write"}})"}});
     QString secret;
     create.finished = [&secret](const PlanResult &items) { secret = items.first().outcome->secret; };
@@ -481,9 +491,7 @@ void PlansTest::restoredTokenShowsItsSecret()
     Fixture f;
     KeyFile key;
     f.show(new QWidget);
-    QVERIFY(key.create() && f.node.start(key.options()));
-    f.client.connectTo({f.address()}, {.token = key.adminToken()});
-    QVERIFY(f.waitUntilRead());
+    QVERIFY(f.startWithKey(key));
     QVERIFY(f.open(planOf({{"/tokens/ci", R"({"name": "ci", "allow": {"/app": "read"}})"}})).send());
     delete f.window.findChild<QMessageBox *>();
     QVERIFY(f.open(deletePlan({pathOf("/tokens/ci")}, f.catalog)).send());

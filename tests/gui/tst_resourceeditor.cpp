@@ -51,6 +51,15 @@ struct Fixture : PageWindow {
         editor->showTab(&editor->json());
         return waitFor([this] { return editor->base().has_value(); });
     }
+    /// Changes the colour to green. Then another user stores this configuration, and the editor says so.
+    [[nodiscard]] bool beginWithConflict(const QByteArray &theirs)
+    {
+        if (!begin())
+            return false;
+        replaceWord("blue", u"green"_s);
+        rest().put("/app/shop", applicationBody("shop", theirs));
+        return waitForBanner(u"It was changed elsewhere while you edited it"_s);
+    }
     /// Writes a resource or its file as another user, and opens the resource.
     [[nodiscard]] bool putAndOpen(const QByteArray &path, const QByteArray &suffix, const QByteArray &body)
     {
@@ -251,10 +260,7 @@ void ResourceEditorTest::showsChangesElsewhere()
 void ResourceEditorTest::changesElsewhereKeepEdits()
 {
     Fixture f;
-    QVERIFY(f.begin());
-    f.replaceWord("blue", u"green"_s);
-    f.rest().put("/app/shop", applicationBody("shop", R"({"colour": "red", "size": 1})"));
-    QVERIFY(f.waitForBanner(u"It was changed elsewhere while you edited it"_s));
+    QVERIFY(f.beginWithConflict(R"({"colour": "red", "size": 1})"));
     QVERIFY(f.text().contains("green"));
     QVERIFY(waitFor([&] {
         return std::ranges::any_of(f.editor->findChildren<QLabel *>(),
@@ -278,10 +284,7 @@ void ResourceEditorTest::changesElsewhereKeepEdits()
 void ResourceEditorTest::takingTheirsCanBeUndone()
 {
     Fixture f;
-    QVERIFY(f.begin());
-    f.replaceWord("blue", u"green"_s);
-    f.rest().put("/app/shop", applicationBody("shop", R"({"colour": "red", "size": 1})"));
-    QVERIFY(f.waitForBanner(u"It was changed elsewhere while you edited it"_s));
+    QVERIFY(f.beginWithConflict(R"({"colour": "red", "size": 1})"));
     QVERIFY(click(f.window, u"Take theirs"_s));
     QVERIFY(f.text().contains("red"));
     QVERIFY(!f.editor->isEdited());
@@ -294,10 +297,7 @@ void ResourceEditorTest::takingTheirsCanBeUndone()
 void ResourceEditorTest::mergesConflicts()
 {
     Fixture f;
-    QVERIFY(f.begin());
-    f.replaceWord("blue", u"green"_s);
-    f.rest().put("/app/shop", applicationBody("shop", R"({"colour": "red", "size": 2})"));
-    QVERIFY(f.waitForBanner(u"It was changed elsewhere while you edited it"_s));
+    QVERIFY(f.beginWithConflict(R"({"colour": "red", "size": 2})"));
     f.editor->save();
     MergeDialog *dialog = openDialog<MergeDialog>(f.window);
     QVERIFY(dialog);

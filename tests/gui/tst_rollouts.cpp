@@ -42,6 +42,16 @@ struct Fixture : PageWindow {
     {
         return start() && rest().put("/app/shop/config?format=" + format, file).status == 201 && open();
     }
+    /// Shows a rollout from "max: 20" to this file, which waits for an instance.
+    [[nodiscard]] bool beginWithRollout(const QByteArray &file)
+    {
+        if (!begin("max: 20\n"))
+            return false;
+        putInstance("web1");
+        const bool hasStarted = rest().post("/app/shop/rollout?timeout=3600", file).status == 201;
+        showRollout();
+        return hasStarted;
+    }
     [[nodiscard]] bool open()
     {
         page = new ApplicationsPage(context);
@@ -158,10 +168,7 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
 void RolloutsTest::abortsAndEditsTheChangeAgain()
 {
     Fixture f;
-    QVERIFY(f.begin("max: 20\n"));
-    f.putInstance("web1");
-    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 30 # more\n").status, 201);
-    f.showRollout();
+    QVERIFY(f.beginWithRollout("max: 30 # more\n"));
     QVERIFY(f.clickSoon(u"abort"_s));
     const PlanReview abort(f.window);
     abort.setReason(u"too early"_s);
@@ -179,10 +186,7 @@ void RolloutsTest::abortsAndEditsTheChangeAgain()
 void RolloutsTest::doesNotEndALaterRollout()
 {
     Fixture f;
-    QVERIFY(f.begin("max: 20\n"));
-    f.putInstance("web1");
-    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 30\n").status, 201);
-    f.showRollout();
+    QVERIFY(f.beginWithRollout("max: 30\n"));
     QVERIFY(f.clickSoon(u"promote"_s));
     const PlanReview promotion(f.window);
     QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
@@ -257,8 +261,7 @@ void RolloutsTest::saysThatANodeIsTooOld()
     QVERIFY(f.start());
     f.rest().put("/app/shop", applicationBody("shop", "1234"));
     const RejectingProxy old(f.node.port(), {"GET /app/shop/rollout", "GET /app/shop/schema"});
-    f.client.connectTo({{u"127.0.0.1"_s, old.port()}});
-    QVERIFY(f.open());
+    QVERIFY(f.connectThrough(old) && f.open());
     f.edit("1234", "5");
     f.showRollout();
     QVERIFY(f.waitForText(u"too old for rollouts and schemas"_s));
