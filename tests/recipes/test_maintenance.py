@@ -7,9 +7,9 @@ import json
 import re
 import subprocess
 
-from common import HOST_COUNTS, RecipeTest, fetch, recipe
+from common import HOST_COUNTS, fetch, recipe
 from patience import eventually
-from processes import LIMIT, Node, clean_environment
+from situations import SituationTest, parse_session, to_pattern
 
 HEADING = "Take a host out of service"
 WEB1 = "/srv/shop/web1"
@@ -20,31 +20,27 @@ def numbered_hosts(count: int) -> dict[str, dict]:
             for number in range(1, count + 1)}
 
 
-class Maintenance(RecipeTest):
-    def run_steps(self, text: str, nodes: list[Node]) -> list[tuple[subprocess.CompletedProcess, str]]:
-        """Returns the result of each command of a recipe, and the output that the manual shows."""
-        environment = clean_environment({"NESOI_NODE": ",".join(node.url for node in nodes), "HOME": str(self.folder),
-                                         "PATH": f"{self.nesoi.parent}:/usr/bin:/bin"})
-        return [(subprocess.run(["sh", "-c", command], env=environment, text=True, capture_output=True, timeout=LIMIT),
-                 shown) for command, shown in re.findall(r"^\$ (.*)\n((?:(?!\$ ).*\n)*)", text, re.MULTILINE)]
-
+class Maintenance(SituationTest):
     def test_the_commands_of_the_manual(self):
         nodes = self.start_cluster()
         nodes[0].kill()
         commands = recipe("maintenance.md", HEADING, "nesoi disable")
         commands += recipe("maintenance.md", HEADING, "curl", {"http://127.0.0.1:6553": nodes[1].url})
+        steps = parse_session(commands)
+        self.environment["NESOI_NODE"] = ",".join(node.url for node in nodes)
         for count in (*HOST_COUNTS, 2):
             self.set_hosts(nodes[1:], "shop", numbered_hosts(count))
-            steps = self.run_steps(commands, nodes)
             if count == 0:
-                self.assertEqual([result.returncode for result, _ in steps[:3]], [1, 0, 1])
-                self.assertIn("There is no host /srv/shop/web1", steps[0][0].stderr)
+                outputs = [self.shell(f"set +e; {command}; echo $?") for command, _ in steps[:3]]
+                self.assertEqual([int(output.split()[-1]) for output in outputs], [1, 0, 1])
+                self.assertIn("There is no host /srv/shop/web1", outputs[0])
                 continue
-            self.assertEqual([result.returncode for result, _ in steps], [0] * 5)
-            self.assertEqual(re.findall(r"(\w+) +out of service .* new disk", steps[1][0].stdout), ["web1"])
+            outputs = self.session(commands, is_exact=False)
+            self.assertEqual(len(outputs), 5)
+            self.assertEqual(re.findall(r"(\w+) +out of service .* new disk", outputs[1]), ["web1"])
             self.assertEqual(len(nodes[1].alive_hosts()), count)
-        for result, shown in steps:
-            self.assertRegex(result.stdout, r"\A" + ".+".join(map(re.escape, shown.split("…"))) + r"\Z")
+        for (_, shown), output in zip(steps, outputs):
+            self.assertRegex(output, to_pattern(shown))
 
     def test_it_outlasts_heartbeats_and_restarts(self):
         nodes = self.start_cluster()
