@@ -5,12 +5,15 @@
 #include "app/credentialstore.h"
 #include "client/jobs/exportjob.h"
 #include "client/jobs/exportparser.h"
+#include "editing/resource/draftstore.h"
 #include "editing/resource/fileexchange.h"
 #include "models/hostmodel.h"
 #include "nodeprocess.h"
+#include "pages/services/servicespage.h"
 #include "pagewindow.h"
 #include "planreview.h"
 #include "restclient.h"
+#include "shell/command/commandpalette.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/language/languageswitch.h"
 #include "shell/look/appearance.h"
@@ -19,13 +22,16 @@
 
 #include <QDataStream>
 #include <QHeaderView>
+#include <QLineEdit>
 #include <QSettings>
 #include <QSplitter>
+#include <QTabWidget>
 #include <QTemporaryDir>
 #include <QTemporaryFile>
 #include <QTreeView>
 #include <QtTest>
 
+#include <filesystem>
 #include <optional>
 
 namespace tst_releases
@@ -45,8 +51,8 @@ QDir folderOf(const QString &release)
 /// Copies the files of a release into a folder. Returns the path of the settings.
 QString copySettings(const QString &release, const QTemporaryDir &folder)
 {
-    for (const QFileInfo &file : folderOf(release).entryInfoList(QDir::Files))
-        QFile::copy(file.filePath(), folder.filePath(file.fileName()));
+    std::filesystem::copy(folderOf(release).filesystemPath(), folder.path().toStdString(),
+                          std::filesystem::copy_options::recursive);
     return folder.filePath(u"nesoi-admin.ini"_s);
 }
 
@@ -88,7 +94,10 @@ class ReleasesTest : public QObject
 private Q_SLOTS:
     void connectionsAreKept_data() { addReleases(); }
     void connectionsAreKept();
+    void credentialsAndMarksOfConnectionsAreKept_data();
     void credentialsAndMarksOfConnectionsAreKept();
+    void membersTabsAndRecentCommandsAreKept();
+    void draftsAreKept();
     void lookAndLayoutAreKept_data() { addReleases(); }
     void lookAndLayoutAreKept();
     void exportsAreImported_data() { addReleases(); }
@@ -109,10 +118,18 @@ void ReleasesTest::connectionsAreKept()
     QCOMPARE(saved[1], (Connection{{}, {u"127.0.0.1:6553"_s}}));
 }
 
+void ReleasesTest::credentialsAndMarksOfConnectionsAreKept_data()
+{
+    QTest::addColumn<QString>("release");
+    for (const char *release : {"bc0fe3e", "245f6b3"})
+        QTest::newRow(release) << QString::fromLatin1(release);
+}
+
 void ReleasesTest::credentialsAndMarksOfConnectionsAreKept()
 {
+    QFETCH(QString, release);
     const QTemporaryDir folder;
-    QSettings settings(copySettings(u"bc0fe3e"_s, folder), QSettings::IniFormat);
+    QSettings settings(copySettings(release, folder), QSettings::IniFormat);
     const Connection connection = savedConnections(settings).value(0);
     QCOMPARE(connection.colour, Connection::Colour::Red);
     QVERIFY(connection.isReadOnly);
@@ -123,6 +140,53 @@ void ReleasesTest::credentialsAndMarksOfConnectionsAreKept()
     QVERIFY(waitFor([&] { return credentials.has_value(); }));
     QCOMPARE(credentials->token, "token-of-a-test"_ba);
     QVERIFY(credentials->certificates.contains(QByteArray(32, '\x5a')));
+}
+
+void ReleasesTest::membersTabsAndRecentCommandsAreKept()
+{
+    const QTemporaryDir folder;
+    QSettings settings(copySettings(u"245f6b3"_s, folder), QSettings::IniFormat);
+    const Connection connection = savedConnections(settings).value(0);
+    QCOMPARE(connection.members, QStringList{u"10.0.0.1:6553"_s});
+    QCOMPARE(connection.memberIds, QStringList{u"c3babb5b3b1edee2"_s});
+
+    LanguageSwitch language(settings);
+    const SystemScheme system(QDBusConnection(u"none"_s), false);
+    Appearance appearance(settings, system);
+    Console console(settings, appearance, language);
+    appearance.setZoom(100);
+    MainWindow &window = console.window();
+    QCOMPARE(window.findChild<ServicesPage *>()->findChild<QTabWidget *>(u"views"_s)->currentIndex(), 1);
+
+    NodeProcess node; // Pages can be opened only with a connection.
+    QVERIFY(node.start());
+    window.show();
+    window.connectTo({{}, {u"127.0.0.1:%1"_s.arg(node.port())}});
+    QVERIFY(waitFor([&] { return console.catalog().progress().isComplete; }));
+    auto &palette = *window.findChild<CommandPalette *>();
+    palette.open();
+    QTest::keyClick(palette.findChild<QLineEdit *>(), Qt::Key_Return); // The last command comes first.
+    QCOMPARE(window.currentPage(), u"members"_s);
+}
+
+void ReleasesTest::draftsAreKept()
+{
+    const QTemporaryDir folder;
+    QSettings settings(copySettings(u"245f6b3"_s, folder), QSettings::IniFormat);
+    Drafts drafts;
+    DraftStore store(drafts, folder.filePath(u"drafts"_s));
+    QVERIFY(store.setCluster(savedConnections(settings).value(0).addresses.join(u' ')));
+    const QList<ResourcePath> paths{*ResourcePath::parse("/app/legacy"), *ResourcePath::parse("/app/till")};
+    QVERIFY(drafts.paths() == paths);
+
+    const auto exported = parseExportFile(*readFile(folder.filePath(u"export.json"_s)));
+    for (const ResourcePath &path : paths)
+        QCOMPARE(drafts.find(path)->base.text, exported->resources.at(path.text()));
+    const Draft &legacy = *drafts.find(paths[0]);
+    QCOMPARE(legacy.base.etag, "\"01a2b3c369cb1ae2-efe58de54ac29183\"");
+    QCOMPARE(legacy.text, QByteArray(legacy.base.text).replace("null", "{\"unfinished"));
+    const Draft &till = *drafts.find(paths[1]);
+    QCOMPARE(till.text, QByteArray(till.base.text).replace("\"name\"", "\"owner\": \"Jürg\",\n  \"name\""));
 }
 
 void ReleasesTest::lookAndLayoutAreKept()
