@@ -38,7 +38,6 @@ nesoi_find_qt(qt6-base-dev Core Network)
 nesoi_find_qt("qt6-httpserver-dev, qt6-websockets-dev" HttpServer)
 nesoi_find_package(libcli11-dev CLI11 2.1)
 nesoi_find_package(libcurl4-openssl-dev CURL 7.87)
-nesoi_find_package(nlohmann-json3-dev nlohmann_json 3.11)
 nesoi_find_package(libssl-dev OpenSSL 3.0)
 nesoi_find_package(libsqlite3-dev SQLite3 3.40)
 nesoi_find_package(zlib1g-dev ZLIB)
@@ -62,6 +61,10 @@ endif()
 
 if(BUILD_TESTING)
     nesoi_find_qt(qt6-base-dev Test)
+endif()
+
+if(NESOI_FUZZ)
+    nesoi_find_package(nlohmann-json3-dev nlohmann_json 3.11) # A second parser to compare with.
 endif()
 
 if(missing)
