@@ -23,3 +23,10 @@ endif()
 if(NESOI_FUZZ)
     add_subdirectory(fuzz)
 endif()
+
+# Each test has its folder as a label, such as tests/unit.
+get_property(folders DIRECTORY PROPERTY SUBDIRECTORIES)
+foreach(folder ${folders})
+    cmake_path(GET folder FILENAME name)
+    set_property(DIRECTORY ${folder} PROPERTY LABELS tests/${name})
+endforeach()
