@@ -23,7 +23,7 @@ struct CompareRequest {
     qint64 period = 0; ///< TombstoneGrace.
     std::vector<Fingerprint> groups{}; ///< First request: the fingerprint of each group.
     std::vector<Part> parts{}; ///< Later requests: the sender's records in the parts that differ.
-    WireFormat format = WireFormat::V2; ///< The comparison covers what this format carries.
+    WireFormat format = WireFormat::V2; ///< Compat(0.1.0): The comparison covers what this format carries.
 };
 
 struct CompareResponse {
@@ -38,7 +38,7 @@ struct CompareResponse {
     /// In response to later requests: how many of the requested parts are answered completely.
     quint32 completed = 0;
     std::vector<RecordPointer> records{}; ///< Records that the requesting node lacks.
-    WireFormat format = WireFormat::V2; ///< That of the request.
+    WireFormat format = WireFormat::V2; ///< Compat(0.1.0): That of the request.
     size_t skippedRecords = 0; ///< Records of a received response that this version cannot store.
     bool lacksData = false; ///< The responder lacks the cluster's data. Only format 3 carries this.
 };

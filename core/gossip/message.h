@@ -38,7 +38,8 @@ struct MessageHeader {
     quint64 echoUs = 0; ///< sentAtUs of the datagram that this one responds to.
     quint64 delayUs = 0; ///< Time between receiving that datagram and sending this one.
 
-    WireFormat format = WireFormat::V2; ///< Also says which records the fingerprint and the confirmations cover.
+    /// Compat(0.1.0): Also says which records the fingerprint and the confirmations cover.
+    WireFormat format = WireFormat::V2;
 
     [[nodiscard]] bool isResponse() const { return kind == MessageKind::Ack || kind == MessageKind::Ack2; }
     bool operator==(const MessageHeader &) const = default;

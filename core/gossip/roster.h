@@ -32,7 +32,7 @@ struct Roster {
     /// The numbers are stored.
     enum class Past : quint8 {
         Alone = 0, ///< The node has never met a member.
-        Unnamed = 1, ///< It has, but as an earlier release, which has saved only addresses.
+        Unnamed = 1, ///< Compat(0.1.0): It has, but as an earlier release, which has saved only addresses.
         Named = 2,
     };
 
