@@ -5,11 +5,11 @@
 
 #include "endpoint.h"
 #include "gossip/gossipnode.h"
-#include "gossip/writeroster.h"
 #include "http/httplimits.h"
 #include "logging.h"
 #include "network.h"
 #include "result.h"
+#include "writes/writeroster.h"
 
 #include <QByteArray>
 #include <QByteArrayList>

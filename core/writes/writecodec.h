@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "gossip/writeroster.h"
 #include "store/record.h"
+#include "writes/writeroster.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "gossip/member.h"
-#include "gossip/writeroster.h"
 #include "store/batch.h"
+#include "writes/writeroster.h"
 
 #include <functional>
 

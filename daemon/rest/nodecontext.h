@@ -4,7 +4,6 @@
 #pragma once
 
 #include "gossip/changecounter.h"
-#include "gossip/writeroster.h"
 #include "http/httpmetrics.h"
 #include "http/httpworker.h"
 #include "live/eventbuffer.h"
@@ -13,6 +12,7 @@
 #include "rest/access/tokenindex.h"
 #include "storage/writer.h"
 #include "store/store.h"
+#include "writes/writeroster.h"
 
 #include <QByteArray>
 #include <QByteArrayList>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "gossip/writeroster.h"
+#include "writes/writeroster.h"
 
 #include "gossip/message.h"
 
