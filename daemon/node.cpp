@@ -155,7 +155,7 @@ struct Node::Private {
     EndpointPolicy hookPolicy;
     ClusterClock clock;
     Store store;
-    ChangeCounter changes{store};
+    ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
     HttpBudget budget;
     std::vector<std::unique_ptr<HttpWorker>> workers;
     std::unique_ptr<Listener> listener;

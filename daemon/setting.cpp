@@ -343,7 +343,7 @@ Setting::Value newClusterKeyPath()
             }};
 }
 
-/// A setting of an earlier release. It accepts the same numbers as then, and causes a warning.
+/// Compat(preview): A setting of that release. It accepts the same numbers as then, and causes a warning.
 Setting withoutEffect(QLatin1StringView name, QLatin1StringView valueName, int maximum, const QString &reason)
 {
     const auto read = [=](Options &options, const QString &text) {
@@ -521,6 +521,7 @@ const std::vector<Setting> &settings()
         {"Other"_L1, "version"_L1, ""_L1, u"Print the version."_s, actionSwitch(Action::ShowVersion), Optional,
          Scope::CommandLine},
 
+        // Compat(preview): These three settings are still accepted.
         withoutEffect("fanout"_L1, "N"_L1, 100, u"each write is pushed to up to three nodes, which pass it on"_s),
         withoutEffect("max-clock-skew"_L1, "SECONDS"_L1, 86'400,
                       u"nodes agree on a time, and refuse no write for it"_s),

@@ -144,7 +144,7 @@ public:
             if (!m_options.printsJson)
                 printPlanLine(verbOf(change.action) + "d " + change.path);
             std::fflush(stdout); // The output is true even if this process is killed.
-            if (change.leavesJson)
+            if (change.leavesJson) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
                 warnOfOldHosts(m_loop, m_nodes, nameInPath(change.path));
         }
         logRest();

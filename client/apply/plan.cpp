@@ -46,6 +46,7 @@ struct ComparedApplication {
 bool hasSameFile(const ConfigValue &document, const FolderFile &file)
 {
     const std::optional<EffectiveFile> stored = effectiveFile(document);
+    // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     return stored && stored->source != EffectiveFile::Source::Mismatch && stored->file.format == file.format
         && stored->file.bytes() == file.bytes;
 }
@@ -323,7 +324,7 @@ private:
         m_progress.clear();
         // All other files would fail in the same way.
         m_isHopeless = response.status == 0 || response.status == 401 || isUnknownRoute(response);
-        if (isUnknownRoute(response))
+        if (isUnknownRoute(response)) // Compat(0.1.0): These nodes have neither schemas nor checks.
             return fail("The node is too old for schemas and checks, which this command needs. Upgrade nesoid.");
         if (!m_isHopeless)
             log(subject + ':');

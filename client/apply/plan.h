@@ -26,7 +26,7 @@ struct PlannedChange {
     std::string body{};
     std::optional<ConfigFormat> format{}; ///< Only a configuration has one.
     std::vector<std::string> differences{};
-    bool leavesJson = false; ///< The configuration was JSON, which is all that old hosts deliver.
+    bool leavesJson = false; ///< Compat(0.1.0): The configuration was JSON, which is all that its hosts deliver.
 
     /// Only for a schema that needs bridgeSchemas(). The bridge is written before the preceding change, which is that
     /// of the configuration. The old schema returns if that change fails.
@@ -48,7 +48,7 @@ struct PlanOptions {
 /// Compares a folder with the cluster, and lets a node check each change. Writes nothing. Logs all errors.
 Plan makePlan(Nodes &nodes, const Folder &folder, const PlanOptions &options);
 
-/// Like sendAndWait(), but goes on to the next node if one is too old to know the path.
+/// Compat(0.1.0): Like sendAndWait(), but goes on to the next node if one is too old to know the path.
 HttpResponse sendToNewNode(EventLoop &loop, Nodes &nodes, const HttpRequest &request);
 
 } // namespace nesoi

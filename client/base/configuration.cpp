@@ -57,12 +57,13 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
                                 .format = effective->file.format,
                                 .values = *values,
                                 .storedFormat = effective->storedFormat};
-    // An old node or client may have sorted `config`, and changed the spelling of its numbers.
+    // Compat(0.1.0): Such a node or client may have sorted `config`, and changed the spelling of its numbers.
     if (auto parsed = parseConfig(configuration.format, effective->file.text);
         parsed && haveSameValues(*parsed, *values))
         configuration.values = *std::move(parsed);
     if (const ConfigValue *version = document->find("updated_at"))
         configuration.version = version->text;
+    // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (effective->source == EffectiveFile::Source::Mismatch)
         configuration.warning = "`config` and `config_file` disagree, so `config` is used. Store the file again.";
     applyPatches(configuration, patchesFor(instance, *document));

@@ -211,6 +211,7 @@ int EditCommand::fetch()
         return Failure;
     }
     m_current = current.value_or(EffectiveFile());
+    // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (m_current.source == EffectiveFile::Source::Mismatch)
         log("Warning: `config` and `config_file` disagree. You edit `config`, and the result replaces both.");
     return Success;
@@ -312,6 +313,7 @@ int EditCommand::store(const std::string &text)
         return confirmCopies(response, m_nodes) ? Success : Failure;
     if (isFile && !m_draft.isFile)
         log("The text is no strict JSON, so the application has a file now. Change it through " + m_path + "/config.");
+    // Compat(0.1.0): Its `nesoi run` delivers only JSON, and its nodes sort the keys.
     if (isFile)
         warnOfOldHosts(m_loop, m_nodes, m_options.application);
     else if (printCompact(memberOf(parseResponse(response.body), "config")) != printCompact(*json))

@@ -80,7 +80,7 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
     if (body->empty() && isNamelessFile(file) && isConfigPath(path))
         log("Warning: the input was empty. The earlier file is in /app/" + nameInPath(path)
             + "/config/history/previous.");
-    if (isConfigPath(path))
+    if (isConfigPath(path)) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
         warnOfOldHosts(requester.loop(), common.nodes, nameInPath(path));
     if (requester.isRepeated() && requester.status() == 200 && matchesPath(path, {"/tokens/*"}))
         log("Warning: the response of a node was lost, and with it the secret if the token is new. In that case, "

@@ -21,8 +21,8 @@ std::map<std::string, std::string> usedApplications(const ConfigValue &host);
 /// user's.
 std::map<std::string, RefusedVersion> refusedApplications(const ConfigValue &host);
 
-/// Logs a warning if live hosts use this application with a `nesoi run` that cannot deliver files. Sees only the hosts
-/// that the token may read.
+/// Compat(0.1.0): Logs a warning if live hosts use this application with a `nesoi run` that cannot deliver files. Sees
+/// only the hosts that the token may read.
 void warnOfOldHosts(EventLoop &loop, Nodes &nodes, const std::string &application);
 
 } // namespace nesoi

@@ -187,7 +187,7 @@ void NodeRequest::receive(HttpResponse response)
                 + describeProxy(m_nodes.urls[m_node]) + " has broken off: " + response.error + '.';
         finish(std::move(response));
     } else if (hasFailed(response) || response.status == 401
-               || (isConfigPath(m_request.url) && isUnknownRoute(response))) {
+               || (isConfigPath(m_request.url) && isUnknownRoute(response))) { // Compat(0.1.0): No /config there.
         // A node says itself that it has written nothing. Other errors may come from a proxy.
         m_isRepeated |= hasFailed(response) && response.wasSent && !isFromNode(response);
         skipNode(std::move(response));
@@ -202,7 +202,7 @@ void NodeRequest::receive(HttpResponse response)
 void NodeRequest::skipNode(HttpResponse response)
 {
     const std::string &url = m_nodes.urls[m_node];
-    const bool isOld = isUnknownRoute(response);
+    const bool isOld = isUnknownRoute(response); // Compat(0.1.0): These nodes know no configuration files.
     m_hasMetOldNode |= isOld;
     m_hasMetUnavailableNode |= isUnavailable(response) && isFromNode(response);
     m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
@@ -226,7 +226,7 @@ void NodeRequest::skipNode(HttpResponse response)
         result = *std::move(m_refusal);
         result.hint = m_nodes.tokenFile.tokenHint();
         m_nodes.localAddress = result.localAddress;
-    } else if (m_hasMetOldNode) {
+    } else if (m_hasMetOldNode) { // Compat(0.1.0): These nodes know no configuration files.
         result.status = 501; // Not 404, which would mean that the application does not exist.
         result.error = "No node knows configuration files (" + m_errors
             + "). Upgrade nesoid, or use the JSON document /app/" + nameInPath(m_request.url) + '.';

@@ -89,7 +89,7 @@ private:
     std::optional<HttpResponse> m_refusal; ///< The first response with the status 401
     bool m_acceptsCutOff = false;
     bool m_isRepeated = false; ///< HttpResponse::isRepeated
-    bool m_hasMetOldNode = false; ///< A node has responded that it does not know configuration files.
+    bool m_hasMetOldNode = false; ///< Compat(0.1.0): A node has responded that it does not know configuration files.
     bool m_hasMetUnavailableNode = false; ///< A node itself has responded with a failure, as for a full disk.
     std::string m_errors; ///< Of the nodes that did not respond
 };

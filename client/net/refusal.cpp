@@ -37,6 +37,7 @@ int reportRefusal(const HttpResponse &response, bool printsJson, std::string_vie
         printBody(response.body);
     if (response.status != 405 && !isUnknownRoute(response))
         return logRefusal(response, advice);
+    // Compat(0.1.0): These nodes lack the routes and methods of later commands.
     log("The node is too old for this command, and nothing has changed. Upgrade nesoid.");
     return Failure;
 }

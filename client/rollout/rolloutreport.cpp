@@ -33,7 +33,7 @@ std::string describeFailure(const RolloutRecord::HostCause &failure)
 std::string describeSkipping(const std::string &cause)
 {
     static const std::map<std::string, std::string> phrases{
-        {"old-client", "nesoi is too old for rollouts"},
+        {"old-client", "nesoi is too old for rollouts"}, // Compat(0.1.0): Its `nesoi run` tries no candidates.
         {"no-reload", "the program gets no changes while it runs"},
         {"dead", "not alive"},
         {"maintenance", "out of service"},

@@ -50,6 +50,7 @@ void CandidateWatch::receive(const HttpResponse &response)
     else if (response.status == 404)
         m_rule.observeAbsence(Clock::now());
     m_lossTimer.setDue(m_rule.lossTime());
+    // Compat(0.1.0): The route is unknown to these nodes, which have no rollouts.
     if (isUnknownRoute(response) || response.status == 401 || response.status == 403) {
         m_watch->stop();
         m_pause.start(refusedRolloutPause);

@@ -413,7 +413,8 @@ std::string Registration::document() const
             own[name] = value;
     };
     if (m_options.rolloutSupport.type != ConfigValue::Type::Null) {
-        addUnlessSetByUser(host_attribute::fileSupport, jsonNumber(1)); // `nesoi put` warns about hosts without it.
+        // Compat(0.1.0): `nesoi put` warns about hosts without this attribute.
+        addUnlessSetByUser(host_attribute::fileSupport, jsonNumber(1));
         addUnlessSetByUser(host_attribute::rolloutSupport, m_options.rolloutSupport);
     }
     if (!m_refusals.empty())

@@ -74,7 +74,7 @@ private:
     std::array<std::pair<int, void (*)(int)>, 3> m_handlers{{{SIGINT, {}}, {SIGTERM, {}}, {SIGHUP, {}}}};
 };
 
-/// Reads a successful response: lines of JSON, or the one object that nodes of version 0.1.0 send.
+/// Reads a successful response, which has lines of JSON.
 class UploadResponse
 {
 public:
@@ -99,6 +99,7 @@ private:
 
     const Upload &m_upload;
     Progress &m_progress;
+    /// Compat(0.1.0): These nodes send one object instead of lines.
     MemberSplitter m_object{[this](const ConfigValue &member) { addChange({member.key, member.text}); }};
     std::optional<ConfigValue> m_lastLine;
     std::vector<Change> m_changes; ///< Those that have not been passed on
@@ -108,7 +109,7 @@ private:
 bool UploadResponse::consume(HttpResponse &response)
 {
     warn(std::exchange(response.warning, {}));
-    if (!response.contentType.starts_with(linesType))
+    if (!response.contentType.starts_with(linesType)) // Compat(0.1.0): These nodes send one object.
         return m_object.add(std::exchange(response.body, {}));
     std::string_view rest = response.body;
     for (std::size_t end = 0; (end = rest.find('\n')) != std::string_view::npos; rest.remove_prefix(end + 1)) {
@@ -188,7 +189,7 @@ HttpResponse UploadResponse::resultOf(HttpResponse response)
     return response;
 }
 
-/// Returns whether the node that has responded last is older than POST /restore and imports of any size.
+/// Compat(0.1.0): Returns whether the node that has responded last is older than POST /restore and imports of any size.
 bool isOldNode(EventLoop &loop, Nodes nodes)
 {
     HttpRequest request;
@@ -236,6 +237,7 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
     attempt.mayHaveWritten = isSent && !upload.isDryRun && (response.status == 0 || response.status >= 500);
     attempt.needsRepeatHint = attempt.mayHaveWritten && isUnclear;
     attempt.allowsNextNode = isUnavailable(response) && !reader.hasChanges();
+    // Compat(0.1.0): These nodes cannot restore, and limit the size of an import.
     if ((response.status == 404 || response.status == 413) && isOldNode(loop, nodes)) {
         attempt.allowsNextNode = true;
         const std::string node = "The node " + withoutPassword(nodes.urls[nodes.current]);

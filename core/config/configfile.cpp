@@ -69,6 +69,7 @@ Result<ConfigFile, std::string> ConfigFile::fromMember(const ConfigValue &member
         return std::string("`encoding` of `config_file` must be latin-1, or one of utf-8, utf-16le and utf-16be, with "
                            "-bom at its end for a byte order mark.");
     if (*encoding == Encoding::Latin1 && !encodeText(text->text, *encoding))
+        // Compat(0.2.0): The console matches "Latin-1 lacks".
         return std::string("`text` of `config_file` has a character that Latin-1 lacks: set `encoding` to utf-8.");
     return ConfigFile{*format, *encoding, text->text};
 }
@@ -92,6 +93,7 @@ std::optional<EffectiveFile> effectiveFile(const ConfigValue &document)
     const ConfigFormat format = file ? file->format : ConfigFormat::Json;
     if (file && agreesWith(*file, member->find("checksum"), *config))
         return EffectiveFile{*std::move(file), Source::File, format};
+    // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (format == ConfigFormat::Text && config->type == Type::String)
         return EffectiveFile{{.format = format, .text = config->text}, Source::Mismatch, format};
     return EffectiveFile{{.text = printIndented(*config)}, Source::Mismatch, format};

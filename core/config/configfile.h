@@ -37,8 +37,8 @@ struct EffectiveFile {
     enum class Source : std::uint8_t {
         File, ///< `config_file`
         Config, ///< `config` as JSON, because the application has no file
-        /// `config`, because `config_file` disagrees with it. It is JSON, or text if a file of the format `text` was
-        /// replaced by another string. Nodes of version 0.1.0 can store such a pair. Warn the user.
+        /// Compat(0.1.0): `config`, because `config_file` disagrees with it. It is JSON, or text if a file of the
+        /// format `text` was replaced by another string. Nodes of that release can store such a pair. Warn the user.
         Mismatch,
     };
 

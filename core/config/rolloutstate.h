@@ -34,7 +34,7 @@ inline constexpr const char *used = "using";
 inline constexpr const char *refused = "refused";
 inline constexpr const char *trial = "nesoi_trial";
 inline constexpr const char *rolloutSupport = "nesoi_rollout";
-inline constexpr const char *fileSupport = "nesoi_files";
+inline constexpr const char *fileSupport = "nesoi_files"; ///< Compat(0.1.0): Its `nesoi run` lacks this attribute.
 } // namespace host_attribute
 
 } // namespace nesoi

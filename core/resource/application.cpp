@@ -39,6 +39,7 @@ Result<ConfigValue, Problem> parseValues(const ConfigFile &file, const DocumentL
                                .maxAliasBytes = std::min(size_t(limits.maxFileBytes), maxFileDocumentBytes)});
     if (values)
         return *std::move(values);
+    // Compat(0.2.0): The console matches ". Or name another format:".
     return Problem{400, "bad-syntax",
                    "Correct the " + toByteArray(formatName(file.format)) + " file at "
                        + toByteArray(values.error().message()) + ". Or name another format: "
@@ -162,6 +163,7 @@ Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayV
     if (config && (!file || limits.acceptsMismatch))
         return printDocument(path, *std::move(object));
     if (!file)
+        // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
         return Problem{400, "missing-member", "Add the member `config`: any JSON, such as {}.", ""};
     const auto members = parseMarkedFile(*file, config, limits);
     if (!members)

@@ -32,7 +32,7 @@ struct FileMembers {
 /// Returns the effectiveFile() of a stored application.
 [[nodiscard]] std::optional<EffectiveFile> storedFile(QByteArrayView text);
 
-/// Returns whether `config` and `config_file` of a stored application disagree.
+/// Compat(0.1.0): Returns whether `config` and `config_file` of a stored application disagree.
 [[nodiscard]] bool hasFileMismatch(QByteArrayView text);
 
 } // namespace nesoi

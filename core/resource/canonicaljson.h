@@ -59,6 +59,7 @@ struct CanonicalObject {
     void set(JsonMember member);
     void remove(QByteArrayView key);
     /// Returns "{\n  \"key\": value,\n  …\n}\n" or "{}\n".
+    /// Compat(0.2.0): The client and the console find members by this layout, so its white space must stay.
     [[nodiscard]] QByteArray print() const;
 };
 

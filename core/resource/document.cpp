@@ -27,11 +27,13 @@ using Type = JsonMember::Type;
 
 Problem missingMember(QByteArrayView key, QByteArrayView what)
 {
+    // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
     return {400, "missing-member", "Add the member `" + key.toByteArray() + "`: " + what.toByteArray() + ".", ""};
 }
 
 Problem wrongType(QByteArrayView key, QByteArrayView what)
 {
+    // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
     return {400, "wrong-type", "`" + key.toByteArray() + "` must be " + what.toByteArray() + ".", pointerStep(key)};
 }
 
@@ -59,6 +61,7 @@ std::optional<Problem> checkEndpoints(const CanonicalObject &object, const Docum
                                     [](const JsonMember &entry) { return entry.type != Type::String; });
     if (wrong == entries->members.end())
         return std::nullopt;
+    // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
     return Problem{400, "wrong-type", "Every member of `endpoints` must be a string.",
                    "/endpoints" + pointerStep(wrong->key)};
 }
@@ -75,6 +78,7 @@ std::optional<Problem> checkSeconds(const CanonicalObject &object, QByteArrayVie
     std::from_chars(member->text.cbegin(), member->text.cend(), seconds);
     if (seconds > 0 && seconds <= maxSeconds)
         return std::nullopt;
+    // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
     return Problem{400, "bad-number",
                    "`" + key.toByteArray() + "` must be above 0 and at most 315360000 seconds (10 years).",
                    pointerStep(key)};

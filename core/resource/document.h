@@ -36,7 +36,8 @@ struct DocumentLimits {
     int maxDepth = 64; ///< Of a request's JSON.
     qint64 maxFileBytes = std::numeric_limits<qint64>::max(); ///< Of an application's file.
     qint64 maxJsonBytes = std::numeric_limits<qint64>::max(); ///< Of a document as compact JSON, without a file.
-    /// Stores `config` and `config_file` unchecked if there are both. This restores whatever a node has stored.
+    /// Stores `config` and `config_file` unchecked if there are both.
+    /// Compat(0.1.0): This restores pairs that disagree, which such a node may have stored.
     bool acceptsMismatch = false;
 };
 

@@ -41,6 +41,7 @@ public:
             m_errors += ",\n      \"for\": " + jsonString(patch->key);
         m_errors += ",\n      \"keyword\": " + jsonString(finding.keyword)
             + ",\n      \"pointer\": " + jsonString(pointer) + "\n    }";
+        // Compat(0.2.0): The client and the console look for "POINTER finding", with one space between them.
         if (++m_count <= maxInDetail)
             m_first.append(toByteArray((pointer.empty() ? "the top level" : abbreviate(pointer))
                                        + (patch ? " (for " + abbreviate(patch->key) + ") " : " ")

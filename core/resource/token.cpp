@@ -49,6 +49,7 @@ std::optional<Problem> checkMembers(const CanonicalObject &object)
                        "A token has the members `name`, `allow` and `expires`: leave others out.",
                        pointerStep(unknown->key)};
     if (!object.find("allow"))
+        // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
         return Problem{400, "missing-member",
                        "Add the member `allow`: what the token may do, such as {\"/app/shop\": \"read\"}.", ""};
     const JsonMember *expires = object.find("expires");

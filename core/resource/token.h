@@ -40,7 +40,8 @@ void keepSecret(QByteArray &text, QByteArrayView currentText);
 
 /// Returns the hash in a stored text, in hexadecimal. It is empty for `anonymous`, a revoked token and a tombstone.
 [[nodiscard]] QByteArrayView secretHashIn(QByteArrayView text);
-/// Returns a stored text with a hash that no secret has. So nodes of version 0.1.0 refuse the secret as well.
+/// Returns a stored text with a hash that no secret has.
+/// Compat(0.1.0): These nodes know no revocations, and refuse the secret only in this way.
 [[nodiscard]] QByteArray withRevokedSecret(QByteArrayView text);
 /// Returns whether a stored text comes from withRevokedSecret().
 [[nodiscard]] bool isRevokedToken(QByteArrayView text);

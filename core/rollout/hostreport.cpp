@@ -44,6 +44,7 @@ HostReport::Support parseRolloutSupport(const ConfigValue *value, const Resource
     using enum HostReport::Support;
     if (value && value->type == ConfigValue::Type::Number)
         return toByteArray(value->text).toInt() >= 1 ? TriesCandidates : NoReload;
+    // Compat(0.1.0): Its `nesoi run` does not set the attribute.
     if (!value || value->type != ConfigValue::Type::Array)
         return OldClient;
     const auto isApplication = [&](const ConfigValue &path) { return path.text == asStd(application.text()); };

@@ -19,6 +19,7 @@ using IsHostAlive = std::function<bool(const ResourcePath &host)>;
 
 /// What the attributes of a host say about one application. `nesoi run` writes them, but any client may.
 struct HostReport {
+    /// Compat(0.1.0): OldClient stands for a `nesoi run` of that release.
     enum class Support : quint8 { OldClient, NoReload, TriesCandidates }; ///< From `nesoi_rollout`.
 
     Support support = Support::OldClient;

@@ -122,6 +122,7 @@ QByteArray causeToSkip(const HostReport &report, bool isAlive)
         return "dead";
     if (report.support == HostReport::Support::TriesCandidates)
         return {};
+    // Compat(0.1.0): Only a client of that release is an "old-client".
     return report.support == HostReport::Support::OldClient ? "old-client" : "no-reload";
 }
 
@@ -130,6 +131,7 @@ Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped
     constexpr size_t maxNamed = 10;
     QByteArray names;
     for (const RolloutHost &host : skipped.first(std::min(skipped.size(), maxNamed))) {
+        // Compat(0.1.0): Only a client of that release is an "old-client".
         const char *why = host.cause == "dead" ? " has expired"
             : host.cause == "maintenance"      ? " is out of service"
             : host.cause == "old-client"       ? " has an older nesoi"

@@ -23,6 +23,7 @@ Fingerprint fingerprintOf(const Record &record)
 Fingerprint fingerprintOf(const Record &record, WireFormat format)
 {
     const Fingerprint plain = fingerprintOf(record);
+    // Compat(0.1.0): Format 2 leaves out the fields of a record.
     if (format == WireFormat::V2 || record.fields().isEmpty())
         return plain;
     return {mixBits(plain.low), mixBits(plain.high)};
@@ -97,6 +98,7 @@ void PartIndex::setPeriod(qint64 period)
 PartIndex::Sums PartIndex::sumsOf(const Record &record)
 {
     const Fingerprint hash = fingerprintOf(record, WireFormat::V3);
+    // Compat(0.1.0): Format 2 has a sum of its own.
     if (!needsFormat3(record))
         return {hash, hash};
     return {carries(WireFormat::V2, record) ? fingerprintOf(record, WireFormat::V2) : Fingerprint(), hash};

@@ -65,7 +65,7 @@ public:
 
 private:
     struct Sums {
-        Fingerprint v2{};
+        Fingerprint v2{}; ///< Compat(0.1.0): Of what format 2 carries.
         Fingerprint v3{};
 
         [[nodiscard]] const Fingerprint &in(WireFormat format) const { return format == WireFormat::V2 ? v2 : v3; }

@@ -118,6 +118,7 @@ using RecordPointer = QExplicitlySharedDataPointer<const Record>;
 /// its way through an old node. A record does not supersede itself.
 [[nodiscard]] inline bool supersedes(const Record &candidate, const Record &current)
 {
+    // Compat(0.1.0): Only these nodes drop the fields of a record.
     if (candidate.version() == current.version())
         return !candidate.fields().isEmpty() && current.fields().isEmpty();
     return candidate.version() > current.version();

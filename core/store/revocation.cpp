@@ -127,7 +127,7 @@ bool RevocationSearch::isLateEdit(const Record &version, const Record &earlier) 
     return revocation && revocation->time <= earlier.time;
 }
 
-/// Any record at the path counts, because a client of a node of version 0.1.0 can overwrite the tombstone.
+/// Compat(0.1.0): Any record at the path counts, because a client of such a node can overwrite the tombstone.
 RecordPointer RevocationSearch::findRevocation(const Record &token) const
 {
     const std::optional<ResourcePath> path = ResourcePath::revocation(secretHashOf(token));

@@ -157,7 +157,7 @@ public:
 
     /// Returns the fingerprint of all records that the format carries.
     [[nodiscard]] Fingerprint fingerprint(qint64 period, WireFormat format = WireFormat::V3) const;
-    /// Returns whether format 2 leaves out some records or fields.
+    /// Compat(0.1.0): Returns whether format 2 leaves out some records or fields.
     [[nodiscard]] bool needsFormat3(qint64 period) const;
     /// Calls read with the index of all records, under the lock.
     template <typename Read>

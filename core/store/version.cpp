@@ -14,7 +14,7 @@ namespace nesoi
 namespace
 {
 
-/// Record::replaces of a migrated version that has replaced something at an unknown time.
+/// Compat(preview): Record::replaces of a migrated version that has replaced something at an unknown time.
 constexpr HybridTime unknownReplaced{1};
 
 void markOverwritten(std::span<Version> versions, HybridTime current)

@@ -34,6 +34,7 @@ WriteRoster WriteRoster::of(const Cluster &cluster)
             if (member.id == cluster.leader)
                 roster.leader = peer;
         } else if (member.isLive() && member.startedAtMs != 0) {
+            // Compat(0.1.0): Members of level 0 do not understand calls.
             ++roster.oldMembers;
             if (member.id == cluster.leader)
                 roster.decidesHere = DecidedBy::Node;
@@ -54,6 +55,7 @@ Result<int, Problem> WriteRoster::require(Copies copies) const
     const int available = static_cast<int>(peers.size()) + 1;
     if (required <= available)
         return required;
+    // Compat(0.1.0): Names the members that cannot count.
     const QByteArray old = oldMembers > 0 ? " Members of version 0.1.0 confirm no copies: upgrade them." : "";
     return Problem{503, "too-few-members",
                    "Nothing was stored. The write needs " + QByteArray::number(required)

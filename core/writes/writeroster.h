@@ -42,7 +42,7 @@ struct WriteRoster {
     WritePeer self{};
     std::vector<WritePeer> peers{}; ///< The live members that understand calls. The suspect ones come last.
     size_t suspects = 0;
-    int oldMembers = 0; ///< Live members that do not understand calls.
+    int oldMembers = 0; ///< Compat(0.1.0): Live members that do not understand calls.
     int majority = 1;
     /// Set if this node checks conditions without asking: it leads, or there will be no leader that it can ask.
     std::optional<DecidedBy> decidesHere{};

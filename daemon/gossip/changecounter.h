@@ -13,8 +13,8 @@
 namespace nesoi
 {
 
-/// Counts the changes of the Store over time, to tell how far members are behind. Only the deprecated attribute
-/// `behind` and its metrics need this: nodes compare their data, and do not count what others lack.
+/// Compat(preview): Counts the changes of the Store over time, to tell how far members are behind. Only the deprecated
+/// attribute `behind` and its metrics need this: nodes compare their data, and do not count what others lack.
 ///
 /// Threads: any.
 class ChangeCounter final : public CommitListener

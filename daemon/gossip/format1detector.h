@@ -16,7 +16,8 @@
 namespace nesoi
 {
 
-/// Finds nodes that speak wire format 1, which this version does not, and logs each of them once a minute.
+/// Compat(preview): Finds nodes that speak wire format 1, which this version does not, and logs each of them once a
+/// minute.
 ///
 /// Such a node is recognised by its datagrams. But it sends none unless it knows this node, and it ignores those of
 /// this node. So seeds that stay silent get a request for a path that only such a node has.

@@ -52,6 +52,7 @@ GossipLoop::GossipLoop(GossipSetup setup, std::unique_ptr<UdpTransport> transpor
 {
     m_transport->setParent(this);
     connect(m_transport, &UdpTransport::received, this, &GossipLoop::receive);
+    // Compat(preview): Counts and logs datagrams of wire format 1.
     connect(m_transport, &UdpTransport::format1Received, this, [this](const NetworkAddress &from) {
         ++m_format1Datagrams;
         m_format1->report(from);
@@ -388,7 +389,7 @@ void GossipLoop::maintain()
     m_writer.watchDisk();
     m_gossip->setHealthy(!m_writer.storageError());
     m_seeds->setUrgent(!m_gossip->hasPeers() || !m_gossip->hasData() || m_gossip->isCutOff());
-    m_format1->checkSeeds(m_gossip->silentSeeds());
+    m_format1->checkSeeds(m_gossip->silentSeeds()); // Compat(preview): A silent seed may speak wire format 1.
     rememberMembers();
 }
 

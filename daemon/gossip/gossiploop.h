@@ -96,7 +96,7 @@ private:
     QTimer *m_tick;
     QTimer *m_maintenance;
     CompareClient *m_client;
-    Format1Detector *m_format1;
+    Format1Detector *m_format1; ///< Compat(preview): Finds nodes of wire format 1.
     WriteService *m_writes;
 
     KnownAddresses m_knownAddresses;
@@ -106,7 +106,7 @@ private:
     bool m_hasBeenReady = false;
     bool m_hadStorageError = false; ///< At the last saveRoster().
     MonotonicMs m_published = 0;
-    quint64 m_format1Datagrams = 0;
+    quint64 m_format1Datagrams = 0; ///< Compat(preview): Received in wire format 1.
     ClusterLogger m_logger;
 
     std::atomic<bool> m_wantsCommits{false};

@@ -96,7 +96,7 @@ void UdpTransport::readSome()
 
 void UdpTransport::open(const NetworkAddress &from, QByteArrayView envelope)
 {
-    if (Format1Detector::isFormat1(envelope)) { // It has no envelope.
+    if (Format1Detector::isFormat1(envelope)) { // Compat(preview): Wire format 1 has no envelope.
         Q_EMIT format1Received(from);
         return;
     }

@@ -40,6 +40,7 @@ public:
 
 Q_SIGNALS:
     void received(const nesoi::NetworkAddress &from, const QByteArray &datagram);
+    /// Compat(preview): A datagram of wire format 1 has arrived.
     void format1Received(const nesoi::NetworkAddress &from);
     /// Emitted after some datagrams, even if more are waiting, so that other work can be done.
     void paused();

@@ -13,6 +13,7 @@ namespace nesoi
 namespace
 {
 
+/// Compat(0.1.0): Find and Read are the requests in format 2.
 enum class RequestType : quint8 { Find = 1, Read = 2, Scan = 3, ReadRows = 4, FindInFormat3 = 5, ReadInFormat3 = 6 };
 
 constexpr size_t maxPaths = 64;
@@ -92,7 +93,7 @@ void put(Encoder &out, const Version &version, WireFormat format)
     out.sized(record.pathText());
     out.varint(version.size);
     out.fixed64(version.textHash);
-    if (format == WireFormat::V3)
+    if (format == WireFormat::V3) // Compat(0.1.0): Format 2 leaves out the fields.
         out.sized(record.fields());
 }
 
@@ -107,6 +108,7 @@ Version getVersion(Decoder &in, WireFormat format)
         in.fail();
     const quint64 size = in.varint();
     const quint64 textHash = in.fixed64();
+    // Compat(0.1.0): Format 2 leaves out the fields.
     const QByteArrayView fields = format == WireFormat::V3 ? in.sized(Record::maxFieldsSize) : QByteArrayView();
     const RecordPointer record(
         Record::create(path, time, author, Record::Kind(kind), {}, {}, client, replaces, fields));
@@ -182,6 +184,7 @@ QByteArray encode(const HistoryRequest &request, quint64 cluster, WireFormat for
     Encoder out;
     out.fixed64(cluster);
     if (const auto *query = std::get_if<HistoryQuery>(&request)) {
+        // Compat(0.1.0): Format 2 has its own type of request.
         out.byte(quint8(format == WireFormat::V2 ? RequestType::Find : RequestType::FindInFormat3));
         put(out, *query);
         return out.take();
@@ -199,6 +202,7 @@ QByteArray encode(const HistoryRequest &request, quint64 cluster, WireFormat for
         return out.take();
     }
     const auto &names = std::get<std::vector<VersionName>>(request);
+    // Compat(0.1.0): Format 2 has its own type of request.
     out.byte(quint8(format == WireFormat::V2 ? RequestType::Read : RequestType::ReadInFormat3));
     out.varint(names.size());
     for (const VersionName &name : names)
@@ -212,12 +216,12 @@ std::optional<HistoryRequest> decodeHistoryRequest(QByteArrayView bytes, quint64
     if (in.fixed64() != cluster)
         return std::nullopt;
     switch (RequestType(in.byte())) {
-    case RequestType::Find:
+    case RequestType::Find: // Compat(0.1.0): The request in format 2.
     case RequestType::FindInFormat3: {
         HistoryRequest query = getQuery(in);
         return complete(in, std::move(query));
     }
-    case RequestType::Read:
+    case RequestType::Read: // Compat(0.1.0): The request in format 2.
     case RequestType::ReadInFormat3: {
         HistoryRequest names = in.list(minNameSize, getName);
         return complete(in, std::move(names));
@@ -236,6 +240,7 @@ std::optional<HistoryRequest> decodeHistoryRequest(QByteArrayView bytes, quint64
 
 QByteArray encode(const std::vector<Version> &versions, WireFormat format)
 {
+    // Compat(0.1.0): Format 2 leaves out newer kinds of records.
     const auto isCarried = [format](const Version &version) { return carries(format, *version.record); };
     Encoder out;
     out.varint(quint64(std::ranges::count_if(versions, isCarried)));

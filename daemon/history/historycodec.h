@@ -39,12 +39,12 @@ struct ScanResponse {
 /// The argument of HistoryReader's find(), read(), scan() or readRows(). Release 0.1.0 knows only the first two.
 using HistoryRequest = std::variant<HistoryQuery, std::vector<VersionName>, ScanRequest, std::vector<quint64>>;
 
-/// Returns the format in which a member of this level is asked to find and read versions.
+/// Compat(0.1.0): Returns the format in which a member of this level is asked to find and read versions.
 [[nodiscard]] inline WireFormat historyFormatFor(int level)
 {
     return level > 0 ? WireFormat::V3 : WireFormat::V2;
 }
-/// Returns the format of the response to an encoded request that finds or reads versions.
+/// Compat(0.1.0): Returns the format of the response to an encoded request that finds or reads versions.
 [[nodiscard]] WireFormat historyFormatOf(QByteArrayView request);
 
 /// cluster: clusterHash().

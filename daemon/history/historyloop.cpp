@@ -133,7 +133,7 @@ void HistoryLoop::askMembers(const HistoryRequest &request, std::function<void(R
             received(std::move(collected->responses));
     };
     for (const Member &member : members) {
-        const WireFormat format = historyFormatFor(member.level);
+        const WireFormat format = historyFormatFor(member.level); // Compat(0.1.0): Level 0 responds in format 2.
         m_access.ask(member, request, historyTimeoutMs, [=](std::optional<QByteArray> &&response) {
             if (response)
                 collected->responses.contents.emplace_back(*std::move(response), format);

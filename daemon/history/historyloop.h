@@ -40,6 +40,7 @@ public:
 
 private:
     struct Responses {
+        /// Compat(0.1.0): Each response has the format of its member.
         std::vector<std::pair<QByteArray, WireFormat>> contents{};
         bool hasSilentMembers = false;
     };

@@ -47,7 +47,8 @@ RecordPointer StateQuery::takeFirst(ExportRecords &records) const
     return record;
 }
 
-/// Nodes that have migrated their files may disagree on what a version has replaced. The newest one counts.
+/// Compat(preview): Nodes that have migrated their files may disagree on what a version has replaced. The newest one
+/// counts.
 void StateSearch::Changed::noteLater(HybridTime time, HybridTime replaces, HybridTime at)
 {
     if (replaces <= at)
@@ -119,6 +120,7 @@ RowFilter StateSearch::filterOfBatch() const
     return filter;
 }
 
+/// Compat(0.1.0): Only members of level 0 need these paths.
 std::vector<QByteArray> StateSearch::pathsOfBatch() const
 {
     if (m_batch.size() > maxListedPaths)

@@ -18,7 +18,7 @@ namespace
 {
 
 constexpr int textTimeoutMs = 30'000;
-constexpr quint64 versionsPerPage = 10'000; ///< The most that a member accepts.
+constexpr quint64 versionsPerPage = 10'000; ///< Compat(0.1.0): The most that a member accepts.
 
 } // namespace
 
@@ -44,6 +44,7 @@ void VersionSource::scan(int timeoutMs, const std::function<void(Rows &&)> &done
     const auto received = [this, done](std::optional<QByteArray> &&response) {
         if (!response)
             return done(std::nullopt);
+        // Compat(0.1.0): A member of level 0 is asked for pages of versions instead of rows.
         done(m_knowsRows ? advance(decodeScanResponse(*response)) : advance(decodeVersions(*response)));
     };
     m_access.ask(*m_member, m_knowsRows ? HistoryRequest(m_scan) : HistoryRequest(m_query), timeoutMs, received);
@@ -72,6 +73,7 @@ VersionSource::Rows VersionSource::advance(std::optional<ScanResponse> &&respons
     return std::move(page.rows);
 }
 
+/// Compat(0.1.0): Turns a page of versions from a member of level 0 into rows.
 VersionSource::Rows VersionSource::advance(std::optional<std::vector<Version>> &&versions)
 {
     if (!versions)
@@ -101,7 +103,7 @@ VersionSource::Rows VersionSource::advance(std::optional<std::vector<Version>> &
 void VersionSource::read(const std::vector<VersionRow> &rows,
                          const std::function<void(std::vector<RecordPointer> &&)> &done)
 {
-    if (!m_knowsRows)
+    if (!m_knowsRows) // Compat(0.1.0): A member of level 0 knows no rows.
         return readByName(rows, done);
     std::vector<quint64> sequences;
     std::ranges::transform(rows, std::back_inserter(sequences), &VersionRow::sequence);
@@ -119,6 +121,7 @@ void VersionSource::read(const std::vector<VersionRow> &rows,
     });
 }
 
+/// Compat(0.1.0): A member of level 0 finds texts only by name.
 void VersionSource::readByName(const std::vector<VersionRow> &rows,
                                const std::function<void(std::vector<RecordPointer> &&)> &done)
 {

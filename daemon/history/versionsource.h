@@ -29,7 +29,8 @@ public:
     /// member: nothing for this node.
     VersionSource(HistoryAccess &access, std::optional<Member> member);
 
-    /// Begins a scan. paths: filter paths that select at least what the caller needs, for members that know no
+    /// Begins a scan.
+    /// Compat(0.1.0): paths: filter paths that select at least what the caller needs, for members that know no
     /// RowFilter.
     void beginScan(const RowFilter &filter, std::vector<QByteArray> paths = {"/"});
     /// Returns the next versions of the scan, in any order; nothing if the node has not responded.
@@ -42,7 +43,7 @@ public:
     void read(const std::vector<VersionRow> &rows, const std::function<void(std::vector<RecordPointer> &&)> &done);
 
     [[nodiscard]] const std::optional<Member> &member() const { return m_member; }
-    /// Returns what the node has said during the scan. Members of release 0.1.0 say nothing.
+    /// Returns what the node has said during the scan. Compat(0.1.0): These members say nothing.
     [[nodiscard]] const std::optional<HistoryBounds> &bounds() const { return m_bounds; }
 
 private:
@@ -56,9 +57,9 @@ private:
 
     HistoryAccess &m_access;
     std::optional<Member> m_member;
-    bool m_knowsRows;
+    bool m_knowsRows; ///< Compat(0.1.0): False for a member of level 0.
     ScanRequest m_scan; ///< The next request, if the node knows rows.
-    HistoryQuery m_query; ///< The next request otherwise.
+    HistoryQuery m_query; ///< Compat(0.1.0): The next request otherwise.
     std::optional<quint64> m_lastRow; ///< At the beginning of the scan.
     bool m_isAtEnd = false;
     std::optional<HistoryBounds> m_bounds;

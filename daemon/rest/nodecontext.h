@@ -83,7 +83,7 @@ struct NodeContext {
     const QList<Network> &leaveFrom; ///< Options::leaveFrom.
     std::function<void()> leave; ///< Makes the node stop as after SIGTERM. Returns at once.
     Copies copies{}; ///< Options::copies.
-    const ChangeCounter *changes = nullptr;
+    const ChangeCounter *changes = nullptr; ///< Compat(preview): For `behind` and its metrics.
     SchemaChecker *schemaChecker = nullptr;
     ConsulCache *consul = nullptr;
     const BackupService *backups = nullptr; ///< Null without --backup-dir.

@@ -140,6 +140,7 @@ std::optional<QString> copyPages(Database &source, const QString &copy, int desc
 bool noteTimeOfCopy(const QString &copy, qint64 time)
 {
     auto database = Database::open(copy, SQLITE_OPEN_READWRITE, {});
+    // Compat(0.1.0): A file of version 10 or 4 is not changed.
     if (!database || database->integer("PRAGMA user_version") != schema::currentVersion)
         return database.ok();
     std::optional<schema::Meta> meta = schema::readMeta(*database, schema::currentVersion);
@@ -199,6 +200,7 @@ std::optional<StorageError> readBackup(const QString &file, const std::function<
     }
     if (!visit)
         return std::nullopt;
+    // Compat(preview): A backup of version 4 is converted while it is read.
     const bool isRead = *version == 4 ? format4::visitRecords(*database, format4::defaultHistoryBytes, visit)
                                       : visitInOrder(*database, *version, visit);
     return isRead ? std::nullopt : std::optional(backupError(*database));

@@ -17,8 +17,8 @@
 namespace nesoi::format4
 {
 
-/// Turns the table hook_register into checkpoints, so that pending notifications are delivered after a migration, and
-/// no others.
+/// Compat(preview): Turns the table hook_register into checkpoints, so that pending notifications are delivered after a
+/// migration, and no others.
 ///
 /// The table has a register for each recent leader. It says: "I have delivered all changes up to these counters of
 /// their nodes, except to these web-hooks." If a register is damaged or missing, web-hooks may be notified once more.

@@ -48,7 +48,7 @@ struct VersionRow {
     HybridTime replaces{};
     bool isTombstone = false;
     quint64 sequence = 0; ///< Of its row in the data file. 0: unknown, because the member only finds texts by name.
-    quint64 size = 0; ///< Of the text. Only known without a sequence.
+    quint64 size = 0; ///< Compat(0.1.0): Of the text. Only known without a sequence.
 
     bool operator==(const VersionRow &) const = default;
 };

@@ -30,7 +30,7 @@ constexpr int copyReportMs = 2000;
 
 bool convertTables(Database &database, const Migration &migration)
 {
-    if (migration.version == 4)
+    if (migration.version == 4) // Compat(preview): Its data file has version 4.
         return format4::convert(database, migration.historyBytes, migration.now);
     const std::optional<schema::Meta> meta = schema::readMeta(database, migration.version);
     return meta && schema::upgradeFrom10(database) && schema::writeMeta(database, *meta);
@@ -71,6 +71,7 @@ std::optional<StorageError> Migration::run(Database &database) const
 
     const qint64 megabytes = (QFileInfo(file).size() + QFileInfo(file + u"-wal"_s).size()) / copyStepBytes + 1;
     const auto notMigrated = [&](const QString &reason) {
+        // Compat(preview): Converting version 4 needs three times the space.
         return StorageError{u"%1 was not migrated, and has lost nothing. The migration needs up to %2 MiB of free "
                             "space, and begins again at the next start. %3"_s.arg(
                                 file, QString::number(megabytes * (version == 4 ? 3 : 1)), reason)};

@@ -14,7 +14,7 @@
 namespace nesoi
 {
 
-/// Converts a data file of an earlier release to the current schema.
+/// Compat(0.1.0): Converts a data file of an earlier release to the current schema.
 struct Migration {
     QString file;
     int version = 0; ///< Of its schema.

@@ -15,6 +15,7 @@ namespace
 /// row has the fields. The numbers are unsigned.
 QByteArray orderedSequences(int version)
 {
+    // Compat(preview): Version 4 has another name for the column.
     const QByteArray author = version == 4 ? "CAST(origin AS INTEGER)" : "CAST(author AS INTEGER)";
     return "SELECT seq FROM log ORDER BY replace(path, '/', char(1)), CAST(time AS INTEGER) < 0 DESC, "
            "CAST(time AS INTEGER) DESC, "

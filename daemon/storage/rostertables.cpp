@@ -33,6 +33,7 @@ Roster readRoster(Database &database)
         roster.hasLoneWrites = standing.integer(1) != 0;
         roster.heldSince = std::max<qint64>(standing.integer(2), 0);
     } else if (!readMembers(database).empty()) {
+        // Compat(0.1.0): Its data file has only the addresses of members.
         roster.past = Roster::Past::Unnamed;
     }
     Statement row(database.handle(), "SELECT * FROM roster ORDER BY id < 0, id");

@@ -20,6 +20,7 @@ namespace
 using namespace Qt::StringLiterals;
 
 // A backup is accepted only if its tables were created by exactly these texts.
+// Compat(preview): The tables of its data file.
 constexpr char tablesOf4[] = R"(
 CREATE TABLE log(
     seq INTEGER PRIMARY KEY,
@@ -143,7 +144,7 @@ MetaValues valuesOf(const Meta &meta, int version)
                       {"node_id", qint64(meta.node.value)}, {"noted_time", meta.notedTime}};
     if (meta.lacksData)
         values["lacks_data"] = 1;
-    if (version > 10) {
+    if (version > 10) { // Compat(0.1.0): Version 10 lacks these keys.
         values["history_copied"] = meta.bounds.isCopied;
         values["history_forgotten"] = qint64(meta.bounds.forgotten.ticks);
         values["history_forgotten_hosts"] = qint64(meta.bounds.forgottenHosts.ticks);
@@ -155,7 +156,7 @@ MetaValues valuesOf(const Meta &meta, int version)
     return values;
 }
 
-/// Returns the checksum of the table meta in version 4.
+/// Compat(preview): Returns the checksum of the table meta in version 4.
 qint64 checksumIn4(MetaValues values)
 {
     uLong sum = crc32(0, nullptr, 0);
@@ -164,7 +165,7 @@ qint64 checksumIn4(MetaValues values)
     return qint64(sum);
 }
 
-/// Returns the checksum of a row in version 4. counter: its column version.
+/// Compat(preview): Returns the checksum of a row in version 4. counter: its column version.
 quint32 checksumIn4(const Row &row, quint64 counter)
 {
     uLong sum = crc32(0, nullptr, 0);
@@ -207,13 +208,16 @@ bool upgradeFrom10(Database &database)
 
 QByteArray tablesOf(int version)
 {
-    if (version == 4)
+    if (version == 4) // Compat(preview): Its data file has version 4.
         return tablesOf4;
+    // Compat(0.1.0): Its data file has version 10.
     return QByteArray(tablesOf10) + (version == 10 ? "" : addedIn11);
 }
 
 std::optional<StorageError> refuseVersion(const QString &file, qint64 found)
 {
+    // Compat(0.1.0): Accepts version 10.
+    // Compat(preview): Accepts version 4.
     if (found == currentVersion || found == 10 || found == 4)
         return std::nullopt;
     if (found > currentVersion)
@@ -246,6 +250,7 @@ std::optional<Meta> readMeta(Database &database, int version)
               .deletedRows = values["deleted_rows"],
               .notedTime = values["noted_time"],
               .hasClusterKey = values["has_key"] != 0};
+    // Compat(0.1.0): Version 10 has neither lacks_data nor the bounds.
     meta.lacksData = version > 10 && values.contains("lacks_data");
     if (version > 10)
         meta.bounds = {.since = time("history_since"),
@@ -255,6 +260,7 @@ std::optional<Meta> readMeta(Database &database, int version)
                        .isCopied = values["history_copied"] != 0,
                        .lostAfter = time("history_lost_after"),
                        .lostUntil = time("history_lost_until")};
+    // Compat(preview): Version 4 has other keys and another checksum.
     const bool isIntact = version == 4 ? stored.size() == 5 && checksum == checksumIn4(stored)
                                        : stored == valuesOf(meta, version) && checksum == checksumOf(stored);
     return isIntact && meta.node.value != 0 ? std::optional(meta) : std::nullopt;
@@ -361,8 +367,9 @@ bool addLastRow(Database &database, qint64 sequence, qint64 max)
 
 QByteArray selectRowsOf(int version)
 {
-    if (version == 4)
+    if (version == 4) // Compat(preview): Version 4 has other columns.
         return "SELECT seq, time, origin, time, 0, kind, path, '', body, checksum, NULL, version FROM log ";
+    // Compat(0.1.0): Version 10 has no column for the fields.
     return version == 10 ? QByteArray(selectRows).replace("fields", "NULL") : QByteArray(selectRows);
 }
 
@@ -443,6 +450,7 @@ Result<Record *, QString> LogCheck::read(const Statement &statement)
         const QByteArray path = row.path.first(std::min(row.path.size(), maxShown)).toByteArray();
         return u"row %1, %2"_s.arg(row.sequence).arg(QString::fromLatin1(path.toPercentEncoding("/")));
     };
+    // Compat(preview): Version 4 has another checksum.
     const quint32 checksum = m_version == 4 ? checksumIn4(row, quint64(statement.integer(11))) : checksumOf(row);
     if (checksum != row.checksum || row.sequence <= m_lastSequence)
         return QString(where() + u", is not what was written"_s);

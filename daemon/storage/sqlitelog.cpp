@@ -219,6 +219,7 @@ Result<std::unique_ptr<SqliteLog>, StorageError> SqliteLog::open(const Settings 
         error = createFile(d.file, [&](const QString &name) { return fillNew(name, settings); });
     if (!error)
         error = d.openExisting(settings.vfs);
+    // Compat(0.1.0): A data file of version 10 or 4 is migrated.
     if (!error && d.version != schema::currentVersion)
         error = d.migrate(settings);
     if (!error)
@@ -310,6 +311,7 @@ std::optional<StorageError> SqliteLog::Private::readVersion()
     return schema::refuseVersion(file, version);
 }
 
+/// Compat(0.1.0): Converts a data file of version 10 or 4.
 std::optional<StorageError> SqliteLog::Private::migrate(const Settings &settings)
 {
     if (auto refusal = readMeta(settings))

@@ -199,7 +199,7 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
         d.disk.run([&] { return d.log->drop(tokens); });
         store.drop(tokens);
     }
-    // Version 0.1.0 has written no revocations, and has accepted edits that undo a deletion.
+    // Compat(0.1.0): That release has written no revocations, and has accepted edits that undo a deletion.
     Batch revocations(d.batchContext());
     revocations.addRevocations(tokenVersions);
     if (!d.commit(revocations))

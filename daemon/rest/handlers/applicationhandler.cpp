@@ -27,7 +27,7 @@ Result<ConfigFormat, Problem> chooseFormat(const Request &request, const RecordP
     const auto stored = current ? storedFile(current->body()) : std::nullopt;
     if (!stored)
         return ConfigFormat::Json;
-    // After a mismatch, a client sends either the original file or the JSON that GET has returned.
+    // Compat(0.1.0): After a mismatch, a client sends either the original file or the JSON that GET has returned.
     const bool isJson = stored->file.format != stored->storedFormat && parseStrictJson(asStd(request.body)).ok();
     return isJson ? ConfigFormat::Json : stored->storedFormat;
 }

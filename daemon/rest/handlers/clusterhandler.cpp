@@ -51,7 +51,7 @@ QJsonObject toJson(const Member &member, qint64 behind)
 {
     constexpr double maxMs = 1e12;
     QJsonObject object = identityOf(member);
-    object[u"behind"_s] = behind;
+    object[u"behind"_s] = behind; // Compat(preview): This attribute is deprecated.
     object[u"clock_offset_ms"_s] = member.clockOffsetMs
         ? QJsonValue(inThousandths(finite(*member.clockOffsetMs, maxMs)))
         : QJsonValue(QJsonValue::Null);

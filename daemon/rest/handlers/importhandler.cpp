@@ -80,7 +80,7 @@ private:
     Pass &m_pass;
     ImportedSchemas &m_schemas;
     bool m_changesCheckedApplication = false; ///< One that has a stored schema.
-    SomePaths m_mismatches;
+    SomePaths m_mismatches; // Compat(0.1.0): Applications whose `config` disagrees with their file.
     SomePaths m_unsigned;
 };
 
@@ -131,6 +131,7 @@ std::optional<Problem> Import::readResources(const Spool &file)
     });
     if (interruption || error)
         return interruption ? interruption : error->problem;
+    // Compat(0.1.0): An export may contain what such a node has stored unchecked.
     if (!m_mismatches.isEmpty())
         m_pass.warn("`config` and `config_file` disagree in " + m_mismatches.toText()
                     + ", so programs get `config` instead of the file. To import a changed file, edit `text` and "
@@ -236,6 +237,7 @@ Result<Document, Problem> Import::parse(const QByteArray &key, QByteArrayView te
 std::optional<Problem> Import::write(Document &&document)
 {
     const ResourcePath path = document.path;
+    // Compat(0.1.0): These nodes did not check files.
     if (path.kind() == ResourceKind::Application && hasFileMismatch(document.text))
         m_mismatches.add(path.text());
     if (auto problem = m_pass.list(path.text(), m_node.store.holds(path) ? "replaced" : "created"))

@@ -87,7 +87,7 @@ void addRequests(const NodeContext &node, MetricsText &text)
         const auto count = total(node, [&](const HttpMetrics &m) -> const Counter & { return m.refusals[reason]; });
         text.sample(double(count), QByteArray("reason=\"") + refusalNames[reason] + '"');
     }
-    text.sample(0, "reason=\"length_required\"");
+    text.sample(0, "reason=\"length_required\""); // Compat(preview): Dashboards may ask for this reason.
 }
 
 void addConnections(const NodeContext &node, MetricsText &text)
@@ -416,7 +416,7 @@ std::optional<Response> getMetrics(const ApiCall &call)
     const auto view = node.gossip.view();
     addCluster(*view, text);
     addOwnComparison(node, *view, text);
-    addDeprecated(*view, *node.changes, text);
+    addDeprecated(*view, *node.changes, text); // Compat(preview): Dashboards may ask for these metrics.
     addHooks(node.hooks.statistics(), text);
     addRollouts(node.rollouts.statistics(), text);
     addLive(node, text);

@@ -71,7 +71,7 @@ inline constexpr size_t maxMeasuredMembers = 200;
 
 /// Adds the metrics of the cluster: gossip traffic, members, leadership, comparisons.
 void addCluster(const ClusterView &view, MetricsText &text);
-/// Adds the metrics of replication that the release 3afa10b had, with their nearest meaning today.
+/// Compat(preview): Adds the metrics of replication that this release had, with their nearest meaning today.
 void addDeprecated(const ClusterView &view, const ChangeCounter &changes, MetricsText &text);
 
 } // namespace nesoi

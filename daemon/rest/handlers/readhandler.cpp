@@ -27,6 +27,7 @@ Response fileResponse(const Record &application)
                       .body = toByteArray(file.bytes()),
                       .entityTag = entityTag(application)};
     response.addField("Nesoi-Format", toByteArray(formatName(file.format)));
+    // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (stored->source == EffectiveFile::Source::Mismatch)
         response.addField("Nesoi-Warning",
                           "This is `config`, because `config_file` disagrees with it: store the file again.");

@@ -54,8 +54,8 @@ std::optional<Response> putRecord(const ApiCall &call)
     if (!mayBeOwnText)
         return writeDocument(call, operation, std::move(document));
 
-    // What a GET returns can be sent back, also an old version. It may have been stored with other limits, or by a node
-    // of version 0.1.0, which did not check files.
+    // What a GET returns can be sent back, also an old version. It may have been stored with other limits.
+    // Compat(0.1.0): The same holds for a text with "nesoi_file", because these nodes did not check files.
     const auto write = prepareWrite(call, operation, parseBody(call.node, path, body, storedLimits));
     return write ? submitIfKnown(call, *write, document.error()) : Response::of(document.error());
 }

@@ -24,7 +24,7 @@ Problem doesNotFit(qint64 maxStorage)
 
 bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayView right)
 {
-    if (path.kind() == ResourceKind::Hook) // Those of the preview may lack `_seen`.
+    if (path.kind() == ResourceKind::Hook) // Compat(preview): Its web-hooks may lack `_seen`.
         return shownHook(left) == shownHook(right) && parseHook(left).secret == parseHook(right).secret;
     return textHashOf(path, left) == textHashOf(path, right);
 }
