@@ -48,7 +48,7 @@ QString memberProblemText(const Problem &problem)
     if (problem.type == "for-needs-json")
         //: Do not translate "for".
         return ErrorText::tr("The patches in “for” work only with JSON. Remove them, or choose that format.");
-    if (problem.type == "bad-file" && problem.detail.contains("Latin-1 lacks"))
+    if (problem.subtype == "unencodable")
         //: Do not translate "encoding".
         return ErrorText::tr("The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” "
                              "to utf-8 on the tab “Document”.");

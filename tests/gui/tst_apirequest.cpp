@@ -30,6 +30,7 @@ private Q_SLOTS:
     void quotesCurlCommands();
     void curlCommandContainsTheRequest();
     void parsesProblems();
+    void subtypesComeFromTheMemberOrTheSentence();
     void parsesTimes_data();
     void parsesTimes();
     void parsesEventStreamsInPieces();
@@ -131,6 +132,21 @@ void ApiRequestTest::parsesProblems()
     QVERIFY(response.reason().contains(u"502"_s));
     response.problem = problem;
     QCOMPARE(response.reason(), u"Give it another name."_s);
+}
+
+void ApiRequestTest::subtypesComeFromTheMemberOrTheSentence()
+{
+    const auto subtypeOf = [](const Problem &problem) { return parseProblem(problem.toJson())->subtype; };
+    QCOMPARE(subtypeOf({.status = 404, .type = "not-found", .detail = "Other words.", .subtype = "no-rollout"}),
+             "no-rollout");
+    QCOMPARE(subtypeOf({.status = 404, .type = "not-found", .detail = "It has no rollout.", .subtype = "other"}),
+             "other");
+
+    // Nodes of 0.2.0 send only the sentence.
+    QCOMPARE(subtypeOf({404, "not-found", "/app/shop has no rollout."}), "no-rollout");
+    QCOMPARE(subtypeOf({400, "bad-file", "`text` of `config_file` has a character that Latin-1 lacks."}),
+             "unencodable");
+    QVERIFY(subtypeOf({404, "not-found", "Nothing is here."}).isEmpty());
 }
 
 void ApiRequestTest::parsesTimes_data()

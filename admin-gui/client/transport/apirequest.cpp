@@ -53,6 +53,14 @@ QByteArray escapeInvisible(const QByteArray &json)
     return escaped.toUtf8();
 }
 
+/// Compat(0.2.0): such nodes send no `subtype`, so only the sentence tells these cases apart.
+QByteArray subtypeOfSentence(const Problem &problem)
+{
+    if (problem.status == 404 && problem.detail.contains("has no rollout"))
+        return "no-rollout";
+    return problem.type == "bad-file" && problem.detail.contains("Latin-1 lacks") ? "unencodable" : "";
+}
+
 } // namespace
 
 ApiRequest ApiRequest::get(const ResourcePath &path, Query query)
@@ -154,6 +162,8 @@ std::optional<Problem> parseProblem(const QByteArray &body)
                     object.value("detail"_L1).toString().toUtf8()};
     if (const QJsonValue pointer = object.value("pointer"_L1); pointer.isString())
         problem.pointer = QByteArray("").append(pointer.toString().toUtf8());
+    const QJsonValue subtype = object.value("subtype"_L1);
+    problem.subtype = subtype.isString() ? subtype.toString().toUtf8() : subtypeOfSentence(problem);
     return problem;
 }
 

@@ -52,8 +52,10 @@ void RolloutWatch::processResponse(const ApiResponse &response)
     }
     if (rollout)
         setRollout(*std::move(rollout), response.etag);
-    else if (response.status == 404) // An old node does not know the path.
-        m_reading = {response.reason().contains(u"has no rollout") ? Status::Read : Status::Unsupported};
+    else if (response.problem && response.problem->subtype == "no-rollout")
+        m_reading = {Status::Read};
+    else if (response.status == 404) // Compat(0.1.0): such nodes do not know the path.
+        m_reading = {Status::Unsupported};
     else if (response.status == 401 || response.status == 403)
         m_reading = {Status::Forbidden};
     else
