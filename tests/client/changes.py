@@ -127,6 +127,10 @@ class Undoing(ChangeTest):
     def history(self, path: str = SHOP) -> list[dict]:
         return json.loads(self.expect(0, "history", path, "--json").stdout)
 
+    def test_a_reason_may_have_marks_for_the_direction_but_the_history_does_not_print_them(self):
+        self.expect(0, "put", SHOP, "--reason", "a\u200f\u202eb", text='{"name": "shop", "config": {"a": 1}}')
+        self.assertIn("a??b", self.expect(0, "history", SHOP).stdout)
+
     def test_each_write_takes_a_reason(self):
         self.expect(0, "put", SHOP, "--reason", " größer \n", text='{"name": "shop", "config": {"a": 1}}')
         export = self.expect(0, "export").stdout

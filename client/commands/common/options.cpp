@@ -43,7 +43,7 @@ std::optional<Error> readReason(std::string &reason)
     constexpr std::size_t maxReasonBytes = 1000;
     reason.erase(reason.find_last_not_of(" \t\r\n") + 1);
     reason.erase(0, reason.find_first_not_of(" \t\r\n"));
-    if (!isUtf8(reason) || printable(reason) != reason || reason.size() > maxReasonBytes)
+    if (!isUtf8(reason) || hasControlCharacter(reason) || reason.size() > maxReasonBytes)
         return Error{"--reason must be one line of UTF-8 without control characters, with at most 1000 bytes."};
     return std::nullopt;
 }
