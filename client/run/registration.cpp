@@ -114,7 +114,9 @@ std::string withAddress(const std::string &endpoint, const std::string &address)
 
 ConfigValue parseAttributeValue(const std::string &text)
 {
-    const Result<ConfigValue, SyntaxError> value = parseStrictJson(text, {.maxDepth = 100});
+    const std::size_t start = text.starts_with("\xEF\xBB\xBF") ? 3 : 0; // The byte order mark of a file
+    const Result<ConfigValue, SyntaxError> value
+        = parseStrictJson(std::string_view(text).substr(start), {.maxDepth = 100, .allowsRepeatedKeys = true});
     const bool isJson = value && !hasOverflow(*value)
         && (value->type != ConfigValue::Type::Number || (isJsonInteger(value->text) && isPortableNumber(value->text)));
     return isJson ? *value : jsonString(text);

@@ -40,6 +40,7 @@ inline constexpr std::size_t maxFileDocumentBytes = std::size_t{16} << 20;
 struct ParseLimits {
     std::size_t maxDepth = 1000; ///< Levels of arrays and objects.
     std::size_t maxAliasBytes = maxFileDocumentBytes; ///< Total size of what YAML aliases copy, as compact JSON.
+    bool allowsRepeatedKeys = false; ///< In JSON, the last value of a key counts. Otherwise a second one is an error.
 };
 
 /// Why a text is not valid in its format.

@@ -117,7 +117,7 @@ private:
         std::string key;
         if (!parseString(key) || !skipSpace())
             return false;
-        if (object.contains(key))
+        if (!m_limits.allowsRepeatedKeys && object.contains(key))
             return fail("this key occurs twice", begin);
         if (!m_scanner.take(':'))
             return fail("a colon is missing");

@@ -53,6 +53,12 @@ private Q_SLOTS:
             QCOMPARE(printCompact(parseAttributeValue(text)), text);
     }
 
+    void attributeMayHaveAByteOrderMarkAndARepeatedKey()
+    {
+        QCOMPARE(printCompact(parseAttributeValue("\xEF\xBB\xBF[1]")), "[1]");
+        QCOMPARE(printCompact(parseAttributeValue("{\"a\":1,\"a\":2}")), "{\"a\":2}");
+    }
+
     void otherAttributesAreText()
     {
         const std::string deep = std::string(200, '[') + std::string(200, ']');
