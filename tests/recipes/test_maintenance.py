@@ -9,7 +9,7 @@ import subprocess
 
 from common import HOST_COUNTS, fetch, recipe
 from patience import eventually
-from situations import SituationTest, parse_session, to_pattern
+from situations import SituationTest, parse_session
 
 HEADING = "Take a host out of service"
 WEB1 = "/srv/shop/web1"
@@ -40,7 +40,7 @@ class Maintenance(SituationTest):
             self.assertEqual(re.findall(r"(\w+) +out of service .* new disk", outputs[1]), ["web1"])
             self.assertEqual(len(nodes[1].alive_hosts()), count)
         for (_, shown), output in zip(steps, outputs):
-            self.assertRegex(output, to_pattern(shown))
+            self.assertRegex(output, r"\A" + ".+".join(map(re.escape, shown.split("…"))) + r"\Z")
 
     def test_it_outlasts_heartbeats_and_restarts(self):
         nodes = self.start_cluster()
