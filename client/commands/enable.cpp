@@ -4,7 +4,6 @@
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "net/copies.h"
-#include "net/refusal.h"
 
 #include <cstdio>
 #include <memory>
@@ -19,17 +18,13 @@ namespace
 int enableHost(CommonOptions &common, const std::string &path)
 {
     Requester requester(common);
-    const HttpResponse response = sendAndWait(
-        requester.loop(), common.nodes, commandRequest("DELETE", withCopies(path + "/maintenance", common.nodes)));
-    if (response.status / 100 != 2 && response.status != 404) {
-        logRefusal(response, "");
-        return response.status == 0 ? NoNode : Failure;
-    }
-    if (response.status == 404 && !response.isRepeated && !requester.read(path))
+    if (!requester.send(commandRequest("DELETE", withCopies(path + "/maintenance", common.nodes)), true))
+        return requester.exitCode();
+    if (requester.status() == 404 && !requester.isRepeated() && !requester.read(path))
         return requester.exitCode();
     if (!common.printsJson)
         std::printf("%s is back in service\n", path.c_str());
-    return response.status == 404 || confirmCopies(response, common.nodes) ? Success : Failure;
+    return requester.exitCode();
 }
 
 } // namespace

@@ -29,7 +29,7 @@ std::size_t characterBegin(std::string_view text, std::size_t offset)
 
 } // namespace
 
-std::optional<std::string> Requester::send(HttpRequest request)
+std::optional<std::string> Requester::send(HttpRequest request, bool accepts404)
 {
     const std::string method = request.method;
     HttpResponse response = sendAndWait(m_loop, m_common.nodes, std::move(request));
@@ -40,6 +40,10 @@ std::optional<std::string> Requester::send(HttpRequest request)
         return std::nullopt;
     if (!response.warning.empty())
         log("Warning: " + response.warning);
+    if (accepts404 && response.status == 404) {
+        m_exitCode = Success;
+        return std::move(response.body);
+    }
     const bool isDeletedAlready = method == "DELETE" && response.status == 404 && response.isRepeated;
     if (response.status / 100 == 2 || isDeletedAlready) {
         m_exitCode = method == "GET" || confirmCopies(response, m_common.nodes) ? Success : Failure;

@@ -25,8 +25,8 @@ public:
     {
     }
 
-    /// Returns the body of the response, or prints why there is none.
-    std::optional<std::string> send(HttpRequest request);
+    /// Returns the body of the response, or prints why there is none. accepts404: that status is a success, too.
+    std::optional<std::string> send(HttpRequest request, bool accepts404 = false);
     std::optional<std::string> read(const std::string &path) { return send(commandRequest("GET", path)); }
     /// Like send(), and asks for --copies.
     std::optional<std::string> write(const std::string &method, const std::string &path, std::string body = {});
