@@ -212,7 +212,7 @@ void Supervisor::processEndOfProgram(int code)
         m_restartRule.restart();
     } else if (m_restartRule.blamesConfiguration()
                && m_applications.refuseTriedCandidates(
-                   // Compat(0.2.0): The client and the console match "with exit code N." at the end.
+                   // Compat(0.2.0): Released and present programs match "with exit code N." at the end.
                    {"exit", "The program has ended with exit code " + std::to_string(code) + '.'})) {
         m_restartRule.restart();
     }

@@ -4,6 +4,7 @@
 #include "run/runarguments.h"
 #include "base/proxy.h"
 #include "config/names.h"
+#include "config/rolloutstate.h"
 #include "run/verifycommand.h"
 
 #include <unistd.h>
@@ -56,7 +57,8 @@ std::optional<Error> readOnChange(const std::string &text, RunOptions &run)
 
 std::optional<Error> readAttributes(const std::vector<std::string> &texts, ConfigValue &attributes)
 {
-    static constexpr std::array reserved{"endpoints", "labels", "name", "reap", "ttl", "updated_at", "using"};
+    static constexpr std::array reserved{"endpoints",         "labels", "name", "reap", "ttl", "updated_at",
+                                         host_attribute::used};
     for (const std::string &text : texts) {
         const auto attribute = splitPair(text);
         if (!attribute)

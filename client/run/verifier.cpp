@@ -76,7 +76,7 @@ void Verifier::collectResult()
         finish(std::nullopt);
     else
         finish(
-            // Compat(0.2.0): The client and the console match "with exit code N." at the end.
+            // Compat(0.2.0): Released and present programs match "with exit code N." at the end.
             RefusedVersion{"verify", "The command of --verify has ended with exit code " + std::to_string(code) + '.'});
 }
 

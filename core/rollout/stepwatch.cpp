@@ -90,8 +90,8 @@ std::optional<RolloutHost> StepWatch::failureOf(const Host &host, bool isAlive, 
     const QByteArray &path = host.path.text();
     if (host.record && !isAlive && now >= m_watchedSince + std::max(expiryGrace, host.ttl.value_or(0)))
         return RolloutHost{path, "expired", "Its heartbeats have stopped."};
-    // Compat(0.2.0): The client and the console match "It " at the start of each "silent" sentence, "again and again"
-    // only in the first one, and "has ended" only in the second one.
+    // Compat(0.2.0): Released and present clients and consoles match "It " at the start of each "silent" sentence,
+    // "again and again" only in the first one, and "has ended" only in the second one.
     if (host.restarts > maxRestarts)
         return RolloutHost{path, "silent", "It has restarted again and again since the change."};
     if (!host.missingSince || now < *host.missingSince + m_timeout)

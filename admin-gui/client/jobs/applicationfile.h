@@ -17,7 +17,7 @@ namespace nesoi
 {
 
 // Rules for applications that have a file in `config_file`, and its values in `config`. The console never makes the two
-// disagree. But old nodes can store a pair that disagrees, and the console writes such a pair back as it is.
+// disagree. Compat(0.1.0): such nodes can store a pair that disagrees, and the console writes it back as it is.
 
 /// Returns whether the text is that of an application with a file. A user's own member `config_file` is no file.
 [[nodiscard]] bool hasConfigFile(const ResourcePath &path, QByteArrayView text);

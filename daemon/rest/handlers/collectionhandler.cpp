@@ -23,7 +23,7 @@ using Kind = ResourcePath::Kind;
 constexpr qsizetype maxWholeBytes = 4 * 1024 * 1024;
 
 /// Prints {"NAME": {"hosts": ["HOST", …]}, …} host by host.
-/// Compat(0.2.0): The console needs this indentation, and "{}\n" if there is no service.
+/// Compat(0.2.0): Released consoles and the present one need this indentation, and "{}\n" if there is no service.
 class ServicesPrinter
 {
 public:
@@ -45,8 +45,8 @@ private:
 };
 
 /// Prints {"NAME": {the resource}, …}. For Services, the records are their hosts.
-/// Compat(0.2.0): The console needs two spaces before the first and the last line of a member, more before those
-/// between them, and "{}\n" if there is no member.
+/// Compat(0.2.0): Released consoles and the present one need two spaces before the first and the last line of a member,
+/// more before those between them, and "{}\n" if there is no member.
 class MembersSource : public BodySource
 {
 public:
