@@ -64,7 +64,8 @@ public:
     void flush(); ///< Performs the actions that WriteCoordinator has requested.
 
 private:
-    friend class WriteEntrance; // So no handler can get around it.
+    // So no handler can get around it.
+    friend class WriteEntrance; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
     /// Like Writer::submit(), but with regard to the leader and to WriteRequest::copies. From any thread.
     [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&request, Writer::SubmitMode mode);
 
