@@ -101,9 +101,6 @@ int reportRefusedStart(const HttpResponse &response, const std::string &path, co
         advice = "nesoi put stores a file without a trial.";
     else if (hasProblemType(response, "rollout-running"))
         advice = "To follow it: nesoi rollout " + path + ". To end it, add --abort or --promote.";
-    else if (response.status == 400
-             && (options.bake + options.timeout).find_first_not_of("0123456789.") != std::string::npos)
-        advice = "--bake and --timeout take seconds, or a duration such as 90s, 5m or 1h30m.";
     return reportRefusal(response, options.printsJson, advice);
 }
 

@@ -43,6 +43,8 @@ class CommandLine(ClientTest):
             self.assertIn(f'--ttl: Use whole seconds or a duration such as 90s, 5m or 1h30m, from 1s to 1d, '
                           f'not "{value}"', self.refusal("run", "--srv", "shop", "--ttl", value, "--", "true"))
         self.assertIn("from 0s to 1d", self.refusal("run", "--splay", "1d1ms", "--", "true"))
+        for arguments in (["rollout", "/app/shop", "-", "--bake"], ["apply", self.folder, "--rollout", "--timeout"]):
+            self.assertIn('a duration such as 90s, 5m or 1h30m, not "5min"', self.refusal(*arguments, "5min"))
 
     def test_durations_reach_the_node_as_seconds(self):
         node = self.start_node()
@@ -52,9 +54,6 @@ class CommandLine(ClientTest):
         eventually("the host is registered", lambda: node.request("GET", "/srv/shop/web1")[0] == 200, LIMIT)
         self.assertEqual(node.get("/srv/shop/web1")["ttl"], 5400)
 
-        refused = self.call(node, "rollout", "/app/shop", "-", "--bake", "5x", text="2")
-        self.assertEqual(refused.returncode, 1)
-        self.assertIn("a duration such as 90s", refused.stderr)
         started = self.call(node, "rollout", "/app/shop", "-", "--bake", "2h500ms", "--timeout", "1d", "--no-wait",
                             text="2")
         self.assertEqual(started.returncode, 0, started.stderr)

@@ -20,6 +20,14 @@ namespace nesoi
 namespace
 {
 
+/// Checks the form of seconds that the node gets. The node checks their limits.
+std::string checkSeconds(const std::string &value)
+{
+    if (value.find_first_not_of("0123456789.") == std::string::npos)
+        return {};
+    return "Use seconds or a duration such as 90s, 5m or 1h30m, not \"" + value + '"';
+}
+
 std::optional<Error> checkPaths(const std::vector<std::string> &paths)
 {
     for (const std::string &path : paths) {
@@ -197,9 +205,14 @@ std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &n
          .target = &options.label,
          .help = "The instances with this label are the first step",
          .check = [&options] { return options.label.empty() ? std::nullopt : checkLabels({options.label}); }},
-        {"--bake SECONDS", &options.bake, "How long the instances of a step must stay\nhealthy. Default: 30"},
-        {"--timeout SECONDS", &options.timeout,
-         "How long an instance may take to be healthy with\nthe change. Default: 60"},
+        {.synopsis = "--bake SECONDS",
+         .target = &options.bake,
+         .help = "How long the instances of a step must stay\nhealthy. Default: 30",
+         .checkValue = checkSeconds},
+        {.synopsis = "--timeout SECONDS",
+         .target = &options.timeout,
+         .help = "How long an instance may take to be healthy with\nthe change. Default: 60",
+         .checkValue = checkSeconds},
     };
     for (Option &option : all) {
         option.needs = needs;
