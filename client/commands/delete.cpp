@@ -30,6 +30,7 @@ Command makeDeleteCommand(CommonOptions &common)
     const auto path = std::make_shared<std::string>();
     Command command;
     command.name = "delete";
+    command.synonyms = {"del", "remove", "rm"};
     command.summary = "Deletes a resource";
     command.options
         = {pathArgument(*path, "Such as /app/shop", resourcePatterns()), reasonOption(common), copiesOption(common)};

@@ -235,6 +235,7 @@ Command makeGetCommand(CommonOptions &common)
     const auto options = std::make_shared<GetOptions>();
     Command command;
     command.name = "get";
+    command.synonyms = {"cat", "list", "ls", "show"};
     command.summary = "Shows a resource or a collection";
     command.options = {
         pathArgument(options->path, "Such as /app/shop, /app/shop/config or /srv/shop", readablePatterns()),

@@ -217,6 +217,7 @@ Command makeHistoryCommand(CommonOptions &common)
     const auto options = std::make_shared<HistoryOptions>();
     Command command;
     command.name = "history";
+    command.synonyms = {"log"};
     command.summary = "Shows who has changed what, when and why";
     command.options = {
         pathArgument(options->path, "Such as /app/shop, or /app for all applications", resourcePatterns({"/srv/*"})),

@@ -44,6 +44,7 @@ Command makeMembersCommand(CommonOptions &common)
 {
     Command command;
     command.name = "members";
+    command.synonyms = {"nodes"};
     command.summary = "Shows the nodes of the cluster";
     command.examples = {
         {"Ask the node on this machine", "nesoi members"},

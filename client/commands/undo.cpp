@@ -173,6 +173,7 @@ Command makeUndoCommand(CommonOptions &common)
     const auto options = std::make_shared<UndoOptions>();
     Command command;
     command.name = "undo";
+    command.synonyms = {"revert", "rollback"};
     command.summary = "Brings back an earlier version of a resource, also after its deletion";
     command.options = {
         pathArgument(options->path, "Such as /app/shop", resourcePatterns()),

@@ -33,6 +33,8 @@ class CommandLine(ClientTest):
         for arguments in (["histroy", "/app"], ["--json", "histroy", "--diff"], ["help", "histroy"]):
             self.assertIn('There is no command "histroy". Did you mean history?', self.refusal(*arguments))
         self.assertIn("Did you mean render or restore?", self.refusal("re"))
+        for name, meant in (("GET", "get"), ("rm", "delete"), ("rollback", "undo")):
+            self.assertIn(f"Did you mean {meant}?", self.refusal(name))
         for name in ("frobnicate", "", "__complet"):
             self.assertEqual(self.refusal(name),
                              f'nesoi: There is no command "{name}". `nesoi help` lists all commands.\n')

@@ -86,6 +86,7 @@ struct Command {
     };
 
     std::string name;
+    std::vector<std::string> synonyms; ///< What other tools call it. They only lead to a suggestion.
     std::string summary; ///< Empty for a command that the help and the completion do not show
     std::vector<Option> options; ///< With the arguments
     std::string program; ///< The usage of the words after "--"; empty if the command takes none

@@ -13,6 +13,7 @@
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
+#include <cctype>
 #include <chrono>
 #include <cmath>
 #include <cstdio>
@@ -284,9 +285,14 @@ std::vector<const Command *> CommandLine::listedCommands() const
 std::string CommandLine::describeUnknownCommand(const std::string &name) const
 {
     std::vector<std::string> names;
-    for (const Command *command : listedCommands())
+    std::string word = name;
+    std::ranges::transform(word, word.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    for (const Command *command : listedCommands()) {
         names.push_back(command->name);
-    const std::string similar = name.empty() ? "" : listNames(similarNames(name, names), " or ");
+        if (std::ranges::count(command->synonyms, word) > 0)
+            word = command->name;
+    }
+    const std::string similar = word.empty() ? "" : listNames(similarNames(word, names), " or ");
     return "There is no command \"" + name + "\". " + (similar.empty() ? "" : "Did you mean " + similar + "? ")
         + "`nesoi help` lists all commands.";
 }
