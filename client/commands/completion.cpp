@@ -141,7 +141,7 @@ Command makeCompletionCommand(CommonOptions & /*common*/)
     command.name = "completion";
     command.summary = "Prints the script with which a shell completes commands, options and paths";
     command.options = {{"SHELL", shell.get(), "bash, zsh or fish", {Completion::Kind::Words, {"bash", "zsh", "fish"}}}};
-    command.examples = {{"Install it for fish", "nesoi completion fish >~/.config/fish/completions/nesoi.fish"}};
+    command.examples = {{"Add it to the start-up file of bash", "nesoi completion bash >>~/.bashrc"}};
     command.usesNodes = false;
     command.run = [shell] { return printScript(*shell); };
     return command;

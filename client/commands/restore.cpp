@@ -23,7 +23,7 @@ Command makeRestoreCommand(CommonOptions &common)
         pathsArgument(options->paths),
         dryRunOption(options->isDryRun),
         {"--prune", &options->prunes, "Also deletes what is not in the backup"},
-        {"--yes", &options->isConfirmed, "Does not show a preview and ask on a terminal"},
+        {"--yes", &options->isConfirmed, "Restores without a preview and without asking"},
         reasonOption(common),
         copiesOption(common),
     };

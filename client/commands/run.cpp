@@ -43,9 +43,8 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
          .target = &arguments.run.splay,
          .help = "Waits a random time of up to this before a change,\nso that not all instances restart at once",
          .range = {0, 86400}},
-        labelsOption(
-            arguments.labels,
-            "Gets the configuration for instances with this\nlabel; see \"Labels and patches\" in the documentation"),
+        labelsOption(arguments.labels,
+                     "Gets the configuration for instances with this\nlabel; see \"Labels and patches\" in run.md"),
     };
 }
 

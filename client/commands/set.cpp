@@ -114,7 +114,8 @@ Command makeSetCommand(CommonOptions &common)
         showSecretsOption(options->showsSecrets),
     };
     command.examples = {
-        {"Change one value and remove another", "nesoi set /app/shop pool.max=30 debug=null"},
+        {"Change one value and remove another. For a stored file, use nesoi edit",
+         "nesoi set /app/shop pool.max=30 debug=null"},
         {"Replace a text by a number", "nesoi set /app/shop port:=80"},
     };
     command.check = [options] { return checkSet(*options); };
