@@ -21,6 +21,9 @@ function(nesoi_tests program)
     if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
         target_compile_options(${program} PRIVATE -Wno-conversion) # The QTRY_ macros convert numbers.
     endif()
+    if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+        target_compile_options(${program} PRIVATE -Wno-dangling-reference) # It suspects helpers that look things up.
+    endif()
 
     foreach(test IN LISTS tests)
         add_test(NAME ${test} COMMAND ${program} ${test})
