@@ -21,7 +21,7 @@ endfunction()
 
 nesoi_command(nesoid nesoid 8 "node of Nesoi, the coordination and configuration manager")
 install(FILES completions/nesoid DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT nesoid)
-install(FILES copyright ${PROJECT_SOURCE_DIR}/CHANGELOG.md ${PROJECT_SOURCE_DIR}/docs/configuration.md
+install(FILES copyright ${PROJECT_SOURCE_DIR}/CHANGELOG.md ${PROJECT_SOURCE_DIR}/docs/reference/configuration.md
     DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoid COMPONENT nesoid)
 install(FILES prometheus/nesoi.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/nesoi/prometheus COMPONENT nesoid)
 
@@ -36,8 +36,8 @@ install(CODE "
 " COMPONENT nesoid)
 
 nesoi_command(nesoi nesoi-client 1 "client of Nesoi, the coordination and configuration manager" --help-option=--help-all)
-install(FILES copyright ${PROJECT_SOURCE_DIR}/docs/client.md ${PROJECT_SOURCE_DIR}/docs/run.md
-    ${PROJECT_SOURCE_DIR}/docs/files.md ${PROJECT_SOURCE_DIR}/docs/apply.md
+install(FILES copyright ${PROJECT_SOURCE_DIR}/docs/reference/client.md ${PROJECT_SOURCE_DIR}/docs/guides/run.md
+    ${PROJECT_SOURCE_DIR}/docs/guides/files.md ${PROJECT_SOURCE_DIR}/docs/guides/apply.md
     DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoi-client
     COMPONENT nesoi-client)
 

@@ -25,7 +25,8 @@ namespace nesoi
 
 [[nodiscard]] QString syntaxErrorText(ConfigFormat format, const SyntaxError &error);
 
-/// Returns the sentence for an entry in the `errors` of a problem (docs/schemas.md). format: of the application's file.
+/// Returns the sentence for an entry in the `errors` of a problem (docs/reference/schemas.md). format: of the
+/// application's file.
 [[nodiscard]] QString findingText(const QJsonObject &finding, std::optional<ConfigFormat> format);
 
 /// Returns the name of a format for the user, such as "YAML".

@@ -57,7 +57,8 @@ private:
     Scope m_scope;
 };
 
-/// Returns a sentence that says why an instance has failed with a version. cause, detail: as in docs/rollouts.md.
+/// Returns a sentence that says why an instance has failed with a version. cause, detail: as in
+/// docs/internals/rollouts.md.
 [[nodiscard]] QString instanceFailureText(const QByteArray &cause, const QByteArray &detail);
 
 } // namespace nesoi

@@ -14,7 +14,7 @@
 namespace nesoi
 {
 
-/// What nodes send to each other: the content and what protects it (docs/wire-format.md).
+/// What nodes send to each other: the content and what protects it (docs/internals/wire-format.md).
 struct Envelope {
     enum class Kind : quint8 {
         Message = 1, ///< A datagram, or a request over TCP.

@@ -5,7 +5,7 @@
 
 #include "config/format.h"
 
-// The parsers behind parseConfig(), and what they share. docs/files.md describes the dialects.
+// The parsers behind parseConfig(), and what they share. docs/reference/formats.md describes the dialects.
 
 namespace nesoi
 {

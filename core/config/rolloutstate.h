@@ -27,7 +27,7 @@ inline constexpr std::array<std::string_view, 6> rolloutStateNames{"running", "p
         : std::optional(static_cast<RolloutState>(found - rolloutStateNames.begin()));
 }
 
-/// The attributes of a host by which an instance and the leader talk about rollouts (docs/rollouts.md).
+/// The attributes of a host by which an instance and the leader talk about rollouts (docs/internals/rollouts.md).
 namespace host_attribute
 {
 inline constexpr const char *used = "using";

@@ -13,9 +13,9 @@
 namespace nesoi
 {
 
-// Encode and decode the messages of a comparison (docs/wire-format.md). cluster: clusterHash() of its name. The
-// decoders accept any bytes: they check everything before they allocate memory, and return nothing if the message is
-// malformed, of another version or of another cluster.
+// Encode and decode the messages of a comparison (docs/internals/wire-format.md). cluster: clusterHash() of its name.
+// The decoders accept any bytes: they check everything before they allocate memory, and return nothing if the message
+// is malformed, of another version or of another cluster.
 
 [[nodiscard]] QByteArray encode(const CompareRequest &request, quint64 cluster);
 [[nodiscard]] std::optional<CompareRequest> decodeCompareRequest(QByteArrayView bytes, quint64 cluster);

@@ -11,9 +11,9 @@
 namespace nesoi
 {
 
-/// Decides up to when hosts may expire, so that the network is never the reason (docs/failure-detection.md). A *hold*
-/// lasts from a cut until the node has caught up with the majority. The caller decides which members make the majority,
-/// and calls either noteCutOff() or noteMajority() in each tick.
+/// Decides up to when hosts may expire, so that the network is never the reason (docs/internals/failure-detection.md).
+/// A *hold* lasts from a cut until the node has caught up with the majority. The caller decides which members make the
+/// majority, and calls either noteCutOff() or noteMajority() in each tick.
 ///
 /// Threads: one.
 ///

@@ -18,7 +18,7 @@
 namespace nesoi
 {
 
-/// Writes numbers and bytes one after another (docs/wire-format.md).
+/// Writes numbers and bytes one after another (docs/internals/wire-format.md).
 class Encoder
 {
 public:

@@ -6,7 +6,7 @@
 #include "config/configfile.h"
 #include "resource/document.h"
 
-// Applications and their configuration files (docs/files.md).
+// Applications and their configuration files (docs/reference/formats.md).
 
 namespace nesoi
 {

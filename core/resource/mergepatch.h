@@ -7,7 +7,7 @@
 
 #include <optional>
 
-// JSON merge patches (RFC 7396) of applications and hosts (docs/rest-api.md#patch).
+// JSON merge patches (RFC 7396) of applications and hosts (docs/reference/rest-api.md#patch).
 
 namespace nesoi
 {

@@ -12,7 +12,7 @@
 
 #include <optional>
 
-// Applies schemas to applications, and words the results for clients (docs/schemas.md).
+// Applies schemas to applications, and words the results for clients (docs/reference/schemas.md).
 
 namespace nesoi
 {

@@ -30,7 +30,7 @@ struct RolloutHost {
 
 using RolloutSteps = std::vector<std::vector<ResourcePath>>; ///< The hosts that each step adds.
 
-/// The record /app/NAME/rollout: a candidate for an application, and how far it has come (docs/rollouts.md).
+/// The record /app/NAME/rollout: a candidate for an application, and how far it has come (docs/internals/rollouts.md).
 ///
 /// The time of each record is that of the start plus a rank, which grows with step and state. So "the newest write
 /// wins" never takes a rollout backwards. All times are microseconds, and moments are cluster time.

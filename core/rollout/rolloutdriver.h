@@ -31,7 +31,7 @@ struct RolloutMove {
 /// Returns the rollouts for RolloutDriver::notice(). For most commits there are none. Any thread may call it.
 [[nodiscard]] std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit);
 
-/// Moves rollouts on while its node leads a majority (docs/rollouts.md).
+/// Moves rollouts on while its node leads a majority (docs/internals/rollouts.md).
 ///
 /// It acts on a finding only after it has heard from a majority since. It keeps its timers in memory, and begins them
 /// again after each break. Times are microseconds. Not thread-safe.

@@ -55,7 +55,7 @@ struct SchemaReport {
     [[nodiscard]] bool isValid() const { return violations.empty() && !unfinished; }
 };
 
-/// A compiled JSON Schema of draft 7. docs/schemas.md describes the dialect and the limits.
+/// A compiled JSON Schema of draft 7. docs/reference/schemas.md describes the dialect and the limits.
 ///
 /// It never changes, so any threads may use it at once. Copies are cheap.
 class JsonSchema

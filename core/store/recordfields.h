@@ -11,7 +11,7 @@
 namespace nesoi
 {
 
-// The fields of a record that this version knows (docs/wire-format.md).
+// The fields of a record that this version knows (docs/internals/wire-format.md).
 
 constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
 

@@ -8,8 +8,8 @@
 namespace nesoi
 {
 
-/// The format of messages between two nodes (docs/wire-format.md). It decides which records they can exchange, and so
-/// what their fingerprints cover.
+/// The format of messages between two nodes (docs/internals/wire-format.md). It decides which records they can
+/// exchange, and so what their fingerprints cover.
 enum class WireFormat : quint8 {
     V2 = 2, ///< Compat(0.1.0): For members of level 0: only the kinds of this level, and no Record::fields().
     V3 = 3, ///< For all later members: all records with their fields, also unknown ones.

@@ -15,7 +15,7 @@
 namespace nesoi
 {
 
-/// Lets the leader decide the conditions of this node's clients (docs/replication.md#conditions).
+/// Lets the leader decide the conditions of this node's clients (docs/internals/replication.md#conditions).
 ///
 /// The node drafts the record and sends it to the leader, with the version that it replaces. If the leader has a later
 /// one, the node checks the condition again with that. If the condition fails here, the node only asks for a later one.

@@ -18,7 +18,7 @@ namespace nesoi
 
 constexpr qint64 maxWriteMessageBytes = 64 * 1024 * 1024; ///< Over TCP.
 
-/// Asks a member to store a client's write (docs/wire-format.md#calls).
+/// Asks a member to store a client's write (docs/internals/wire-format.md#calls).
 struct WriteCall {
     struct Condition {
         ResourcePath path;

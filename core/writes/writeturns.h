@@ -15,7 +15,8 @@ namespace nesoi
 {
 
 /// Lets the leader reserve a path for one member, until that member has built its write on the latest version
-/// (docs/replication.md#turns). Other conditional writes of the path wait, and continue in the order of their arrival.
+/// (docs/internals/replication.md#turns). Other conditional writes of the path wait, and continue in the order of their
+/// arrival.
 ///
 /// Turns only prevent starvation. No verdict depends on them.
 class WriteTurns

@@ -13,7 +13,8 @@
 namespace nesoi
 {
 
-/// Responds to other nodes that compare their data with this node's: POST /cluster/compare (docs/wire-format.md).
+/// Responds to other nodes that compare their data with this node's: POST /cluster/compare
+/// (docs/internals/wire-format.md).
 ///
 /// Threads: any. All HTTP workers share one instance.
 class CompareServer

@@ -18,9 +18,9 @@
 namespace nesoi
 {
 
-// Requests about the history that members send each other, and their responses (docs/wire-format.md). The decoders
-// check everything and return nothing if the input is malformed. Later versions may append to a ScanRequest, to a list
-// of rows, and to their responses.
+// Requests about the history that members send each other, and their responses (docs/internals/wire-format.md). The
+// decoders check everything and return nothing if the input is malformed. Later versions may append to a ScanRequest,
+// to a list of rows, and to their responses.
 
 /// The arguments of HistoryReader::scan().
 struct ScanRequest {

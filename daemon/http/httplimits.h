@@ -8,7 +8,7 @@
 namespace nesoi
 {
 
-/// Limits for clients. Each has a command line option of the same name (docs/configuration.md).
+/// Limits for clients. Each has a command line option of the same name (docs/reference/configuration.md).
 struct HttpLimits {
     qint64 maxHead = 16 * 1024; ///< Bytes of request line and header fields together; beyond: 431.
     qint64 maxBody = 1024 * 1024; ///< Bytes of a request's body; beyond: 413.

@@ -21,7 +21,8 @@
 namespace nesoi
 {
 
-/// The REST API (docs/rest-api.md): checks the access to the route that QHttpServer has picked, and calls its handler.
+/// The REST API (docs/reference/rest-api.md): checks the access to the route that QHttpServer has picked, and calls its
+/// handler.
 ///
 /// Threads: one instance per HTTP worker, on its thread. Only written() is called on others. The EventBuffer wakes the
 /// worker after changes.

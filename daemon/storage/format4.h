@@ -7,8 +7,8 @@
 #include "storage/orderedlog.h"
 #include "store/hybridclock.h"
 
-/// Compat(preview): Reads and converts the data file of that release, with schema version 4 (docs/data-file.md). The
-/// caller has checked the file. The functions return false if there is an error.
+/// Compat(preview): Reads and converts the data file of that release, with schema version 4
+/// (docs/internals/data-file.md). The caller has checked the file. The functions return false if there is an error.
 namespace nesoi::format4
 {
 

@@ -13,7 +13,7 @@
 #include <span>
 #include <vector>
 
-/// The tables of the data file (docs/data-file.md).
+/// The tables of the data file (docs/internals/data-file.md).
 namespace nesoi::schema
 {
 

@@ -25,9 +25,9 @@ namespace nesoi
 /// Returns a new random id for a member or an author.
 [[nodiscard]] NodeId randomNodeId();
 
-/// The data file: an append-only log of records in SQLite (docs/data-file.md). The newest row of a path is its current
-/// record; older rows are history until they are pruned (History). Refreshes of a host do not become history: when one
-/// is superseded, its row is outdated, and deleted together with one of the next writes.
+/// The data file: an append-only log of records in SQLite (docs/internals/data-file.md). The newest row of a path is
+/// its current record; older rows are history until they are pruned (History). Refreshes of a host do not become
+/// history: when one is superseded, its row is outdated, and deleted together with one of the next writes.
 ///
 /// Threads: one at a time. Only one process can use a data file: it holds a lock on FILE.lock from open() to
 /// destruction.

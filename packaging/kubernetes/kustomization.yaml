@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 
-# A cluster of three nodes. It needs an image, a Secret and, for its first start, a ConfigMap: see docs/kubernetes.md.
+# A cluster of three nodes. It needs an image, a Secret and, for its first start, a ConfigMap: see docs/operating/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

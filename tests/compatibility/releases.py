@@ -32,7 +32,7 @@ class Build:
     folder: Path
     wire_format: int | None  # of a release
     data_format: int
-    level: int  # what its nodes understand, see docs/replication.md
+    level: int  # what its nodes understand, see docs/internals/replication.md
 
     @staticmethod
     def examine(sources: Path, folder: Path, wire_format: int | None = None) -> "Build":

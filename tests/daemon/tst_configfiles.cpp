@@ -17,7 +17,7 @@ namespace tst_configfiles
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
-/// Tests applications with files, and the order of their members (docs/files.md).
+/// Tests applications with files, and the order of their members (docs/guides/files.md).
 class TestConfigFiles : public QObject
 {
     Q_OBJECT

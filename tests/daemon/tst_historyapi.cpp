@@ -34,7 +34,7 @@ QByteArray attributes(const QJsonArray &versions, QLatin1StringView name)
     return values.join(' ');
 }
 
-/// Does what docs/history.md says about undoing a change. Returns the status of the PUT.
+/// Does what docs/guides/history.md says about undoing a change. Returns the status of the PUT.
 int undo(const NodeProcess &node, const QByteArray &path)
 {
     RestClient client(node.port());
@@ -54,7 +54,7 @@ QByteArray config(const NodeProcess &node)
 
 } // namespace
 
-/// Tests the history in the REST API (docs/history.md).
+/// Tests the history in the REST API (docs/guides/history.md).
 class TestHistoryApi : public QObject
 {
     Q_OBJECT

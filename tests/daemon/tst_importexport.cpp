@@ -32,7 +32,7 @@ QByteArray exportOf(const QByteArray &resources)
 
 } // namespace
 
-/// Tests GET /export, POST /import and earlier states (docs/history.md).
+/// Tests GET /export, POST /import and earlier states (docs/guides/history.md).
 class TestImportExport : public QObject
 {
     Q_OBJECT

@@ -822,7 +822,7 @@ void OptionsTest::helpFitsATerminal()
 
 void OptionsTest::documentationMentionsEverySetting()
 {
-    QFile file(QFINDTESTDATA("../../docs/configuration.md"));
+    QFile file(QFINDTESTDATA("../../docs/reference/configuration.md"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QString text = QString::fromUtf8(file.readAll());
     for (const Setting &setting : settings()) {

@@ -19,8 +19,8 @@ namespace tst_rest
 using namespace nesoi;
 using namespace Qt::StringLiterals;
 
-/// Tests what docs/rest-api.md says about applications, services, hosts and web-hooks. Each test uses names of its own.
-/// Tests that need a whole collection start a node of their own.
+/// Tests what docs/reference/rest-api.md says about applications, services, hosts and web-hooks. Each test uses names
+/// of its own. Tests that need a whole collection start a node of their own.
 class TestRest : public QObject
 {
     Q_OBJECT

@@ -98,7 +98,8 @@ void takePictureOfDialog(const QString &name)
 
 } // namespace
 
-/// Does the tasks of docs/console.md with the whole console and real nodes. The guide says how many clicks they need.
+/// Does the tasks of docs/guides/console.md with the whole console and real nodes. The guide says how many clicks they
+/// need.
 class TasksTest : public QObject
 {
     Q_OBJECT

@@ -40,7 +40,7 @@ class Pages(unittest.TestCase):
 
     def test_readme_lists_each_page(self):
         listed = {file for file, _ in parse_links(README)}
-        self.assertEqual(set(ROOT.glob("docs/*.md")) - listed, set(), "Add these pages to the README.")
+        self.assertEqual(set(ROOT.glob("docs/**/*.md")) - listed, set(), "Add these pages to the README.")
 
     def test_each_picture_is_shown(self):
         pictures = {file for file in ROOT.glob("docs/**/*") if file.suffix in (".png", ".svg", ".jpg", ".gif")}
@@ -49,7 +49,7 @@ class Pages(unittest.TestCase):
         self.assertEqual(pictures - shown, set(), "Show these pictures on a page, or delete them.")
 
     def test_troubleshooting_quotes_messages_of_the_programs(self):
-        tables = re.findall(r"^\| Message .*\n(?:\|.*\n)+", read_prose(ROOT / "docs/troubleshooting.md"), re.MULTILINE)
+        tables = re.findall(r"^\| Message .*\n(?:\|.*\n)+", read_prose(ROOT / "docs/reference/troubleshooting.md"), re.MULTILINE)
         messages = re.findall(r"^\| `([^`]+)`", "".join(tables), re.MULTILINE)
         files = [file for folder in ("core", "daemon", "client") for file in (ROOT / folder).rglob("*.cpp")]
         code = re.sub(r'"\s+u?"', "", "".join(file.read_text("utf-8") for file in files))  # Joins split literals.

@@ -25,7 +25,8 @@ def find_tested_blocks() -> set[Block]:
 
 class Recipes(unittest.TestCase):
     def test_a_test_reads_each_recipe(self):
-        blocks = [block for page in sorted(ROOT.glob("docs/*.md")) for block in parse_blocks(page.name)]
+        pages = sorted(str(page.relative_to(ROOT / "docs")) for page in ROOT.glob("docs/**/*.md"))
+        blocks = [block for page in pages for block in parse_blocks(page)]
         recipes = [block for block in blocks if block.language not in NO_RECIPES]
         self.assertTrue(recipes)
         tested = find_tested_blocks()

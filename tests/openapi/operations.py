@@ -35,7 +35,7 @@ def example_of(template: str) -> str:
 
 
 def envelope(kind: int = 1, ticket: bytes = bytes(8)) -> bytes:
-    """Returns a message of docs/wire-format.md whose content is no valid request."""
+    """Returns a message of docs/internals/wire-format.md whose content is no valid request."""
     return b"NE" + bytes([kind]) + bytes(24) + ticket + bytes(4) + b"?" * 32
 
 

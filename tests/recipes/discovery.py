@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""What the tests of docs/discovery.md share: dig, web servers for many hosts, and HAProxy."""
+"""What the tests of docs/guides/discovery.md share: dig, web servers for many hosts, and HAProxy."""
 
 import contextlib
 import re
@@ -89,7 +89,7 @@ class DiscoveryTest(RecipeTest):
     def start_haproxy(self, nodes: list[Node], without: str = "") -> int:
         """Runs the recipe, and returns its port. without: a pattern of lines to leave out."""
         port = free_port()
-        text = recipe("discovery.md", "HAProxy", "server-template", {
+        text = recipe("guides/discovery.md", "HAProxy", "server-template", {
             ":8080": f"{LOOPBACK}:{port}",
             **{f"10.0.0.{number}:8553": f"{LOOPBACK}:{node.dns_port}" for number, node in enumerate(nodes, 1)}})
         (self.folder / f"{port}.cfg").write_text(re.sub(without, "", text))

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The recipes of docs/consul.md for Traefik, Prometheus and the command consul."""
+"""The recipes of docs/guides/consul.md for Traefik, Prometheus and the command consul."""
 
 import base64
 import http.server
@@ -49,13 +49,13 @@ class Traefik(test_consul.ConsulTest):
         eventually(f"Traefik uses {len(ports)} servers", lambda: responses() == (set(ports) or {-404}))
 
     def follow_hosts(self, nodes: list[Node], environment: dict[str, str]) -> None:
-        example = json.loads(recipe("consul.md", "Traefik", "traefik.enable"))
+        example = json.loads(recipe("guides/consul.md", "Traefik", "traefik.enable"))
 
         def host(port: int, ttl: float = 3600) -> dict:
             return test_consul.host_at(port, tags=example["tags"], ttl=ttl)
 
         ports = self.start_http_servers(PortHandler, max(HOST_COUNTS))
-        self.start_traefik(recipe("consul.md", "Traefik", "consulCatalog"), nodes, environment)
+        self.start_traefik(recipe("guides/consul.md", "Traefik", "consulCatalog"), nodes, environment)
         for count in HOST_COUNTS:
             self.set_hosts(nodes, "shop", {f"web{number}": host(ports[number]) for number in range(count)})
             self.await_backends(ports[:count])
@@ -92,7 +92,7 @@ class Traefik(test_consul.ConsulTest):
         nodes = self.start_cluster(*self.key_options())
         token = self.new_token(nodes, "traefik", {"/app/traefik": "read"})
         ports = self.start_http_servers(PortHandler, max(HOST_COUNTS))
-        self.start_traefik(recipe("consul.md", "Traefik's routes in an application"), nodes,
+        self.start_traefik(recipe("guides/consul.md", "Traefik's routes in an application"), nodes,
                            {"CONSUL_HTTP_TOKEN": token})
 
         def follows(count: int) -> None:
@@ -113,7 +113,7 @@ class Prometheus(test_consul.ConsulTest):
         nodes = self.start_cluster(*self.key_options())
         token = self.new_token(nodes, "prometheus", {"/srv": "read"})
         (self.folder / "prometheus.yml").write_text(
-            recipe("consul.md", "Prometheus", replace={"127.0.0.1:8500": f"{LOOPBACK}:{self.start_proxy(nodes)}"}))
+            recipe("guides/consul.md", "Prometheus", replace={"127.0.0.1:8500": f"{LOOPBACK}:{self.start_proxy(nodes)}"}))
         port = free_port()
         # Debian's build, which comes first in PATH, has no consul_sd_configs.
         self.run_beside(Path(program("consul")).with_name("prometheus"), "--config.file=prometheus.yml",
@@ -153,7 +153,7 @@ class Command(test_consul.ConsulTest):
         nodes[0].put("/app/shop", {"config": {"db": {"pool": 10}}})
         eventually("all nodes have it", lambda: all(node.request("GET", "/app/shop")[0] == 200 for node in nodes))
         token = self.new_token(nodes, "reader", {"/": "read"})
-        script = recipe("consul.md", "The command consul",
+        script = recipe("guides/consul.md", "The command consul",
                         replace={"127.0.0.1:8500": f"{LOOPBACK}:{self.start_proxy(nodes)}"})
 
         def check(count: int) -> None:

@@ -47,7 +47,7 @@ class ConsulImport(RecipeTest):
         return self.shell(f"consul kv export -http-addr={address} {prefix}").stdout
 
     def run_recipe(self) -> str:
-        return self.shell(recipe("consul.md", "Move the keys from Consul", "consul kv export",
+        return self.shell(recipe("guides/consul.md", "Move the keys from Consul", "consul kv export",
                                  {"10.0.0.5:8500": self.source, "10.0.0.1:6553": self.view})).stdout.decode()
 
     def test_any_number_of_keys_moves_while_a_node_is_down(self):
@@ -66,7 +66,7 @@ class ConsulImport(RecipeTest):
                 "config/shop,dev/data": b"db:\n  pool: 2 # small\n", "traefik/http/routers/shop/rule": b"Path(`/`)"}
         self.fill_consul(keys | {"config/shop/": b""})
         self.nodes[0].kill()  # So the import goes to the node that is read.
-        self.assertIn(recipe("consul.md", "Move the keys from Consul", "IN CONSUL") * 2, self.run_recipe())
+        self.assertIn(recipe("guides/consul.md", "Move the keys from Consul", "IN CONSUL") * 2, self.run_recipe())
         for key, value in keys.items():
             moved = "config/" + key if key.startswith("traefik/") else key
             self.assertEqual(self.shell(f"consul kv get -http-addr={self.view} {moved}").stdout, value + b"\n")

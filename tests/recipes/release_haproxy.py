@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The recipe for HAProxy in docs/discovery.md, while all nodes are down. A fault would show only after 30 s."""
+"""The recipe for HAProxy in docs/guides/discovery.md, while all nodes are down. A fault would show only after 30 s."""
 
 from discovery import DiscoveryTest, hosts_at
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 
-"""Runs docs/kubernetes.md with Kubernetes' API server and controllers, in a network namespace.
+"""Runs docs/operating/kubernetes.md with Kubernetes' API server and controllers, in a network namespace.
 
 The test starts the pods that the controllers create, and reports their state.
 """
@@ -17,8 +17,8 @@ from kubelet import Pod, PodTest, by_kind_and_name
 from patience import PATIENCE, eventually
 from processes import clean_environment
 
-UPGRADE = recipe("kubernetes.md", "Upgrade", "kubectl")
-SET_CERTIFICATE = recipe("kubernetes.md", "HTTPS", "kubectl")
+UPGRADE = recipe("operating/kubernetes.md", "Upgrade", "kubectl")
+SET_CERTIFICATE = recipe("operating/kubernetes.md", "HTTPS", "kubectl")
 CONTROLLERS = "statefulset,disruption,endpoint,serviceaccount,pvc-protection"
 
 
@@ -140,8 +140,8 @@ class Manual(PodTest):
                                 text=json.dumps(eviction))
 
     def test_the_life_of_a_cluster(self):
-        self.customize(recipe("kubernetes.md", "Install", "images", {"REGISTRY": "registry.example"}))
-        self.follow(recipe("kubernetes.md", "Install", "kubectl"))
+        self.customize(recipe("operating/kubernetes.md", "Install", "images", {"REGISTRY": "registry.example"}))
+        self.follow(recipe("operating/kubernetes.md", "Install", "kubectl"))
         ids = self.await_service(3)
         self.kubectl("apply", "-k", "packaging/kubernetes", "--dry-run=server", "--validate=strict",
                      "--warnings-as-errors")
@@ -160,14 +160,14 @@ class Manual(PodTest):
 
         eventually("one pod may be evicted", lambda: self.evict("nesoi-1").returncode == 0)
         self.assertIn("disruption budget", self.evict("nesoi-2").stderr)
-        self.follow(recipe("kubernetes.md", "Replace a volume", "kubectl"))  # With the evicted node, two are down.
+        self.follow(recipe("operating/kubernetes.md", "Replace a volume", "kubectl"))  # With the evicted node, two are down.
         self.assertEqual(len(self.await_service(3) & ids), 2)
         self.await_hosts(self.pods.values(), hosts)
 
         certificate = self.make_certificate()
         self.follow(SET_CERTIFICATE)
-        self.customize(recipe("kubernetes.md", "HTTPS", "components"))
-        self.customize(recipe("kubernetes.md", "Change the number of nodes", "replicas"))
+        self.customize(recipe("operating/kubernetes.md", "HTTPS", "components"))
+        self.customize(recipe("operating/kubernetes.md", "Change the number of nodes", "replicas"))
         self.follow(UPGRADE)
         self.await_service(4)
         self.await_hosts(self.pods.values(), hosts)

@@ -158,7 +158,7 @@ class Rules(SituationTest):
         self.run_tests([{"input_series": series, "promql_expr_test": [expect_alerts(minute) for minute in range(20)]}])
 
     def test_the_manual_lists_each_rule(self):
-        page = (ROOT / "docs/metrics.md").read_text("utf-8")
+        page = (ROOT / "docs/reference/metrics.md").read_text("utf-8")
         self.assertCountEqual(re.findall(r"^\| `(Nesoi\w+)` \| (\w+) \| ?(\w*) \|", page, re.MULTILINE),
                               [(name, self.severity(name), rule.get("for", "")) for name, rule in self.rules.items()])
 
@@ -175,7 +175,7 @@ class Prometheus(SituationTest):
     def start_prometheus(self, nodes: list[Node], more: str = "") -> None:
         # The recipe has no global part. This one and the shorter interval only save time.
         text = "global: {evaluation_interval: 200ms}\n" + recipe(
-            "metrics.md", "Recommended alerts", "rule_files",
+            "reference/metrics.md", "Recommended alerts", "rule_files",
             addresses(nodes) | {"/etc/prometheus": self.folder, "15s": "1s"})
         shutil.copy(RULES, self.folder)
         (self.folder / "prometheus.yml").write_text(text + more)
@@ -228,7 +228,7 @@ class Prometheus(SituationTest):
         node, *down = nodes = [self.start_secure_node("nesoi.pem"), self.new_node(), self.new_node()]
         token = node.put("/tokens/prometheus", {"allow": {"/metrics": "read"}})["token"]
         (self.folder / "nesoi.token").write_text(token)
-        more = recipe("metrics.md", "Recommended alerts", "scheme", {"/etc/prometheus": self.folder})
+        more = recipe("reference/metrics.md", "Recommended alerts", "scheme", {"/etc/prometheus": self.folder})
         self.start_prometheus(nodes, more)
         self.await_nodes(3, "up")
         self.await_alerts(("NesoiNoBackups", None), *[("NesoiNodeDown", f"{LOOPBACK}:{one.port}") for one in down])

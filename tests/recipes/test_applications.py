@@ -17,12 +17,12 @@ class Applications(SituationTest):
     def test_curl_stores_a_file(self):
         node = self.start_node()
         (self.folder / "application.yml").write_text("port: 8080 # behind the proxy\n")
-        self.session(recipe("files.md", "Configuration files", "curl", local_addresses([node])))
+        self.session(recipe("guides/files.md", "Configuration files", "curl", local_addresses([node])))
 
     def test_a_schema_refuses_a_file_and_a_check_stores_nothing(self):
         node = self.start_node()
-        self.session(recipe("schemas.md", "Schemas", replace=local_addresses([node])))
-        check = recipe("schemas.md", "Check without storing", replace=local_addresses([node]))
+        self.session(recipe("guides/schemas.md", "Schemas", replace=local_addresses([node])))
+        check = recipe("guides/schemas.md", "Check without storing", replace=local_addresses([node]))
         self.assertIn('"max": 100', self.shell(f"echo 'pool: {{max: 100}}' >application.yml; {check}"))
         self.assertIn("must be at most 100", self.shell(f"echo 'pool: {{max: 101}}' >application.yml; ! {check}"))
         self.assertEqual(node.request("GET", "/app/shop")[0], 404)
@@ -32,7 +32,7 @@ class Applications(SituationTest):
         node = self.start_secure_node("cert.pem")
         node.put("/app/shop-old", {"config": {}})
         node.put("/app/other", {"config": {}})
-        job = recipe("apply.md", "In a CI job", replace={
+        job = recipe("guides/apply.md", "In a CI job", replace={
             "10.0.0.1:6553": f"{LOOPBACK}:{free_port()}",  # This node is down.
             "10.0.0.2:6553": f"{LOOPBACK}:{node.port}", "/run/secrets/nesoi": "admin.token",
             "--rollout": "--rollout --bake 1"})
@@ -53,7 +53,7 @@ class Applications(SituationTest):
         nodes = self.start_cluster()
         port = free_port()
         self.environment["NESOI_NODE"] = ",".join(node.url for node in nodes)
-        (command, shown), = parse_session(recipe("run.md", "Verify a new file", "nginx -t", {
+        (command, shown), = parse_session(recipe("guides/run.md", "Verify a new file", "nginx -t", {
             "/etc/nginx": self.folder, "nginx -t": f"nginx -e stderr -p {self.folder} -t",
             "nginx -g": f"nginx -e stderr -p {self.folder} -c nginx.conf -g"}))
 
@@ -76,7 +76,7 @@ class Applications(SituationTest):
         """Joins ENTRYPOINT and CMD as an engine does. tests/client has nesoi as process 1."""
         nodes = self.start_cluster()
         self.environment["NESOI_NODE"] = ",".join(node.url for node in nodes)
-        text = recipe("run.md", "In a container", replace={"/run/": "./"})
+        text = recipe("guides/run.md", "In a container", replace={"/run/": "./"})
         lines = dict(line.split(" ", 1) for line in text.splitlines())
         command = shlex.join(json.loads(lines["ENTRYPOINT"]) + json.loads(lines["CMD"]))
         server = self.folder / "bin/shop-server"

@@ -19,16 +19,16 @@ class Commands(SituationTest):
         nodes = self.start_cluster()
         self.use(nodes)
         (self.folder / "application.yml").write_text("pool: {max: 20}\ndebug: true\n")
-        self.session(recipe("client.md", "Configuration files"))
+        self.session(recipe("reference/client.md", "Configuration files"))
         eventually("the next node has it", lambda: nodes[1].request("GET", "/app/shop")[0] == 200)
         nodes[0].kill()
         (self.folder / "application.yml").write_text("pool: {max: 10}\n")
-        self.assertIn("replaced /app/shop/config", self.session(recipe("client.md", "Wait for copies"), False)[0])
+        self.assertIn("replaced /app/shop/config", self.session(recipe("reference/client.md", "Wait for copies"), False)[0])
         self.use(nodes[1:])
         self.shell("""echo '{"name": "shop", "config": {"pool": {"max": 20}, "debug": true}}' | nesoi put /app/shop""")
-        self.session(recipe("client.md", "Set values"))
+        self.session(recipe("reference/client.md", "Set values"))
         self.shell("nesoi set /app/shop pool.max=2000 --reason 'larger pool'")
-        history, undone = self.session(recipe("history.md", "History"), is_exact=False)
+        history, undone = self.session(recipe("guides/history.md", "History"), is_exact=False)
         self.assertRegex(history, r"TIME \(UTC\) +VERSION +BY +CHANGE +REASON\n.* pool.max +larger pool\n")
         self.assertIn("pool.max: 2000 → 30\nreplaced /app/shop\n", undone)
 
@@ -39,24 +39,24 @@ class Commands(SituationTest):
         file.write_text("pool: {max: 20}\ndb: {password: old}\nhosts: [db1, db2]\n")
         self.shell("nesoi apply config")
         file.write_text("pool: {max: 50}\ndb: {password: new}\nhosts: [db1, db2, db3]\n")
-        self.session(recipe("apply.md", "Configuration in git", replace={"  shop.schema.json  ": "…"}))  # Columns
+        self.session(recipe("guides/apply.md", "Configuration in git", replace={"  shop.schema.json  ": "…"}))  # Columns
 
     def test_curl_writes_and_reads(self):
         nodes = self.start_cluster()
         first = local_addresses(nodes[:1])
-        self.assertIn('"EUR"', self.session(recipe("rest-api.md", "REST API", replace=first))[1])
-        self.session(recipe("rest-api.md", "Patch", replace=first))
+        self.assertIn('"EUR"', self.session(recipe("reference/rest-api.md", "REST API", replace=first))[1])
+        self.session(recipe("reference/rest-api.md", "Patch", replace=first))
         self.assertEqual(nodes[0].get("/app/shop")["config"], {"currency": "EUR", "pool": {"max": 30}})
         nodes[0].put("/app/shop", {"config": {"cache": 60, "database": "db1.example", "debug": False}})
-        self.session(recipe("rest-api.md", "Search", replace=first))
-        self.session(recipe("rest-api.md", "Reasons", replace=first))
+        self.session(recipe("reference/rest-api.md", "Search", replace=first))
+        self.session(recipe("reference/rest-api.md", "Reasons", replace=first))
         self.assertIn(b"larger pool", nodes[0].request("GET", "/app/shop/history")[1])
 
         nodes[2].kill()
-        copies, = self.session(recipe("rest-api.md", "Wait for copies", replace=addresses(nodes[:1])), is_exact=False)
+        copies, = self.session(recipe("reference/rest-api.md", "Wait for copies", replace=addresses(nodes[:1])), is_exact=False)
         self.assertIn("Nesoi-Copies: 2", copies)
         nodes[0].put("/app/shop", {"config": "old"})
-        write, _, read = recipe("rest-api.md", "Read your own writes", replace=addresses(nodes[:2])).rpartition("$ ")
+        write, _, read = recipe("reference/rest-api.md", "Read your own writes", replace=addresses(nodes[:2])).rpartition("$ ")
         tag = self.session(write, is_exact=False)[0].partition('ETag: "')[2].partition('"')[0]
         self.assertEqual(json.loads(self.shell(read.replace("01a212cc68f84561-2bdf07ba47c4abfd", tag)))["config"], {})
 
@@ -73,7 +73,7 @@ class Commands(SituationTest):
         port = free_port()
         self.shell("echo 'hosts: none' >application.yml; mkdir shop; touch shop/health")
         (export, _), (put, _), (run, _) = parse_session(recipe(
-            "run.md", "Run a program: `nesoi run`", replace=addresses(nodes[:2]) | {"/etc": self.folder, "8080": port}))
+            "guides/run.md", "Run a program: `nesoi run`", replace=addresses(nodes[:2]) | {"/etc": self.folder, "8080": port}))
         self.environment["NESOI_NODE"] = self.shell(f"{export}; {put} >/dev/null; echo -n $NESOI_NODE")
         client = self.start_run(run, "shop-server",
                                 f"cd shop; cat application.yml; exec python3 -m http.server --bind 127.0.0.1 {port}")
@@ -86,14 +86,14 @@ class Commands(SituationTest):
         node = self.start_node()
         self.use([node])
         (self.folder / ".env").write_text("CURRENCY=EUR\n")
-        (put, _), (run, _) = parse_session(recipe("run.md", "Environment variables"))
+        (put, _), (run, _) = parse_session(recipe("guides/run.md", "Environment variables"))
         self.shell(put)
         self.assertIn("EUR", self.run_to_end(run, "echo $CURRENCY"))
 
-        node.put("/app/shop", json.loads(recipe("run.md", "Labels and patches", '"for"')))
-        (run, _), = parse_session(recipe("run.md", "Labels and patches", "nesoi run", {"/etc": self.folder}))
+        node.put("/app/shop", json.loads(recipe("guides/run.md", "Labels and patches", '"for"')))
+        (run, _), = parse_session(recipe("guides/run.md", "Labels and patches", "nesoi run", {"/etc": self.folder}))
         self.assertIn('"theme": "new"', self.run_to_end(run, "cat shop.json"))
-        self.session(recipe("run.md", "Labels and patches", "nesoi get").rpartition("$ ")[0])
+        self.session(recipe("guides/run.md", "Labels and patches", "nesoi get").rpartition("$ ")[0])
 
     def run_to_end(self, command: str, script: str) -> str:
         client = self.start_run(command, "shop-server", script)
@@ -104,7 +104,7 @@ class Commands(SituationTest):
         nodes = self.start_cluster()
         self.use(nodes)
         nodes[0].kill()
-        (run, _), (cat, shown) = parse_session(recipe("run.md", "Elect a master", replace={"/run/jobs": self.folder}))
+        (run, _), (cat, shown) = parse_session(recipe("guides/run.md", "Elect a master", replace={"/run/jobs": self.folder}))
         client = self.start_run(run, "scheduler", "trap : USR1; while :; do sleep 1; done")
         eventually("it is the master", lambda: "This instance is the master of /srv/jobs." in client.log.read_text())
         eventually("the file has its role", lambda: self.shell(cat) == shown)

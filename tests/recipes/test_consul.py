@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The view of Consul's API (docs/consul.md): its responses, and the recipes for HAProxy and Python."""
+"""The view of Consul's API (docs/guides/consul.md): its responses, and the recipes for HAProxy and Python."""
 
 import base64
 import contextlib
@@ -44,7 +44,7 @@ class ConsulTest(RecipeTest):
         port = free_port()
         addresses = {f"10.0.0.{number}:6553": f"{LOOPBACK}:{node.port}" for number, node in enumerate(nodes, 1)}
         file = self.folder / f"haproxy-{port}.cfg"
-        file.write_text(recipe("consul.md", "One address for all nodes",
+        file.write_text(recipe("guides/consul.md", "One address for all nodes",
                                replace=addresses | {"127.0.0.1:8500": f"{LOOPBACK}:{port}"}))
         self.run_beside(program("haproxy"), "-db", "-f", file)
         eventually("HAProxy has started", lambda: fetch(port, "/livez")[0] == 200)
@@ -315,7 +315,7 @@ class Python(ConsulTest):
     def test_recipe_follows_the_hosts(self):
         nodes = self.start_cluster(*self.key_options())
         token = self.new_token(nodes, "reader", {"/srv/shop": "read"})
-        script = recipe("consul.md", "Python", replace={"8500": self.start_proxy(nodes)})
+        script = recipe("guides/consul.md", "Python", replace={"8500": self.start_proxy(nodes)})
         client = self.run_beside(DEBIAN_PYTHON, "-c", script, environment={"CONSUL_HTTP_TOKEN": token})
 
         def follows(count: int) -> None:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The recipes for dig, dnsmasq and Unbound in docs/discovery.md, and what these programs make of the answers."""
+"""The recipes for dig, dnsmasq and Unbound in docs/guides/discovery.md, and what these programs make of the answers."""
 
 import re
 import socket
@@ -112,7 +112,7 @@ class Dns(DiscoveryTest):
 
     def start_dnsmasq(self, nodes) -> int:
         port = free_port()
-        (self.folder / "dnsmasq.conf").write_text(recipe("discovery.md", "dnsmasq", "server=", {
+        (self.folder / "dnsmasq.conf").write_text(recipe("guides/discovery.md", "dnsmasq", "server=", {
             f"10.0.0.{number}#8553": f"{LOOPBACK}#{node.dns_port}" for number, node in enumerate(nodes, 1)}))
         self.run_beside(program("dnsmasq"), "--keep-in-foreground", "--conf-file=dnsmasq.conf", "--no-resolv",
                         "--no-hosts", f"--port={port}", f"--listen-address={LOOPBACK}", "--bind-interfaces",
@@ -124,7 +124,7 @@ class Dns(DiscoveryTest):
         port = free_port()
         (self.folder / "root.zone").write_text(ROOT_HINTS)
         (self.folder / "whole-root.zone").write_text(ROOT_ZONE)
-        text = recipe("discovery.md", "Unbound", "stub-zone", {
+        text = recipe("guides/discovery.md", "Unbound", "stub-zone", {
             f"10.0.0.{number}@8553": f"{LOOPBACK}@{node.dns_port}" for number, node in enumerate(nodes, 1)})
         (self.folder / "unbound.conf").write_text(UNBOUND.format(port=port, folder=self.folder) + text)
         self.run_beside(program("unbound"), "-d", "-c", self.folder / "unbound.conf")
@@ -150,8 +150,8 @@ class Dns(DiscoveryTest):
         nodes = self.start_cluster(has_dns=True)
         nodes[0].kill()
         node = nodes[1]
-        text = recipe("discovery.md", "DNS", "dig", {"8553": node.dns_port, "http://127.0.0.1:6553": node.url})
-        of_master = recipe("discovery.md", "The master", "dig", {"8553": node.dns_port})
+        text = recipe("guides/discovery.md", "DNS", "dig", {"8553": node.dns_port, "http://127.0.0.1:6553": node.url})
+        of_master = recipe("guides/discovery.md", "The master", "dig", {"8553": node.dns_port})
         self.assertEqual(self.run_example(text + of_master)[0], [[], [], []])
 
         subprocess.run(re.search(r"^\$ (curl .*)", text, re.MULTILINE)[1], shell=True, check=True, capture_output=True,

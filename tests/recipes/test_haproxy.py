@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The recipe for HAProxy in docs/discovery.md."""
+"""The recipe for HAProxy in docs/guides/discovery.md."""
 
 from common import HOST_COUNTS
 from discovery import DiscoveryTest, hosts_at

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Runs the programs of docs/live.md."""
+"""Runs the programs of docs/guides/live.md."""
 
 import ast
 import json
@@ -40,7 +40,7 @@ class Live(SituationTest):
         node.put("/app/shop", {"config": 1})
         tag = self.shell(f"curl -o /dev/null -w '%header{{etag}}' {node.url}/app/shop")
         curl = self.start_script("wait.sh", "#!/bin/sh\n" + recipe(
-            "live.md", "Long polling", "curl -i",
+            "guides/live.md", "Long polling", "curl -i",
             local_addresses([node]) | {'"01a212cc68f84561-2bdf07ba47c4abfd"': tag}))
         self.await_metric(node, "nesoi_waiting_reads 1")
         node.put("/app/shop", {"config": 2})
@@ -49,8 +49,8 @@ class Live(SituationTest):
 
     def test_long_polls_follow_an_application_from_node_to_node(self):
         nodes = self.start_cluster()
-        shell = self.start_script("follow.sh", recipe("live.md", "Long polling", "#!/bin/sh", local_addresses(nodes)))
-        python = self.start_script("follow.py", recipe("live.md", "Long polling", "python3", local_addresses(nodes)))
+        shell = self.start_script("follow.sh", recipe("guides/live.md", "Long polling", "#!/bin/sh", local_addresses(nodes)))
+        python = self.start_script("follow.py", recipe("guides/live.md", "Long polling", "python3", local_addresses(nodes)))
         for live, hosts in self.situations(nodes):
             config = {"hosts": len(hosts)}
             live[0].put("/app/shop", {"config": config})
@@ -62,8 +62,8 @@ class Live(SituationTest):
 
     def test_event_streams_follow_a_service_from_node_to_node(self):
         nodes = self.start_cluster()
-        self.start_script("hosts.sh", recipe("live.md", "Event stream", "#!/bin/bash", local_addresses(nodes)))
-        python = self.start_script("hosts.py", recipe("live.md", "Event stream", "python3", local_addresses(nodes)))
+        self.start_script("hosts.sh", recipe("guides/live.md", "Event stream", "#!/bin/bash", local_addresses(nodes)))
+        python = self.start_script("hosts.py", recipe("guides/live.md", "Event stream", "python3", local_addresses(nodes)))
 
         def await_hosts(hosts: list[str]) -> None:
             eventually("the shell has them", lambda: (found := self.read_json("hosts.json")) is not None
@@ -78,16 +78,16 @@ class Live(SituationTest):
 
     def test_curl_shows_events(self):
         node = self.start_node()
-        command = recipe("live.md", "Event stream", "curl -N", local_addresses([node])).partition("\n")[0]
+        command = recipe("guides/live.md", "Event stream", "curl -N", local_addresses([node])).partition("\n")[0]
         curl = self.start_script("events.sh", "#!/bin/sh\n" + command.removeprefix("$ "))
         eventually("the stream begins", lambda: "event: position" in curl.log.read_text())
-        self.session(recipe("live.md", "Heartbeats", "curl -X PUT", local_addresses([node])))
+        self.session(recipe("guides/live.md", "Heartbeats", "curl -X PUT", local_addresses([node])))
         eventually("there is an event", lambda: '"path": "/srv/shop/web2"' in curl.log.read_text())
 
     def test_a_page_follows_a_service_across_a_restart_of_its_node(self):
         nodes = self.start_cluster()
         (self.folder / "page.js").write_text(
-            PAGE % nodes[0].url + recipe("live.md", "Event stream", "EventSource", local_addresses(nodes[:1])))
+            PAGE % nodes[0].url + recipe("guides/live.md", "Event stream", "EventSource", local_addresses(nodes[:1])))
         page = self.run_beside(program("node"), "page.js", environment={"NODE_PATH": "/usr/share/nodejs"})
         for live, hosts in self.situations(nodes):
             if live != nodes:
@@ -98,8 +98,8 @@ class Live(SituationTest):
     def test_instances_register_send_heartbeats_and_deregister(self):
         nodes = self.start_cluster()
         names = ["python", "shell"]  # In place of the name of this machine.
-        shell = recipe("live.md", "Heartbeats", "#!/bin/bash", local_addresses(nodes) | {"$(hostname)": "shell"})
-        python = recipe("live.md", "Heartbeats", "python3",
+        shell = recipe("guides/live.md", "Heartbeats", "#!/bin/bash", local_addresses(nodes) | {"$(hostname)": "shell"})
+        python = recipe("guides/live.md", "Heartbeats", "python3",
                         local_addresses(nodes) | {"socket.gethostname()": '"python"'})
         for live, hosts in self.situations(nodes):
             processes = [self.start_script("register.sh", shell, "sleep", "3600"),

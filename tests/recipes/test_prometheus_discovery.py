@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The recipe for Prometheus in docs/discovery.md, and the URLs that Prometheus requests."""
+"""The recipe for Prometheus in docs/guides/discovery.md, and the URLs that Prometheus requests."""
 
 import json
 import re
@@ -24,7 +24,7 @@ COMPLETED = {"": "/metrics", "?a=1": "/?a=1", "/m#part": "/m",
 
 class Prometheus(DiscoveryTest):
     def start_prometheus(self, nodes, more: str = "") -> None:
-        text = recipe("discovery.md", "Prometheus", "http_sd_configs",
+        text = recipe("guides/discovery.md", "Prometheus", "http_sd_configs",
                       {f"http://10.0.0.{number}:6553": node.url for number, node in enumerate(nodes, 1)})
         if nodes[0].token:
             (self.folder / "token").write_text(nodes[0].token)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Runs nginx and HAProxy with the configurations of docs/proxies.md in front of three nodes."""
+"""Runs nginx and HAProxy with the configurations of docs/operating/proxies.md in front of three nodes."""
 
 import contextlib
 import gzip
@@ -102,7 +102,7 @@ class ProxyTests:
 
 class Nginx(ProxyTests, SituationTest):
     def start_proxy(self, nodes: list[Node]) -> None:
-        text = recipe("proxies.md", "nginx", replace=addresses(nodes) | {
+        text = recipe("operating/proxies.md", "nginx", replace=addresses(nodes) | {
             "listen 443": f"listen {LOOPBACK}:{self.port}", "/etc/ssl": self.folder})
         (self.folder / "nginx.conf").write_text(NGINX % text)
         self.run_beside(program("nginx"), "-e", "stderr", "-p", self.folder, "-c", "nginx.conf",
@@ -112,6 +112,6 @@ class Nginx(ProxyTests, SituationTest):
 class HAProxy(ProxyTests, SituationTest):
     def start_proxy(self, nodes: list[Node]) -> None:
         self.shell("mkdir haproxy; cat nesoi.example.pem nesoi.example.key >haproxy/nesoi.example.pem")
-        (self.folder / "haproxy.cfg").write_text(recipe("proxies.md", "HAProxy", replace=addresses(nodes) | {
+        (self.folder / "haproxy.cfg").write_text(recipe("operating/proxies.md", "HAProxy", replace=addresses(nodes) | {
             ":443": f"{LOOPBACK}:{self.port}", "/etc": self.folder}))
         self.run_beside(program("haproxy"), "-db", "-f", "haproxy.cfg")

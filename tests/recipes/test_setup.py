@@ -28,7 +28,7 @@ class Setup(SituationTest):
     def test_three_commands_make_a_cluster_and_a_fourth_removes_a_member(self):
         nodes = [self.new_node() for _ in range(3)]  # The recipe starts them.
         own = {f"10.0.0.{number} --port 6553": f"{LOOPBACK} --port {node.port}" for number, node in enumerate(nodes, 1)}
-        text = recipe("cluster.md", "Running a cluster", replace=addresses(nodes) | own | {"/var/lib/nesoi": "."})
+        text = recipe("operating/cluster.md", "Running a cluster", replace=addresses(nodes) | own | {"/var/lib/nesoi": "."})
         for number, (node, command) in enumerate(zip(nodes, text.splitlines(), strict=True)):
             node.kill = self.start_command(command, f"machine{number}").kill
         for node in nodes:
@@ -38,15 +38,15 @@ class Setup(SituationTest):
             self.assertEqual(live[-1].alive_hosts(), hosts)
 
         eventually("the member is dead", lambda: read_states(nodes[1].port) == ["alive", "alive", "dead"])
-        self.assertIn(failed, self.session(recipe("cluster.md", "Monitoring", replace=addresses(nodes[1:2])))[0])
-        self.shell(recipe("cluster.md", "The majority", replace=addresses(nodes[1:2]) | {"5f0c3a9e11d24b07": failed}))
+        self.assertIn(failed, self.session(recipe("operating/cluster.md", "Monitoring", replace=addresses(nodes[1:2])))[0])
+        self.shell(recipe("operating/cluster.md", "The majority", replace=addresses(nodes[1:2]) | {"5f0c3a9e11d24b07": failed}))
         eventually("the member has left", lambda: read_states(nodes[2].port) == ["alive", "alive", "left"])
 
     def test_a_node_starts_with_the_options_of_the_examples(self):
         port = free_port()
-        first = recipe("configuration.md", "Configuration", replace={"6553": port}).strip()
+        first = recipe("reference/configuration.md", "Configuration", replace={"6553": port}).strip()
         self.start_command(
-            recipe("configuration.md", "Backups", replace={"nesoid …": first, "/var/backups/nesoi": "saved"}))
+            recipe("reference/configuration.md", "Backups", replace={"nesoid …": first, "/var/backups/nesoi": "saved"}))
         eventually("there is a backup", lambda: list(self.folder.glob("saved/*.db")))
         eventually("the node serves", lambda: read_states(port) == ["alive"])
         self.assertEqual(read_cluster(port)["backup"]["every_s"], 3600)
@@ -55,7 +55,7 @@ class Setup(SituationTest):
         port = free_port()
         seeds = [self.start_node() for _ in range(3)]
         (self.folder / "with, comma; or semicolon").mkdir()
-        (self.folder / "nesoid.conf").write_text(recipe("configuration.md", "The settings file", replace={
+        (self.folder / "nesoid.conf").write_text(recipe("reference/configuration.md", "The settings file", replace={
             "6553": port, "/srv": self.folder,
             **{f"node{number}:6553": f"{LOOPBACK}:{seed.port}" for number, seed in enumerate(seeds, 1)}}))
         self.start_command(f"nesoid --config nesoid.conf --address {LOOPBACK}")
@@ -66,9 +66,9 @@ class Setup(SituationTest):
         port = free_port()
         machines = {"10.0.0.": "127.0.0.", "6553": port}
         self.shell("mkdir machine2 machine3")
-        self.session(recipe("security.md", "Start a secure cluster", "openssl", {
+        self.session(recipe("operating/security.md", "Start a secure cluster", "openssl", {
             "10.0.0.": "127.0.0.", "10.0.0.2:\n": "machine2\n", "10.0.0.3:\n": "machine3\n"}))
-        (command, _), = parse_session(recipe("security.md", "Start a secure cluster", "--seed", machines))
+        (command, _), = parse_session(recipe("operating/security.md", "Start a secure cluster", "--seed", machines))
         first = self.start_command(command)
         for number in ("2", "3"):
             swapped = {"1": number, number: "1"}
@@ -81,16 +81,16 @@ class Setup(SituationTest):
                               f"https://127.0.0.{number}:{port}{path} || true")
 
         eventually("all are ready", lambda: all(status(number, "/readyz") == "200" for number in (1, 2, 3)))
-        _, created, _ = self.session(recipe("security.md", "Start a secure cluster", "ADMIN=", machines | {"4f0c": ""})
+        _, created, _ = self.session(recipe("operating/security.md", "Start a secure cluster", "ADMIN=", machines | {"4f0c": ""})
                                      + "$ echo -n $ADMIN >admin.token\n")
         token = json.loads(created)["token"]
         eventually("the third node has the token", lambda: status(3, "/app/shop", token) == "404")
-        write, _, read = recipe("security.md", "Start a secure cluster", "SHOP=",
+        write, _, read = recipe("operating/security.md", "Start a secure cluster", "SHOP=",
                                 machines | {"nesoi_4f0c…": token}).rpartition("$ ")
         self.session(write)
         self.assertEqual(status(2, "/srv"), "401")
         self.environment |= {"SHOP": token, "ADMIN": (self.folder / "admin.token").read_text()}
-        self.session(recipe("security.md", "Requests without a token", replace=machines))
+        self.session(recipe("operating/security.md", "Requests without a token", replace=machines))
         eventually("the second node allows it", lambda: status(2, "/srv") == "200")
         eventually("the third node has the application", lambda: status(3, "/app/shop", token) == "200")
         first.kill()

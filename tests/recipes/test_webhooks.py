@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""docs/web-hooks.md: the receivers that check signatures."""
+"""docs/guides/web-hooks.md: the receivers that check signatures."""
 
 import json
 import shlex
@@ -21,7 +21,7 @@ class Receivers(RecipeTest):
         self.port = free_port()
         down, *self.nodes = self.start_cluster("--hook-timeout", 30)
         down.kill()
-        script = recipe("web-hooks.md", "Register a web-hook", replace={
+        script = recipe("guides/web-hooks.md", "Register a web-hook", replace={
             "10.0.0.7:4322": f"127.0.0.1:{self.port}", "http://127.0.0.1:6553/app": f"{self.nodes[0].url}/srv"})
         self.secret = subprocess.run(["sh", "-e", "-c", script + 'echo "$SECRET"'], check=True, capture_output=True,
                                      text=True, env=clean_environment()).stdout.split()[-1]
@@ -43,22 +43,22 @@ class Receivers(RecipeTest):
         eventually("it refuses another secret", lambda: self.status_of_test() == 401)
 
     def test_python(self):
-        code = recipe("web-hooks.md", "Check signatures", "import base64", {"4322": self.port})
+        code = recipe("guides/web-hooks.md", "Check signatures", "import base64", {"4322": self.port})
         self.run_beside(sys.executable, "-c", code, environment={"SECRET": self.secret})
         self.check_receiver()
 
     def test_shell(self):
         script = self.folder / "receiver.sh"
-        script.write_text(recipe("web-hooks.md", "Check signatures", "#!/bin/sh"))
+        script.write_text(recipe("guides/web-hooks.md", "Check signatures", "#!/bin/sh"))
         script.chmod(0o700)
-        self.run_beside("sh", "-c", recipe("web-hooks.md", "Check signatures", "socat", {"4322": self.port}),
+        self.run_beside("sh", "-c", recipe("guides/web-hooks.md", "Check signatures", "socat", {"4322": self.port}),
                         environment={"SECRET": self.secret})
         self.check_receiver()
 
 
 class AllowedReceivers(RecipeTest):
     def test_only_the_allowed_network_can_be_registered(self):
-        line = recipe("web-hooks.md", "Allowed receivers", replace={"10.0.0.0": "127.0.0.0"})
+        line = recipe("guides/web-hooks.md", "Allowed receivers", replace={"10.0.0.0": "127.0.0.0"})
         node = self.start_node(*shlex.split(line, comments=True)[2:])
         for address, status in (("127.0.1.7", 201), ("127.0.0.7", 400), ("[::1]", 400)):
             self.assertEqual(node.request("PUT", HOOK, {"name": "mine", "endpoint": f"http://{address}/"})[0], status)

@@ -20,9 +20,9 @@ struct CollectionMember {
 };
 
 /// Splits the text of a collection into its members without parsing them. It relies on the layout that nodes use
-/// (docs/rest-api.md): a line that begins with two spaces and a quote starts a member. This is ten times as fast as a
-/// JSON parser and needs no copy of the text. Returns nothing if the text has another layout. The result has views into
-/// json.
+/// (docs/reference/rest-api.md): a line that begins with two spaces and a quote starts a member. This is ten times as
+/// fast as a JSON parser and needs no copy of the text. Returns nothing if the text has another layout. The result has
+/// views into json.
 [[nodiscard]] std::optional<QList<CollectionMember>> parseCollection(QByteArrayView json);
 
 } // namespace nesoi

@@ -12,7 +12,7 @@
 namespace nesoi
 {
 
-/// An attempt to deliver a notification to a web-hook (docs/rest-api.md).
+/// An attempt to deliver a notification to a web-hook (docs/reference/rest-api.md).
 struct DeliveryAttempt {
     qint64 at = 0; ///< Microseconds since 1970.
     double durationMs = 0;

@@ -18,8 +18,8 @@ class ClusterClient;
 /// Sends any number of requests, in any order. Each callback gets the response of a single request.
 ///
 /// A request costs much more than its content. So the queue puts those for applications, schemas and hosts into batches
-/// (docs/rest-api.md#batches), unless the node refuses them. An application and its schema that are added together
-/// share a batch, and only their new texts have to fit each other.
+/// (docs/reference/rest-api.md#batches), unless the node refuses them. An application and its schema that are added
+/// together share a batch, and only their new texts have to fit each other.
 ///
 /// Threads: one, with Qt's event loop.
 class RequestQueue : public QObject

@@ -18,7 +18,7 @@
 namespace nesoi
 {
 
-/// A request to the REST API (docs/rest-api.md). It does not say which node gets it.
+/// A request to the REST API (docs/reference/rest-api.md). It does not say which node gets it.
 struct ApiRequest {
     enum class Method : quint8 { Get, Head, Put, Post, Delete };
     /// Keys and values, not percent-encoded.

@@ -13,7 +13,7 @@
 namespace nesoi
 {
 
-/// A member, as the entry node sees it (GET /cluster, docs/rest-api.md).
+/// A member, as the entry node sees it (GET /cluster, docs/reference/rest-api.md).
 struct MemberStatus {
     enum class State : quint8 { Alive, Suspect, Dead, Left };
 

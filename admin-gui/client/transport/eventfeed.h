@@ -26,7 +26,7 @@ class EventFeed : public QObject
     Q_OBJECT
 
 public:
-    /// Timeout after the last input. Nodes send something every 15 s (docs/rest-api.md).
+    /// Timeout after the last input. Nodes send something every 15 s (docs/reference/rest-api.md).
     static constexpr std::chrono::seconds inputTimeout{45};
     /// Timeout for the first input. Nodes send it at once, but a proxy may hold it back. Only tests change it.
     static inline std::chrono::seconds firstInputTimeout{3};

@@ -21,7 +21,7 @@ struct NodeCounters {
     bool operator==(const NodeCounters &) const = default;
 };
 
-/// The metrics of a node that the console uses (docs/metrics.md).
+/// The metrics of a node that the console uses (docs/reference/metrics.md).
 struct NodeMetrics {
     NodeCounters total{};
     bool isStorageReady = true; ///< Whether the disk accepts writes.

@@ -43,8 +43,8 @@ enum class Access : quint8 {
 /// Returns the Problem of a client without this right.
 [[nodiscard]] Problem forbidden(const Token &token, const QByteArray &right);
 
-/// Decides which requests are refused (docs/security.md): those without the necessary token or right, and those of web
-/// pages that must not have access.
+/// Decides which requests are refused (docs/reference/security.md): those without the necessary token or right, and
+/// those of web pages that must not have access.
 ///
 /// Threads: one instance per HTTP worker, on its thread.
 class AccessControl

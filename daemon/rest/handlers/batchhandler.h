@@ -16,8 +16,8 @@ namespace nesoi
 
 class HttpWorker;
 
-/// Runs the batches of a worker's clients (docs/rest-api.md#batches). Each write of a batch takes the same way as a
-/// single one: through the WriteEntrance and, if it has a condition, the leader.
+/// Runs the batches of a worker's clients (docs/reference/rest-api.md#batches). Each write of a batch takes the same
+/// way as a single one: through the WriteEntrance and, if it has a condition, the leader.
 ///
 /// Threads: the worker's. Only written() is called on others.
 class RequestBatches final : private WriteListener

@@ -401,7 +401,7 @@ void addDeprecated(const ClusterView &view, const ChangeCounter &changes, Metric
                 "Deprecated: always 0, because a restored data file needs no new versions.", 0);
 }
 
-/// Returns Prometheus' text format 0.0.4 (docs/metrics.md).
+/// Returns Prometheus' text format 0.0.4 (docs/reference/metrics.md).
 std::optional<Response> getMetrics(const ApiCall &call)
 {
     const NodeContext &node = call.node;

@@ -8,7 +8,7 @@
 namespace nesoi
 {
 
-// Handlers of the route table for /app/NAME/rollout (docs/rollouts.md). getResource() reads it.
+// Handlers of the route table for /app/NAME/rollout (docs/internals/rollouts.md). getResource() reads it.
 
 std::optional<Response> postRollout(const ApiCall &call);
 std::optional<Response> postPromotion(const ApiCall &call);
