@@ -54,23 +54,25 @@ ConfigValue ConfigFile::toMember(const ConfigValue &config) const
     return member;
 }
 
-Result<ConfigFile, std::string> ConfigFile::fromMember(const ConfigValue &member)
+Result<ConfigFile, ConfigFile::MemberError> ConfigFile::fromMember(const ConfigValue &member)
 {
     const ConfigValue *formatMember = member.find("format");
     const auto format = formatMember ? parseFormat(formatMember->text) : std::nullopt;
     if (!format)
-        return "`format` of `config_file` must be " + formatNames() + '.';
+        return MemberError{"`format` of `config_file` must be " + formatNames() + '.'};
     const ConfigValue *text = member.find("text");
     if (!text || text->type != Type::String)
-        return std::string("`text` of `config_file` must be a string: the text of the file.");
+        return MemberError{"`text` of `config_file` must be a string: the text of the file."};
     const ConfigValue *encodingMember = member.find("encoding");
     const auto encoding = encodingMember ? parseEncoding(encodingMember->text) : Encoding::Utf8;
     if (!encoding)
-        return std::string("`encoding` of `config_file` must be latin-1, or one of utf-8, utf-16le and utf-16be, with "
-                           "-bom at its end for a byte order mark.");
+        return MemberError{"`encoding` of `config_file` must be latin-1, or one of utf-8, utf-16le and utf-16be, with "
+                           "-bom at its end for a byte order mark."};
     if (*encoding == Encoding::Latin1 && !encodeText(text->text, *encoding))
         // Compat(0.2.0): The console matches "Latin-1 lacks".
-        return std::string("`text` of `config_file` has a character that Latin-1 lacks: set `encoding` to utf-8.");
+        return MemberError{.detail
+                           = "`text` of `config_file` has a character that Latin-1 lacks: set `encoding` to utf-8.",
+                           .isUnencodable = true};
     return ConfigFile{*format, *encoding, text->text};
 }
 

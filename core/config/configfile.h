@@ -25,8 +25,13 @@ struct ConfigFile {
 
     /// Returns the member `config_file`. config: the values of this file.
     [[nodiscard]] ConfigValue toMember(const ConfigValue &config) const;
-    /// Parses a member `config_file` that has the marker. The error is a sentence that says what to correct.
-    [[nodiscard]] static Result<ConfigFile, std::string> fromMember(const ConfigValue &member);
+
+    struct MemberError {
+        std::string detail; ///< A sentence that says what to correct.
+        bool isUnencodable = false; ///< The only fault is a character that Latin-1 lacks.
+    };
+    /// Parses a member `config_file` that has the marker.
+    [[nodiscard]] static Result<ConfigFile, MemberError> fromMember(const ConfigValue &member);
 };
 
 /// Returns whether a member `config_file` is Nesoi's, which `"nesoi_file": 1` marks. Otherwise it is the user's.

@@ -77,16 +77,6 @@ Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObjec
     return document;
 }
 
-/// Returns whether a refused member `config_file` has no other fault than a character that Latin-1 lacks.
-bool isUnencodable(ConfigValue member)
-{
-    const ConfigValue *encoding = member.find("encoding");
-    if (!encoding || parseEncoding(encoding->text) != Encoding::Latin1)
-        return false;
-    member.remove("encoding");
-    return ConfigFile::fromMember(member).ok();
-}
-
 /// Parses the member `config_file` of a request. config: null if the request has none.
 Result<FileMembers, Problem> parseMarkedFile(const ConfigValue &member, const JsonMember *config,
                                              const DocumentLimits &limits)
@@ -95,9 +85,9 @@ Result<FileMembers, Problem> parseMarkedFile(const ConfigValue &member, const Js
     if (!file)
         return Problem{.status = 400,
                        .type = "bad-file",
-                       .detail = toByteArray(file.error()),
+                       .detail = toByteArray(file.error().detail),
                        .pointer = "/config_file",
-                       .subtype = isUnencodable(member) ? "unencodable" : ""};
+                       .subtype = file.error().isUnencodable ? "unencodable" : ""};
     if (std::ssize(file->bytes()) > limits.maxFileBytes)
         return Problem{413, "body-too-large",
                        "A file may have at most " + QByteArray::number(limits.maxFileBytes)
