@@ -19,13 +19,6 @@ bool isName(std::string_view text)
         && std::ranges::all_of(text, isAllowed);
 }
 
-std::vector<std::string> patchNames(std::vector<std::string> labels, std::string_view host)
-{
-    if (!host.empty() && std::ranges::find(labels, host) == labels.end())
-        labels.emplace_back(host);
-    return labels;
-}
-
 bool ruleCovers(std::string_view rule, bool isPrefix, std::string_view path)
 {
     if (isPrefix)

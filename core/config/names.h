@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,7 +16,17 @@ namespace nesoi
 
 /// Returns the keys of the member `for` whose patches an instance gets, in the order in which they apply: its labels,
 /// and then its host, unless that is empty or one of the labels.
-[[nodiscard]] std::vector<std::string> patchNames(std::vector<std::string> labels, std::string_view host);
+template <typename Labels>
+[[nodiscard]] std::vector<std::string> patchNames(const Labels &labels, std::string_view host)
+{
+    std::vector<std::string> names;
+    names.reserve(std::size(labels) + 1);
+    for (const auto &label : labels)
+        names.emplace_back(label.begin(), label.end());
+    if (!host.empty() && std::ranges::find(names, host) == names.end())
+        names.emplace_back(host);
+    return names;
+}
 
 /// Returns whether the path of an access rule covers another path. isPrefix: a "*" followed it.
 [[nodiscard]] bool ruleCovers(std::string_view rule, bool isPrefix, std::string_view path);

@@ -39,9 +39,7 @@ public:
     /// Returns true if the instance gets other values, or if it would take too long to find out.
     bool reaches(const std::vector<QByteArray> &labels, const QByteArray &host)
     {
-        std::vector<std::string> keys;
-        std::ranges::transform(labels, std::back_inserter(keys), &QByteArray::toStdString);
-        keys = patchNames(std::move(keys), asStd(host));
+        std::vector<std::string> keys = patchNames(labels, asStd(host));
         std::erase_if(keys, [this](const std::string &key) { return !m_patches.contains(key); });
         if (const auto known = m_results.find(keys); known != m_results.end())
             return known->second;

@@ -46,9 +46,7 @@ struct Delivered {
     [[nodiscard]] QList<const ConfigValue *> patchesOf(const HostRow &host) const
     {
         QList<const ConfigValue *> found;
-        std::vector<std::string> labels;
-        std::ranges::transform(host.labels, std::back_inserter(labels), &QByteArray::toStdString);
-        for (const std::string &name : patchNames(std::move(labels), asStd(host.name))) {
+        for (const std::string &name : patchNames(host.labels, asStd(host.name))) {
             if (const ConfigValue *patch = patches.find(name))
                 found << patch;
         }
