@@ -160,7 +160,7 @@ void Notifier::stepDown()
 
 void Notifier::committed(const Commit &commit, MonotonicMs now)
 {
-    const bool mayNotify = m_isLeading && m_store.size().hooks > 0;
+    const bool mayNotify = m_isLeading && m_store.size().of(ResourceKind::Hook) > 0;
     for (const Change &change : commit.changes) {
         if (change.kind == Change::Kind::Stale)
             continue;

@@ -354,10 +354,6 @@ Store::Size Store::size() const
 {
     const std::shared_lock lock(m_mutex);
     Size size = m_size;
-    size.applications = size.of(Kind::Application);
-    size.hosts = size.of(Kind::Host);
-    size.hooks = size.of(Kind::Hook);
-    size.tokens = size.of(Kind::Token);
     size.unknown = size.of(Kind::Revocation) + size.of(Kind::Unknown) + size.of(Kind::UnknownBelowTokens);
     size.services = std::ssize(collectionsOf(Kind::Host));
     size.tombstones = m_tombstones.size() - size.revocations;

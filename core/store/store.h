@@ -183,7 +183,6 @@ public:
 
         std::array<qsizetype, kindCount> byKind{};
         qsizetype live = 0; ///< Of all kinds.
-        qsizetype applications = 0, hosts = 0, hooks = 0, tokens = 0; ///< Short for of() these kinds.
         qsizetype services = 0, tombstones = 0;
         qsizetype revocations = 0; ///< They do not count as tombstones.
         qsizetype unknown = 0; ///< Live records of later versions.

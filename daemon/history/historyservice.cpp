@@ -83,8 +83,9 @@ void HistoryService::read(const VersionName &version, const std::function<void(T
 void HistoryService::rebuild(const StateQuery &query, const std::function<void(Rebuilt &&)> &answer)
 {
     const Store::Size size = m_store.size();
-    const qint64 bytes = StateSearch::memoryFor(size.applications + size.of(ResourceKind::Schema) + size.hosts
-                                                + size.hooks + size.tombstones);
+    const qint64 bytes
+        = StateSearch::memoryFor(size.of(ResourceKind::Application) + size.of(ResourceKind::Schema)
+                                 + size.of(ResourceKind::Host) + size.of(ResourceKind::Hook) + size.tombstones);
     const qint64 before = m_reservedBytes->fetch_add(bytes);
     std::shared_ptr<void> reservation(nullptr, [reserved = m_reservedBytes, bytes](void *) { *reserved -= bytes; });
     if (before > 0 && before + bytes > maxReservedBytes)

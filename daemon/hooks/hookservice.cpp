@@ -178,7 +178,7 @@ void HookService::committed(const Commit &commit)
     const bool changesHooks = std::ranges::any_of(commit.changes, isHook);
     if (!changesHooks && !d->wantsCommits.load(std::memory_order_acquire))
         return;
-    const bool isUrgent = changesHooks || d->setup.store.size().hooks > 0;
+    const bool isUrgent = changesHooks || d->setup.store.size().of(ResourceKind::Hook) > 0;
     std::unique_lock lock(d->mutex);
     d->commits.push_back(commit);
     const bool calls = (isUrgent || d->commits.size() >= maxWaitingCommits) && !std::exchange(d->isCalled, true);

@@ -209,7 +209,8 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
     const std::chrono::duration<double, std::milli> taken = SteadyClock::now() - begin;
     const Store::Size size = store.size();
     qCInfo(lcStorage, "Opened %ls: %lld resources in %.0f ms, start number %llu.", qUtf16Printable(logSettings.file),
-           qlonglong(size.applications + size.of(ResourceKind::Schema) + size.hosts + size.hooks + size.tokens),
+           qlonglong(size.of(ResourceKind::Application) + size.of(ResourceKind::Schema) + size.of(ResourceKind::Host)
+                     + size.of(ResourceKind::Hook) + size.of(ResourceKind::Token)),
            taken.count(), qulonglong(d.generation));
     return writer;
 }

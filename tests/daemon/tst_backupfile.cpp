@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(Reading(m_backup).rows.size(), 8);
         QCOMPARE(files().filter(u"backup"_s), QStringList{u"backup.db"_s});
         const Fixture restored({.file = m_backup});
-        QCOMPARE(restored.store.size().applications, 8);
+        QCOMPARE(restored.store.size().of(ResourceKind::Application), 8);
     }
 
     void theNodeKeepsItsLocksAfterABackup()

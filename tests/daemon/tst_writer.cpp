@@ -137,7 +137,7 @@ private Q_SLOTS:
             node.writer->start();
             node.writer->merge({token("ci", Record::Kind::Value), token("old", Record::Kind::Tombstone)});
             node.put("/app/a"); // It comes after the merge.
-            return node.store.size().tokens + node.store.size().tombstones;
+            return node.store.size().of(ResourceKind::Token) + node.store.size().tombstones;
         };
         {
             Fixture keyed(withKey());
@@ -145,11 +145,11 @@ private Q_SLOTS:
         }
         {
             Fixture open(withoutKey());
-            QCOMPARE(open.store.size().tokens + open.store.size().tombstones, 0);
+            QCOMPARE(open.store.size().of(ResourceKind::Token) + open.store.size().tombstones, 0);
             QCOMPARE(mergeBoth(open), 0);
         }
         const Fixture keyedAgain(withKey());
-        QCOMPARE(keyedAgain.store.size().tokens + keyedAgain.store.size().tombstones, 0);
+        QCOMPARE(keyedAgain.store.size().of(ResourceKind::Token) + keyedAgain.store.size().tombstones, 0);
         QVERIFY(keyedAgain.store.find(path("/app/a")));
     }
 
@@ -478,7 +478,7 @@ private Q_SLOTS:
             for (const auto &[token, outcome] : outcomes)
                 QVERIFY(!outcome.problem);
         }
-        QCOMPARE(Fixture(m_log).store.size().applications, 51);
+        QCOMPARE(Fixture(m_log).store.size().of(ResourceKind::Application), 51);
     }
 
     void afterTheStopWritesAreRefused()

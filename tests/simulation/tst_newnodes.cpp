@@ -58,7 +58,7 @@ bool allServe(const Cluster &cluster)
 
 qsizetype held(const SimulatedNode &node)
 {
-    return node.store().size().applications;
+    return node.store().size().of(ResourceKind::Application);
 }
 
 } // namespace

@@ -348,7 +348,7 @@ void TestGossipNode::writesConvergeInSpiteOfLoss()
             cluster.run(tickMs);
     }
     QVERIFY(cluster.runUntil(10'000, [&] { return cluster.isConverged(); }));
-    QCOMPARE(cluster[3].store->size().applications, 150);
+    QCOMPARE(cluster[3].store->size().of(ResourceKind::Application), 150);
 }
 
 void TestGossipNode::aPartitionThatHealsConverges()
@@ -377,7 +377,7 @@ void TestGossipNode::aNewNodeFetchesAllByComparison()
     cluster.start(1);
     QVERIFY(cluster.runUntil(1000, [&] { return cluster.isConverged(); }));
     QVERIFY(cluster[1].comparisons > 10); // Several responses.
-    QCOMPARE(cluster[1].store->size().applications, 5000);
+    QCOMPARE(cluster[1].store->size().of(ResourceKind::Application), 5000);
 }
 
 void TestGossipNode::aRecordTooLargeForADatagramIsFetchedAtOnce()
@@ -677,7 +677,7 @@ void TestGossipNode::writesWithAWrongClockReachAll()
     cluster[1].clockAheadUs = 0;
     cluster.write(1, "/app/b");
     QVERIFY(cluster.runUntil(1000, [&] { return cluster.isConverged(); }));
-    QCOMPARE(cluster[0].store->size().applications, 2);
+    QCOMPARE(cluster[0].store->size().of(ResourceKind::Application), 2);
 }
 
 void TestGossipNode::theYoungerOfTwoProcessesWithOneIdFindsOut()
@@ -723,7 +723,7 @@ void TestGossipNode::aRestoredBackupFetchesWhatItForgot()
     cluster[1].generation = 1;
     cluster.start(1);
     QVERIFY(cluster.runUntil(5000, [&] { return cluster.isWhole() && cluster.isConverged(); }));
-    QCOMPARE(cluster[1].store->size().applications, 20);
+    QCOMPARE(cluster[1].store->size().of(ResourceKind::Application), 20);
     QVERIFY(cluster.runUntil(1000, [&] { return cluster.gossip(0).members(cluster.now)[1].generation > 6; }));
 }
 

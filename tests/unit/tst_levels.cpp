@@ -162,7 +162,7 @@ private Q_SLOTS:
         for (const char *path : {"/app", "/srv/a", "/tokens", "/web-hooks", "/app/a/web-hooks"})
             QVERIFY(!store.holds(*ResourcePath::parse(path)));
         QVERIFY(store.services({}).services.empty());
-        QCOMPARE(store.size().hooks, 0);
+        QCOMPARE(store.size().of(ResourceKind::Hook), 0);
         QCOMPARE(store.size().unknown, 3);
         QCOMPARE(textOf(store.liveRecords(ResourceKind::UnknownBelowTokens)), "/tokens/a/b[]");
         store.drop(store.liveRecords(ResourceKind::Unknown));

@@ -197,7 +197,7 @@ private Q_SLOTS:
         store.drop({&dropped, 1});
         QVERIFY(store.members(path("/srv/dm"), {}).records.empty());
         QCOMPARE(store.size().services, 0);
-        QCOMPARE(store.size().hosts, 0);
+        QCOMPARE(store.size().of(ResourceKind::Host), 0);
     }
 
     void whatHasBeenSupersededIsNotDropped()
@@ -580,10 +580,10 @@ private Q_SLOTS:
         store.apply(value("/app/b", 5, "1234567"));
         store.apply(tombstone("/app/b", 6));
         const Store::Size size = store.size();
-        QCOMPARE(size.applications, 1);
+        QCOMPARE(size.of(ResourceKind::Application), 1);
         QCOMPARE(size.services, 1);
-        QCOMPARE(size.hosts, 2);
-        QCOMPARE(size.hooks, 1);
+        QCOMPARE(size.of(ResourceKind::Host), 2);
+        QCOMPARE(size.of(ResourceKind::Hook), 1);
         QCOMPARE(size.tombstones, 1);
         QCOMPARE(size.bytes, 6);
     }
