@@ -35,7 +35,7 @@ Result<Options, QString> Options::parse(const QCommandLineParser &parser)
     options.rightToLeft = parser.isSet(u"rtl"_s);
     if (!parser.positionalArguments().isEmpty()) {
         //: %1 is an unexpected argument on the command line.
-        return QCoreApplication::translate("main", "“%1” is not understood: see --help.")
+        return QCoreApplication::translate("main", "Unexpected argument “%1”. See --help.")
             .arg(parser.positionalArguments().constFirst());
     }
     if (parser.isSet(u"connect"_s)) {

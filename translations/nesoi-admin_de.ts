@@ -12,101 +12,101 @@
 <context>
     <name>ErrorText</name>
     <message>
-        <source>There is nothing yet. Begin with { and }.</source>
+        <source>The text is empty. Start with { and }.</source>
         <translation>Hier steht noch nichts. Beginnen Sie mit { und }.</translation>
     </message>
     <message>
-        <source>A value belongs here: a text in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
-        <translation>Hier gehört ein Wert hin: ein Text in &quot;Anführungszeichen&quot;, eine Zahl, true, false, null, { } oder [ ].</translation>
+        <source>Expected a value: a string in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
+        <translation>Hier wird ein Wert erwartet: eine Zeichenkette in &quot;Anführungszeichen&quot;, eine Zahl, true, false, null, { } oder [ ].</translation>
     </message>
     <message>
-        <source>A name in &quot;quotes&quot; belongs here.</source>
+        <source>Expected a key in &quot;quotes&quot;.</source>
         <extracomment>The name of a member of a JSON object.</extracomment>
-        <translation>Hier gehört ein Name in &quot;Anführungszeichen&quot; hin.</translation>
+        <translation>Hier wird ein Schlüssel in &quot;Anführungszeichen&quot; erwartet.</translation>
     </message>
     <message>
-        <source>A colon belongs between a name and its value.</source>
-        <translation>Zwischen Name und Wert gehört ein Doppelpunkt.</translation>
+        <source>Expected a colon between the key and its value.</source>
+        <translation>Zwischen Schlüssel und Wert fehlt ein Doppelpunkt.</translation>
     </message>
     <message>
         <source>A comma or a closing bracket is missing before this.</source>
         <translation>Davor fehlt ein Komma oder eine schließende Klammer.</translation>
     </message>
     <message>
-        <source>Leave this comma out: nothing follows before the closing bracket.</source>
+        <source>Remove this comma: nothing follows before the closing bracket.</source>
         <translation>Lassen Sie dieses Komma weg: vor der schließenden Klammer folgt nichts mehr.</translation>
     </message>
     <message>
-        <source>This bracket does not close what was opened last.</source>
-        <translation>Diese Klammer schließt nicht, was zuletzt geöffnet wurde.</translation>
+        <source>This bracket does not match the last opening bracket.</source>
+        <translation>Diese Klammer passt nicht zur letzten öffnenden Klammer.</translation>
     </message>
     <message>
         <source>This bracket is never closed.</source>
         <translation>Diese Klammer wird nie geschlossen.</translation>
     </message>
     <message>
-        <source>This text has no closing quote.</source>
-        <translation>Diesem Text fehlt das schließende Anführungszeichen.</translation>
+        <source>This string has no closing quote.</source>
+        <translation>Dieser Zeichenkette fehlt das schließende Anführungszeichen.</translation>
     </message>
     <message>
-        <source>Write this character as an escape, such as \t for a tab.</source>
+        <source>Write this character as an escape sequence, such as \t for a tab.</source>
         <translation>Schreiben Sie dieses Zeichen als Escape-Sequenz, etwa \t für einen Tabulator.</translation>
     </message>
     <message>
-        <source>After a backslash, JSON knows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
-        <translation>Nach einem Backslash kennt JSON nur &quot; \ / b f n r t und u mit vier Hexadezimalziffern. Schreiben Sie einen Backslash selbst als \\.</translation>
+        <source>After a backslash, JSON allows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
+        <translation>Nach einem Backslash erlaubt JSON nur &quot; \ / b f n r t und u mit vier Hexadezimalziffern. Schreiben Sie einen Backslash selbst als \\.</translation>
     </message>
     <message>
-        <source>This is not a valid JSON number. Put it into &quot;quotes&quot; if it is a text.</source>
-        <translation>Das ist keine gültige JSON-Zahl. Setzen Sie sie in &quot;Anführungszeichen&quot;, wenn sie ein Text ist.</translation>
+        <source>This is not a valid JSON number. If it is a string, put it in &quot;quotes&quot;.</source>
+        <translation>Das ist keine gültige JSON-Zahl. Setzen Sie sie in &quot;Anführungszeichen&quot;, wenn sie eine Zeichenkette ist.</translation>
     </message>
     <message>
-        <source>JSON knows the words true, false and null. Put any other text into &quot;quotes&quot;.</source>
-        <translation>JSON kennt die Wörter true, false und null. Setzen Sie jeden anderen Text in &quot;Anführungszeichen&quot;.</translation>
+        <source>Only the words true, false and null are valid without quotes. Put any other text in &quot;quotes&quot;.</source>
+        <translation>Ohne Anführungszeichen sind nur die Wörter true, false und null gültig. Setzen Sie jeden anderen Text in &quot;Anführungszeichen&quot;.</translation>
     </message>
     <message>
-        <source>Nothing may follow here: the JSON has ended before this.</source>
+        <source>Unexpected text after the end of the JSON value.</source>
         <translation>Hier darf nichts mehr folgen: das JSON ist davor zu Ende.</translation>
     </message>
     <message>
-        <source>An object belongs here, in braces: { }.</source>
-        <translation>Hier gehört ein Objekt in geschweiften Klammern hin: { }.</translation>
+        <source>Expected an object in braces: { }.</source>
+        <translation>Hier wird ein Objekt in geschweiften Klammern erwartet: { }.</translation>
     </message>
     <message>
         <source>This is nested too deeply.</source>
         <translation>Das ist zu tief verschachtelt.</translation>
     </message>
     <message>
-        <source>This number would come back different, as it has more digits than can be kept. Put it into &quot;quotes&quot;.</source>
-        <translation>Diese Zahl käme verändert zurück, denn sie hat mehr Stellen, als erhalten bleiben. Setzen Sie sie in &quot;Anführungszeichen&quot;.</translation>
+        <source>This number has too many digits to be stored exactly. Put it in &quot;quotes&quot;.</source>
+        <translation>Diese Zahl hat zu viele Stellen, um exakt gespeichert zu werden. Setzen Sie sie in &quot;Anführungszeichen&quot;.</translation>
     </message>
     <message>
-        <source>This name is used twice here. Choose another one.</source>
-        <translation>Dieser Name kommt hier zweimal vor. Wählen Sie einen anderen.</translation>
+        <source>This key is used twice here. Choose another one.</source>
+        <translation>Dieser Schlüssel kommt hier zweimal vor. Wählen Sie einen anderen.</translation>
     </message>
     <message>
-        <source>This time must be longer than 0 seconds, and at most 10 years.</source>
-        <translation>Diese Zeit muss länger als 0 Sekunden sein und darf höchstens 10 Jahre betragen.</translation>
+        <source>This duration must be longer than 0 seconds, and at most 10 years.</source>
+        <translation>Diese Dauer muss länger als 0 Sekunden sein und darf höchstens 10 Jahre betragen.</translation>
     </message>
     <message>
-        <source>A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.</source>
-        <translation>Hier gehört eine Webadresse hin, etwa https://10.0.0.7:4322/nesoi, ohne Leerzeichen und „#“.</translation>
+        <source>Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.</source>
+        <translation>Hier wird eine URL erwartet, etwa https://10.0.0.7:4322/nesoi, ohne Leerzeichen und „#“.</translation>
     </message>
     <message>
         <source>A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.</source>
         <translation>Ein Secret hat 16 bis 256 Zeichen. Das Secret eines anderen Web-Hooks lässt sich nicht kopieren.</translation>
     </message>
     <message>
-        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
-        <translation>Eine Regel braucht den Pfad einer Anwendung oder eines Dienstes wie /app/shop, eine ganze Sammlung wie /srv oder einen Anfang wie /app/shop*.</translation>
+        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a prefix such as /app/shop*.</source>
+        <translation>Eine Regel braucht den Pfad einer Anwendung oder eines Dienstes wie /app/shop, eine ganze Sammlung wie /srv oder ein Präfix wie /app/shop*.</translation>
     </message>
     <message>
-        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <source>The field “config” is missing. It must hold the configuration.</source>
         <extracomment>Do not translate the word in quotes.</extracomment>
         <translation>Die Konfiguration gehört in das Feld „config“, das hier fehlt.</translation>
     </message>
     <message>
-        <source>Add the member “%1”.</source>
+        <source>Add the field “%1”.</source>
         <translation>Fügen Sie das Feld „%1“ hinzu.</translation>
     </message>
     <message>
@@ -114,19 +114,19 @@
         <translation>Hier muss der Name der Ressource stehen. Ändern können Sie ihn mit Mehr → Umbenennen.</translation>
     </message>
     <message>
-        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
-        <translation>Endpunkte sind Namen mit Texten, etwa {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+        <source>Endpoints must map names to strings, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Endpunkte müssen Namen auf Zeichenketten abbilden, etwa {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
     </message>
     <message>
-        <source>Only true or false belongs here.</source>
+        <source>Expected true or false.</source>
         <translation>Hier ist nur true oder false erlaubt.</translation>
     </message>
     <message>
-        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
-        <translation>Hier gehört eine Zeit in UTC hin, etwa &quot;2027-01-31 12:00:00&quot;.</translation>
+        <source>Expected a timestamp in UTC, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>Hier wird ein Zeitstempel in UTC erwartet, etwa &quot;2027-01-31 12:00:00&quot;.</translation>
     </message>
     <message>
-        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <source>“config” must match the values in the application&apos;s file. Edit the file on the “Configuration” tab.</source>
         <extracomment>Do not translate &quot;config&quot;.</extracomment>
         <translation>„config“ muss dieselben Werte enthalten wie die Datei der Anwendung. Bearbeiten Sie die Datei im Tab „Konfiguration“.</translation>
     </message>
@@ -136,7 +136,7 @@
         <translation>Die Patches in „for“ funktionieren nur mit JSON. Entfernen Sie sie, oder wählen Sie dieses Format.</translation>
     </message>
     <message>
-        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
         <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
         <translation>Die Datei enthält ein Zeichen, das es in ihrer Kodierung Latin-1 nicht gibt. Entfernen Sie es, oder setzen Sie „encoding“ im Tab „Dokument“ auf utf-8.</translation>
     </message>
@@ -187,33 +187,33 @@
 <context>
     <name>HookTexts</name>
     <message>
-        <source>The last time, no answer came in time.</source>
+        <source>The last attempt timed out.</source>
         <translation>Beim letzten Mal kam nicht rechtzeitig eine Antwort.</translation>
     </message>
     <message>
-        <source>The last time, the receiver could not be reached.</source>
+        <source>The last attempt could not reach the receiver.</source>
         <translation>Beim letzten Mal war der Empfänger nicht erreichbar.</translation>
     </message>
     <message>
-        <source>The last time, the TLS connection failed or was not trusted.</source>
+        <source>In the last attempt, the TLS connection failed or was not trusted.</source>
         <translation>Beim letzten Mal ist die TLS-Verbindung gescheitert, oder sie war nicht vertrauenswürdig.</translation>
     </message>
     <message>
-        <source>The last time, the node was not allowed to send there.</source>
+        <source>In the last attempt, the node was not allowed to send to this address.</source>
         <extracomment>The operators of a node decide where it may send notifications.</extracomment>
         <translation>Beim letzten Mal durfte der Knoten nicht dorthin senden.</translation>
     </message>
     <message>
-        <source>The last answer had the status %1.</source>
+        <source>The last response had status %1.</source>
         <extracomment>%1: an HTTP status, such as 503.</extracomment>
         <translation>Die letzte Antwort hatte den Status %1.</translation>
     </message>
     <message>
-        <source>It is tried again any moment.</source>
+        <source>The next attempt is about to start.</source>
         <translation>Der nächste Versuch steht unmittelbar bevor.</translation>
     </message>
     <message>
-        <source>Next try in %1.</source>
+        <source>Next attempt in %1.</source>
         <extracomment>When a notification is sent again. %1: a duration, such as &quot;8 s&quot;.</extracomment>
         <translation>Nächster Versuch in %1.</translation>
     </message>
@@ -256,25 +256,25 @@
         </translation>
     </message>
     <message>
-        <source>Nothing has been sent to it yet.</source>
+        <source>Nothing has been sent to this web-hook yet.</source>
         <translation>Es wurde noch nichts gesendet.</translation>
     </message>
     <message>
-        <source>The last notification was received, %1.</source>
+        <source>The last notification was received %1.</source>
         <comment>%1 is how long ago</comment>
         <translation>Die letzte Benachrichtigung wurde %1 empfangen.</translation>
     </message>
     <message>
-        <source>Nothing waits to be sent.</source>
+        <source>No notification is pending.</source>
         <translation>Es steht nichts zum Senden an.</translation>
     </message>
     <message>
-        <source>It was given up until %1 changes or a test is received.</source>
+        <source>Deliveries have stopped until %1 changes or a test succeeds.</source>
         <extracomment>%1: the resource that a web-hook watches, such as &quot;/app/shop&quot;.</extracomment>
-        <translation>Aufgegeben, bis sich %1 ändert oder ein Test ankommt.</translation>
+        <translation>Die Zustellung ruht, bis sich %1 ändert oder ein Test ankommt.</translation>
     </message>
     <message>
-        <source>The last time, nothing was sent, because the leading node could not write to its disk.</source>
+        <source>The last attempt sent nothing, because the leader could not write to its disk.</source>
         <translation>Beim letzten Mal wurde nichts gesendet, weil der Leader nicht auf seinen Datenträger schreiben konnte.</translation>
     </message>
     <message>
@@ -282,35 +282,35 @@
         <translation>Der Knoten folgt keinen Weiterleitungen. Geben Sie die neue Adresse des Empfängers ein.</translation>
     </message>
     <message>
-        <source>The receiver demands a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
+        <source>The receiver requires a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
         <translation>Der Empfänger verlangt eine Signatur oder ein Passwort. Vergleichen Sie das Secret mit dem des Empfängers, oder ergänzen Sie in der Adresse Benutzer und Passwort.</translation>
     </message>
     <message>
-        <source>The receiver answers, but not at this address. Correct the path in the address.</source>
+        <source>The receiver responds, but not at this address. Correct the path in the address.</source>
         <translation>Der Empfänger antwortet, aber nicht unter dieser Adresse. Korrigieren Sie den Pfad in der Adresse.</translation>
     </message>
     <message>
-        <source>The receiver was reached, but had a problem. Look at its answer below, and at its log.</source>
+        <source>The receiver was reached, but reported an error. Check its response below, and its log.</source>
         <translation>Der Empfänger wurde erreicht, hatte aber ein Problem. Sehen Sie sich seine Antwort unten und sein Log an.</translation>
     </message>
     <message>
-        <source>The receiver must answer first and do slow work afterwards. If it is fast, a firewall may drop the requests.</source>
+        <source>The receiver must respond first and do slow work afterwards. If it already does, a firewall may be dropping the requests.</source>
         <translation>Der Empfänger muss zuerst antworten und langsame Arbeiten danach erledigen. Ist er schnell, verwirft vielleicht eine Firewall die Anfragen.</translation>
     </message>
     <message>
-        <source>Check that the receiver runs, that the host and the port in its address are right, and that no firewall is between it and the nodes.</source>
+        <source>Check that the receiver is running, that the host and port in its address are correct, and that no firewall blocks the nodes from reaching it.</source>
         <translation>Prüfen Sie, ob der Empfänger läuft, ob Host und Port in seiner Adresse stimmen und ob keine Firewall zwischen ihm und den Knoten steht.</translation>
     </message>
     <message>
-        <source>The receiver needs a certificate for its host name that the systems of the nodes trust.</source>
-        <translation>Der Empfänger braucht ein Zertifikat für seinen Hostnamen, dem die Systeme der Knoten vertrauen.</translation>
+        <source>The receiver needs a certificate for its host name, issued by a CA that the nodes trust.</source>
+        <translation>Der Empfänger braucht ein Zertifikat für seinen Hostnamen, ausgestellt von einer Zertifizierungsstelle, der die Knoten vertrauen.</translation>
     </message>
     <message>
-        <source>Choose another receiver, or allow this one with the option --hook-allow of the nodes.</source>
+        <source>Choose another receiver, or allow this one with the --hook-allow option of the nodes.</source>
         <translation>Wählen Sie einen anderen Empfänger, oder erlauben Sie diesen mit der Option --hook-allow der Knoten.</translation>
     </message>
     <message>
-        <source>Free space on the disk of the leading node. Its log says more.</source>
+        <source>Free up space on the leader&apos;s disk. See its log for details.</source>
         <translation>Schaffen Sie Platz auf dem Datenträger des Leaders. Mehr dazu steht in seinem Log.</translation>
     </message>
 </context>
@@ -321,7 +321,7 @@
         <translation>Neues Token</translation>
     </message>
     <message>
-        <source>Copy the token %1 now. It is never shown again.</source>
+        <source>Copy the token %1 now. It will not be shown again.</source>
         <extracomment>%1: name of a token.</extracomment>
         <translation>Kopieren Sie das Token %1 jetzt. Es wird nie wieder angezeigt.</translation>
     </message>
@@ -347,37 +347,37 @@
         <translation>ADRESSE[,ADRESSE…]</translation>
     </message>
     <message>
-        <source>“%1” is not understood: see --help.</source>
+        <source>Unexpected argument “%1”. See --help.</source>
         <extracomment>%1 is an unexpected argument on the command line.</extracomment>
-        <translation>„%1“ ist ungültig: siehe --help.</translation>
+        <translation>Unerwartetes Argument „%1“. Siehe --help.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::AccessCheck</name>
     <message>
-        <source>Write a path, such as /app/shop.</source>
+        <source>Enter a path, such as /app/shop.</source>
         <translation>Geben Sie einen Pfad ein, etwa /app/shop.</translation>
     </message>
     <message>
-        <source>The token may read and change it.</source>
-        <translation>Das Token darf es lesen und ändern.</translation>
+        <source>The token has read and write permission on this path.</source>
+        <translation>Das Token hat Lese- und Schreibberechtigung für diesen Pfad.</translation>
     </message>
     <message>
-        <source>The token may read it, but not change it.</source>
-        <translation>Das Token darf es lesen, aber nicht ändern.</translation>
+        <source>The token has read permission on this path, but no write permission.</source>
+        <translation>Das Token hat Leseberechtigung für diesen Pfad, aber keine Schreibberechtigung.</translation>
     </message>
     <message>
-        <source>The token sees only a part of what is below.</source>
-        <translation>Das Token sieht nur einen Teil dessen, was darunter liegt.</translation>
+        <source>The token can read only some of the resources below this path.</source>
+        <translation>Das Token darf nur einige der Ressourcen unter diesem Pfad lesen.</translation>
     </message>
     <message>
-        <source>The token may not even read it.</source>
-        <translation>Das Token darf es nicht einmal lesen.</translation>
+        <source>The token has no permission on this path.</source>
+        <translation>Das Token hat keine Berechtigung für diesen Pfad.</translation>
     </message>
     <message>
-        <source>&amp;What may this token do at</source>
+        <source>&amp;What can this token do at this path?</source>
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>&amp;Was darf dieses Token bei</translation>
+        <translation>&amp;Was darf das Token bei diesem Pfad?</translation>
     </message>
 </context>
 <context>
@@ -436,7 +436,7 @@
 <context>
     <name>nesoi::ApiResponse</name>
     <message>
-        <source>The node answered %1 (%2).</source>
+        <source>The node responded with %1 (%2).</source>
         <extracomment>%1 is an HTTP status code, such as 503. %2 is its name in English, such as &quot;Service Unavailable&quot;.</extracomment>
         <translation>Der Knoten antwortete %1 (%2).</translation>
     </message>
@@ -471,7 +471,7 @@
         <translation>Eine Anwendung hat einen Namen und eine Konfiguration, die ihre Programme lesen und überwachen.</translation>
     </message>
     <message>
-        <source>Only names are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only names. A name must contain all the words.</source>
         <translation>Nur Namen werden durchsucht; jeder muss alle Wörter enthalten.</translation>
     </message>
     <message>
@@ -479,7 +479,7 @@
         <translation>Anwendungen werden gelesen…</translation>
     </message>
     <message>
-        <source>Applications are shown as soon as a node answers.</source>
+        <source>Applications appear as soon as a node can be reached.</source>
         <translation>Anwendungen erscheinen, sobald ein Knoten antwortet.</translation>
     </message>
 </context>
@@ -625,8 +625,8 @@
 <context>
     <name>nesoi::ChangeSet</name>
     <message>
-        <source>Order of the members</source>
-        <translation>Reihenfolge der Felder</translation>
+        <source>Order of the keys</source>
+        <translation>Reihenfolge der Schlüssel</translation>
     </message>
     <message>
         <source>Order in %1</source>
@@ -658,11 +658,11 @@
         <translation>Datei</translation>
     </message>
     <message>
-        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <source>A file and its values must match. Choose either all of their changes or none.</source>
         <translation>Eine Datei und ihre Werte müssen übereinstimmen. Wählen Sie alle ihre Änderungen aus oder keine.</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>Mit dieser Auswahl ist Zeile %L1 der Datei ungültig. Wählen Sie die Änderungen um diese Zeile gemeinsam aus.</translation>
     </message>
     <message>
@@ -674,7 +674,7 @@
         <translation>Zeile %L1</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
         <translation>Mit dieser Auswahl gerät Zeile %L1 der Datei in einen anderen Abschnitt. Wählen Sie die Änderungen um diese Zeile gemeinsam aus.</translation>
     </message>
 </context>
@@ -739,7 +739,7 @@
         <translation>Mit jetzt &amp;vergleichen…</translation>
     </message>
     <message>
-        <source>Lists what was different at this time, and can bring it back</source>
+        <source>Lists what was different at that time, and lets you restore it</source>
         <translation>Zeigt, was zu diesem Zeitpunkt anders war, und kann es zurückholen</translation>
     </message>
     <message>
@@ -790,8 +790,8 @@
         </translation>
     </message>
     <message>
-        <source>The list does not follow changes at the moment.</source>
-        <translation>Neue Änderungen erscheinen im Moment nicht in der Liste.</translation>
+        <source>The list is paused and does not show new changes.</source>
+        <translation>Die Liste ist angehalten und zeigt keine neuen Änderungen.</translation>
     </message>
     <message>
         <source>Who changed what. Select two versions of a resource to compare them, or several changes to undo them.</source>
@@ -807,7 +807,7 @@
         <translation>&amp;Pausieren</translation>
     </message>
     <message>
-        <source>Brings this version back. Shows the difference before anything is sent.</source>
+        <source>Restores this version. Shows the difference before anything is sent.</source>
         <translation>Stellt diese Version wieder her. Zeigt den Unterschied, bevor etwas gesendet wird.</translation>
     </message>
     <message>
@@ -832,11 +832,11 @@
         <translation>Der Unterschied ist nicht bekannt. %1</translation>
     </message>
     <message>
-        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>Einige ausgewählte Änderungen werden nicht rückgängig gemacht, weil spätere Änderungen derselben Ressource nicht ausgewählt sind.</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file, also the older ones</source>
+        <source>Writes the listed changes to a file, including older ones</source>
         <translation>Schreibt die aufgelisteten Änderungen in eine Datei, auch die älteren</translation>
     </message>
     <message>
@@ -853,18 +853,18 @@
         <translation>H&amp;osts zeigen</translation>
     </message>
     <message>
-        <source>Each instance changes its host when it gets a new configuration</source>
+        <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>Jede Instanz ändert ihren Host, wenn sie eine neue Konfiguration erhält</translation>
     </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
     <message>
-        <source>No node of the cluster can be reached.</source>
+        <source>Cannot reach any node of the cluster.</source>
         <translation>Kein Knoten des Clusters ist erreichbar.</translation>
     </message>
     <message>
-        <source>%1 answers, but it is not a Nesoi node.</source>
+        <source>%1 responds, but it is not a Nesoi node.</source>
         <translation>%1 antwortet, ist aber kein Nesoi-Knoten.</translation>
     </message>
     <message>
@@ -876,7 +876,7 @@
         <translation>Es ist keine Adresse eines Knotens bekannt.</translation>
     </message>
     <message>
-        <source>The connection to the node was lost before it answered.</source>
+        <source>The connection to the node was lost before it responded.</source>
         <translation>Die Verbindung zum Knoten brach ab, bevor er geantwortet hat.</translation>
     </message>
     <message>
@@ -915,15 +915,15 @@
         <translation>Noch ist kein Cluster bekannt.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s): %1.</source>
+        <source>%Ln node(s): %1.</source>
         <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
         <translation>
-            <numerusform>%Ln Mitglied: %1.</numerusform>
-            <numerusform>%Ln Mitglieder: %1.</numerusform>
+            <numerusform>%Ln Knoten: %1.</numerusform>
+            <numerusform>%Ln Knoten: %1.</numerusform>
         </translation>
     </message>
     <message>
-        <source>No leader is agreed on.</source>
+        <source>The nodes have not agreed on a leader.</source>
         <translation>Es ist kein Leader gewählt.</translation>
     </message>
     <message>
@@ -935,11 +935,11 @@
         <translation>Noch kein Cluster</translation>
     </message>
     <message>
-        <source>Connect to any of its nodes, and all members appear here.</source>
-        <translation>Verbinden Sie sich mit einem seiner Knoten, und alle Mitglieder erscheinen hier.</translation>
+        <source>Connect to any node, and all nodes of its cluster appear here.</source>
+        <translation>Verbinden Sie sich mit einem beliebigen Knoten, und alle Knoten seines Clusters erscheinen hier.</translation>
     </message>
     <message>
-        <source>Offline. This is how it was %1 ago.</source>
+        <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Offline. So war es vor %1.</translation>
     </message>
@@ -959,7 +959,7 @@
         <translation>Suchen</translation>
     </message>
     <message>
-        <source>What was found</source>
+        <source>Results</source>
         <translation>Treffer</translation>
     </message>
     <message>
@@ -1053,11 +1053,11 @@
         <translation>&amp;Schließen</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
         <translation>Die Datei ist unvollständig: Ihr Feld „gaps“ nennt, was fehlt.</translation>
     </message>
     <message>
-        <source>A comparison needs a token that may read everything.</source>
+        <source>A comparison needs a token with read permission on everything.</source>
         <translation>Für einen Vergleich ist ein Token nötig, das alles lesen darf.</translation>
     </message>
     <message>
@@ -1066,7 +1066,7 @@
         <translation>%1 konnte nicht gelesen werden. %2</translation>
     </message>
     <message>
-        <source>Restore in %1 the State of %2</source>
+        <source>Restore %1 to Its State at %2</source>
         <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
         <translation>Stand vom %2 in %1 wiederherstellen</translation>
     </message>
@@ -1086,7 +1086,7 @@
         </translation>
     </message>
     <message>
-        <source>%1. The button “Undo” is in the main window.</source>
+        <source>%1. The “Undo” button is in the main window.</source>
         <extracomment>%1: what was done.</extracomment>
         <translation>%1. Die Schaltfläche „Rückgängig“ ist im Hauptfenster.</translation>
     </message>
@@ -1145,11 +1145,11 @@
 <context>
     <name>nesoi::ConfigEditor</name>
     <message>
-        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <source>The stored file does not match these values, which are what programs receive. To change them, first choose a format below. Doing so replaces the file.</source>
         <translation>Die gespeicherte Datei weicht von diesen Werten ab, die Programme erhalten. Um sie zu ändern, wählen Sie zuerst unten ein Format. Dabei wird die Datei ersetzt.</translation>
     </message>
     <message>
-        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <source>The configuration cannot be shown. Fix the error on the “Document” tab first.</source>
         <translation>Die Konfiguration kann nicht angezeigt werden. Korrigieren Sie zuerst den Text im Tab „Dokument“.</translation>
     </message>
     <message>
@@ -1178,7 +1178,7 @@
         <translation>Der Port in „%1“ muss zwischen 1 und 65535 liegen.</translation>
     </message>
     <message>
-        <source>Give the address of at least one node.</source>
+        <source>Enter the address of at least one node.</source>
         <translation>Geben Sie die Adresse mindestens eines Knotens an.</translation>
     </message>
 </context>
@@ -1224,7 +1224,7 @@
 <context>
     <name>nesoi::ConnectionControl</name>
     <message>
-        <source>Now connected to %1, because %2 doesn’t answer any more.</source>
+        <source>Now connected to %1, because %2 no longer responds.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
         <translation>Jetzt mit %1 verbunden, weil %2 nicht mehr antwortet.</translation>
     </message>
@@ -1234,8 +1234,8 @@
         <translation>Jetzt mit %1 statt mit %2 verbunden.</translation>
     </message>
     <message>
-        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
-        <translation>Seine Daten sind möglicherweise veraltet, und Änderungen erreichen die anderen Knoten erst später.</translation>
+        <source>This node&apos;s data may be out of date, and your changes will reach the other nodes only later.</source>
+        <translation>Die Daten dieses Knotens sind möglicherweise veraltet, und Änderungen erreichen die anderen Knoten erst später.</translation>
     </message>
     <message>
         <source>The cluster doesn’t accept your token any more.</source>
@@ -1349,8 +1349,8 @@
         <translation>Ab&amp;melden</translation>
     </message>
     <message>
-        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
-        <translation>Eine genügt: Die Konsole speichert die Adressen der anderen Mitglieder und verwendet sie, solange dieser Knoten nicht erreichbar ist.</translation>
+        <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
+        <translation>Eine genügt: Die Konsole speichert die Adressen der anderen Knoten und verwendet sie, solange dieser nicht erreichbar ist.</translation>
     </message>
 </context>
 <context>
@@ -1366,15 +1366,15 @@
     <message>
         <source>%1
 
-Accept it only if its SHA-256 fingerprint is the same on the node:
+Accept the certificate only if it has the same SHA-256 fingerprint on the node:
 %2
 
-There, this command shows it:
+To see the fingerprint, run this command on the node:
 openssl x509 -noout -fingerprint -sha256 -in FILE</source>
         <extracomment>%1: the reason. %2: 32 numbers. The command stays as it is.</extracomment>
         <translation>%1
 
-Akzeptieren Sie es nur, wenn sein SHA-256-Fingerabdruck auf dem Knoten derselbe ist:
+Akzeptieren Sie das Zertifikat nur, wenn sein SHA-256-Fingerabdruck auf dem Knoten derselbe ist:
 %2
 
 Dort zeigt ihn dieser Befehl:
@@ -1393,11 +1393,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>„%1“ in Inhalten suchen</translation>
     </message>
     <message>
-        <source>Unsent changes will be lost if the console ends</source>
+        <source>Unsent changes will be lost if the console exits</source>
         <translation>Nicht gesendete Änderungen gehen verloren, wenn die Konsole beendet wird</translation>
     </message>
     <message>
-        <source>Unsent changes from an earlier start are back</source>
+        <source>Unsent changes from an earlier session were restored</source>
         <translation>Nicht gesendete Änderungen aus einer früheren Sitzung wurden wiederhergestellt</translation>
     </message>
     <message>
@@ -1406,7 +1406,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Zeigen</translation>
     </message>
     <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <source>Reading the cluster&apos;s data: %Ln resource(s) so far…</source>
         <extracomment>The total number of resources is not known.</extracomment>
         <translation>
             <numerusform>Lese den Inhalt des Clusters: bisher %Ln Ressource…</numerusform>
@@ -1487,7 +1487,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dauer: %1.</translation>
     </message>
     <message>
-        <source>The answer: “%1”</source>
+        <source>Response: “%1”</source>
         <extracomment>%1: the beginning of the response to a web-hook.</extracomment>
         <translation>Die Antwort: „%1“</translation>
     </message>
@@ -1514,11 +1514,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Lese die letzten Zustellungen…</translation>
     </message>
     <message>
-        <source>Nothing was sent lately. Send a test to see whether the receiver answers.</source>
+        <source>Nothing was sent recently. Send a test to see whether the receiver responds.</source>
         <translation>In letzter Zeit wurde nichts gesendet. Senden Sie einen Test, um zu sehen, ob der Empfänger antwortet.</translation>
     </message>
     <message>
-        <source>There is no answer to be shown.</source>
+        <source>There is no response to show.</source>
         <extracomment>The response to a web-hook has no content.</extracomment>
         <translation>Es gibt keine Antwort anzuzeigen.</translation>
     </message>
@@ -1531,15 +1531,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Letzte Zustellungen</translation>
     </message>
     <message>
-        <source>The receiver&apos;s answer</source>
+        <source>The receiver&apos;s response</source>
         <translation>Antwort des Empfängers</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
+        <source>The node&apos;s response is not a list of deliveries.</source>
         <translation>Die Antwort des Knotens ist keine Liste von Zustellungen.</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
+        <source>The node&apos;s response does not describe a delivery.</source>
         <translation>Die Antwort des Knotens ist keine Zustellung.</translation>
     </message>
     <message numerus="yes">
@@ -1577,7 +1577,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Status</translation>
     </message>
     <message>
-        <source>Took</source>
+        <source>Duration</source>
         <extracomment>Title of a column: how long a delivery took.</extracomment>
         <translation>Dauer</translation>
     </message>
@@ -1724,7 +1724,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Other members of the document</source>
+        <source>Other fields of the document</source>
         <translation>Andere Felder des Dokuments</translation>
     </message>
 </context>
@@ -1804,7 +1804,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Schließen</translation>
     </message>
     <message>
-        <source>When you began</source>
+        <source>When you started editing</source>
         <extracomment>Title of the version that the user began to edit.</extracomment>
         <translation>Ausgangsversion</translation>
     </message>
@@ -1830,12 +1830,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::EditorHints</name>
     <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <source>Your text is kept. When you save, you can merge the two versions.</source>
         <translation>Ihr Text bleibt erhalten. Beim Speichern werden beide zum Zusammenführen gezeigt.</translation>
     </message>
     <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>Anderswo geändert, während Sie bearbeitet haben</translation>
+        <source>This resource was changed elsewhere while you were editing it</source>
+        <translation>Diese Ressource wurde anderswo geändert, während Sie sie bearbeitet haben</translation>
     </message>
     <message>
         <source>Changed by %1.</source>
@@ -1862,12 +1862,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Diese Anwendung hat noch kein Schema</translation>
     </message>
     <message>
-        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <source>This schema is a proposal, based on the current configuration. After you save it, nodes refuse configurations that violate it.</source>
         <translation>Das ist ein Vorschlag auf Basis der aktuellen Konfiguration. Sobald Sie das Schema speichern, lehnen die Knoten Konfigurationen ab, die dagegen verstoßen.</translation>
     </message>
     <message>
-        <source>It was deleted elsewhere</source>
-        <translation>Anderswo gelöscht</translation>
+        <source>This resource was deleted elsewhere</source>
+        <translation>Diese Ressource wurde anderswo gelöscht</translation>
     </message>
     <message>
         <source>What you see here is all that is left of it.</source>
@@ -1878,29 +1878,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Erneut anlegen…</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>Sie können es lesen, aber nicht ändern</translation>
+        <source>You can read this resource, but not change it</source>
+        <translation>Sie können diese Ressource lesen, aber nicht ändern</translation>
     </message>
     <message>
         <source>This connection is read-only. To change that, open File → Connections.</source>
         <translation>Diese Verbindung ist schreibgeschützt. Um das zu ändern, öffnen Sie Datei → Verbindungen.</translation>
     </message>
     <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <source>Your token “%1” has no write permission on %2. Ask an administrator to grant it.</source>
         <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Ihrem Token „%1“ fehlt das Recht, %2 zu schreiben. Bitten Sie einen Administrator darum.</translation>
+        <translation>Ihr Token „%1“ hat keine Schreibberechtigung für %2. Bitten Sie einen Administrator darum.</translation>
     </message>
     <message>
-        <source>It could not be read</source>
-        <translation>Lesen fehlgeschlagen</translation>
+        <source>This resource could not be read</source>
+        <translation>Diese Ressource konnte nicht gelesen werden</translation>
     </message>
     <message>
-        <source>It is not known whether it was saved</source>
-        <translation>Es ist nicht bekannt, ob gespeichert wurde</translation>
+        <source>It is not known whether your changes were saved</source>
+        <translation>Es ist nicht bekannt, ob Ihre Änderungen gespeichert wurden</translation>
     </message>
     <message>
-        <source>It was not saved</source>
-        <translation>Nicht gespeichert</translation>
+        <source>Your changes were not saved</source>
+        <translation>Ihre Änderungen wurden nicht gespeichert</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -1914,7 +1914,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Das ist keine von Nesoi exportierte Datei.</translation>
     </message>
     <message>
-        <source>The file is of version %1 of the format, which this console does not know.</source>
+        <source>The file has format version %1, which this console does not support.</source>
         <translation>Die Datei hat die Formatversion %1, die diese Konsole nicht kennt.</translation>
     </message>
 </context>
@@ -1981,7 +1981,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 konnte nicht gelesen werden</translation>
     </message>
     <message>
-        <source>It is too large to be an export of Nesoi.</source>
+        <source>The file is too large to be a Nesoi export.</source>
         <translation>Die Datei ist zu groß für einen Export von Nesoi.</translation>
     </message>
     <message>
@@ -1990,7 +1990,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 importieren</translation>
     </message>
     <message>
-        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <source>%1 omits resources that were deleted during the export, or that your token does not have permission to read: %2</source>
         <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
         <translation>In %1 fehlt, was inzwischen gelöscht wurde oder was Ihr Token nicht lesen darf: %2</translation>
     </message>
@@ -2035,21 +2035,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Groß-/Kleinschreibung</translation>
     </message>
     <message>
-        <source>Previous place (Shift+F3)</source>
+        <source>Previous match (Shift+F3)</source>
         <extracomment>Tooltip of a button that goes to the previous match of a search.</extracomment>
         <translation>Voriger Treffer (Umschalt+F3)</translation>
     </message>
     <message>
-        <source>Previous place</source>
+        <source>Previous match</source>
         <translation>Voriger Treffer</translation>
     </message>
     <message>
-        <source>Next place (F3)</source>
+        <source>Next match (F3)</source>
         <extracomment>Tooltip of a button that goes to the next match of a search.</extracomment>
         <translation>Nächster Treffer (F3)</translation>
     </message>
     <message>
-        <source>Next place</source>
+        <source>Next match</source>
         <translation>Nächster Treffer</translation>
     </message>
     <message>
@@ -2103,11 +2103,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Hier ist noch nichts</translation>
     </message>
     <message>
-        <source>Whatever is created at one node is soon on all of them, and shown here at once. Begin with one of these, here or with the command.</source>
+        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
         <translation>Was auf einem Knoten angelegt wird, ist bald auf allen und wird hier sofort angezeigt. Beginnen Sie mit einer dieser Möglichkeiten, hier oder mit dem Befehl.</translation>
     </message>
     <message>
-        <source>An application holds a configuration, which programs read, and are told of when it changes.</source>
+        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
         <translation>Eine Anwendung enthält eine Konfiguration, die Programme lesen und über deren Änderungen sie benachrichtigt werden.</translation>
     </message>
     <message>
@@ -2115,8 +2115,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Anwendung anlegen…</translation>
     </message>
     <message>
-        <source>A service lists the hosts that offer something, and where. Hosts register themselves.</source>
-        <translation>Ein Dienst führt die Hosts auf, die etwas anbieten, und wo. Hosts registrieren sich selbst.</translation>
+        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
+        <translation>Ein Dienst führt die Hosts auf, die ihn anbieten, samt ihren Adressen. Hosts registrieren sich selbst.</translation>
     </message>
     <message>
         <source>Register a Host…</source>
@@ -2128,7 +2128,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Kopieren</translation>
     </message>
     <message>
-        <source>The same as a command for a shell</source>
+        <source>The equivalent shell command</source>
         <translation>Dasselbe als Befehl für eine Shell</translation>
     </message>
 </context>
@@ -2139,11 +2139,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Alles in Ordnung.</translation>
     </message>
     <message>
-        <source>No node answers. The console goes on trying.</source>
-        <translation>Kein Knoten antwortet. Die Konsole versucht es weiter.</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>Kein Knoten ist erreichbar. Die Konsole versucht es weiter.</translation>
     </message>
     <message>
-        <source>No leader is agreed on. Until there is one, web-hooks are not called.</source>
+        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
         <translation>Es ist kein Leader gewählt. Bis es einen gibt, werden keine Web-Hooks aufgerufen.</translation>
     </message>
     <message>
@@ -2152,11 +2152,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ist ausgefallen.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are dead: %1</source>
+        <source>%Ln node(s) are dead: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln Mitglied ist ausgefallen: %1</numerusform>
-            <numerusform>%Ln Mitglieder sind ausgefallen: %1</numerusform>
+            <numerusform>%Ln Knoten ist ausgefallen: %1</numerusform>
+            <numerusform>%Ln Knoten sind ausgefallen: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2165,11 +2165,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ist verdächtig: es hat sich ungewöhnlich lange nicht gemeldet.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are suspect, silent for longer than usual: %1</source>
+        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln Mitglied ist verdächtig, es hat sich ungewöhnlich lange nicht gemeldet: %1</numerusform>
-            <numerusform>%Ln Mitglieder sind verdächtig, sie haben sich ungewöhnlich lange nicht gemeldet: %1</numerusform>
+            <numerusform>%Ln Knoten ist verdächtig, er hat sich ungewöhnlich lange nicht gemeldet: %1</numerusform>
+            <numerusform>%Ln Knoten sind verdächtig, sie haben sich ungewöhnlich lange nicht gemeldet: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2181,11 +2181,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Die Uhr von %1 geht %2 s nach.</translation>
     </message>
     <message numerus="yes">
-        <source>The clocks of %Ln member(s) are off by more than a second: %1</source>
+        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>Die Uhr von %Ln Mitglied geht mehr als eine Sekunde falsch: %1</numerusform>
-            <numerusform>Die Uhren von %Ln Mitgliedern gehen mehr als eine Sekunde falsch: %1</numerusform>
+            <numerusform>Die Uhr von %Ln Knoten geht mehr als eine Sekunde falsch: %1</numerusform>
+            <numerusform>Die Uhren von %Ln Knoten gehen mehr als eine Sekunde falsch: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2194,45 +2194,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 kann nicht auf seinen Datenträger schreiben. Siehe das Log dort.</translation>
     </message>
     <message numerus="yes">
-        <source>%n member(s) cannot write to their disks: %1</source>
+        <source>%n node(s) cannot write to their disks: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%n Mitglied kann nicht auf seinen Datenträger schreiben: %1</numerusform>
-            <numerusform>%n Mitglieder können nicht auf ihre Datenträger schreiben: %1</numerusform>
+            <numerusform>%n Knoten kann nicht auf seinen Datenträger schreiben: %1</numerusform>
+            <numerusform>%n Knoten können nicht auf ihre Datenträger schreiben: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 lags: its last comparison with another member began %2 s ago.</source>
+        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
         <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 liegt zurück: Der letzte Abgleich mit einem anderen Mitglied begann vor %2 s.</translation>
+        <translation>%1 liegt zurück: Der letzte Abgleich mit einem anderen Knoten begann vor %2 s.</translation>
     </message>
     <message>
-        <source>It is unknown whether %1 is up to date: since its start it has not finished a comparison with another member.</source>
+        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
         <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>Es ist nicht bekannt, ob %1 aktuell ist: Seit dem Start ist kein Abgleich mit einem anderen Mitglied fertig geworden.</translation>
+        <translation>Es ist nicht bekannt, ob %1 aktuell ist: Seit dem Start ist kein Abgleich mit einem anderen Knoten fertig geworden.</translation>
     </message>
     <message numerus="yes">
-        <source>It is unknown whether %Ln member(s) are up to date: %1</source>
+        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>Es ist nicht bekannt, ob %Ln Mitglied aktuell ist: %1</numerusform>
-            <numerusform>Es ist nicht bekannt, ob %Ln Mitglieder aktuell sind: %1</numerusform>
+            <numerusform>Es ist nicht bekannt, ob %Ln Knoten aktuell ist: %1</numerusform>
+            <numerusform>Es ist nicht bekannt, ob %Ln Knoten aktuell sind: %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) lag, last compared more than a minute ago: %1</source>
+        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln Mitglied liegt zurück, letzter Abgleich vor mehr als einer Minute: %1</numerusform>
-            <numerusform>%Ln Mitglieder liegen zurück, letzter Abgleich vor mehr als einer Minute: %1</numerusform>
+            <numerusform>%Ln Knoten liegt zurück, letzter Abgleich vor mehr als einer Minute: %1</numerusform>
+            <numerusform>%Ln Knoten liegen zurück, letzter Abgleich vor mehr als einer Minute: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The cluster is open: everybody who reaches a node may read and change everything.</source>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>Der Cluster ist offen: Wer einen Knoten erreicht, darf alles lesen und ändern.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln web-hook(s) fail: their receivers do not accept notifications.</source>
+        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
         <translation>
             <numerusform>%Ln Web-Hook schlägt fehl: sein Empfänger nimmt keine Benachrichtigungen an.</numerusform>
             <numerusform>%Ln Web-Hooks schlagen fehl: ihre Empfänger nehmen keine Benachrichtigungen an.</numerusform>
@@ -2246,16 +2246,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
         <comment>a member</comment>
-        <translation>%1 ist von der Mehrheit der Mitglieder abgeschnitten. Seine Daten sind möglicherweise veraltet.</translation>
+        <translation>%1 ist von der Mehrheit der Knoten abgeschnitten. Seine Daten sind möglicherweise veraltet.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <source>%Ln node(s) are cut off from the majority: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln Mitglied ist von der Mehrheit abgeschnitten: %1</numerusform>
-            <numerusform>%Ln Mitglieder sind von der Mehrheit abgeschnitten: %1</numerusform>
+            <numerusform>%Ln Knoten ist von der Mehrheit abgeschnitten: %1</numerusform>
+            <numerusform>%Ln Knoten sind von der Mehrheit abgeschnitten: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2268,24 +2268,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Das letzte Backup von %1 ist alt (%2). Siehe das Log dort.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) have no recent backup: %1</source>
+        <source>%Ln node(s) have no recent backup: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln Mitglied hat kein aktuelles Backup: %1</numerusform>
-            <numerusform>%Ln Mitglieder haben kein aktuelles Backup: %1</numerusform>
+            <numerusform>%Ln Knoten hat kein aktuelles Backup: %1</numerusform>
+            <numerusform>%Ln Knoten haben kein aktuelles Backup: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <source>The nodes run different releases: %1. Finish the upgrade.</source>
         <extracomment>%1 is a list of software versions</extracomment>
-        <translation>Die Mitglieder laufen mit verschiedenen Versionen: %1. Schließen Sie das Upgrade ab.</translation>
+        <translation>Die Knoten laufen mit verschiedenen Versionen: %1. Schließen Sie das Upgrade ab.</translation>
     </message>
     <message>
-        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
         <translation>Ihr Token darf nicht alles lesen, deshalb werden hier möglicherweise nicht alle Probleme angezeigt. Verwenden Sie ein anderes Token.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>%1 % von --max-storage sind belegt. Schreibzugriffe über die Grenze hinaus werden abgelehnt.</translation>
     </message>
@@ -2308,19 +2308,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Adresse des Empfängers</translation>
     </message>
     <message>
-        <source>Nesoi sends a request to this web address after each change.</source>
-        <translation>Nesoi sendet nach jeder Änderung eine Anfrage an diese Webadresse.</translation>
+        <source>Nesoi sends a request to this URL after each change.</source>
+        <translation>Nesoi sendet nach jeder Änderung eine Anfrage an diese URL.</translation>
     </message>
     <message>
         <source>Secret</source>
         <translation>Secret</translation>
     </message>
     <message>
-        <source>The receiver checks with it that a notification comes from Nesoi. Copy a new secret before you save: it is not shown again.</source>
+        <source>The receiver uses the secret to verify that a notification comes from Nesoi. Copy a new secret before you save: it will not be shown again.</source>
         <translation>Damit prüft der Empfänger, ob eine Benachrichtigung von Nesoi kommt. Kopieren Sie ein neues Secret vor dem Speichern: es wird nicht noch einmal angezeigt.</translation>
     </message>
     <message>
-        <source>Also notify it of heartbeats</source>
+        <source>Also notify on heartbeats</source>
         <extracomment>Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.</extracomment>
         <translation>Auch über Heartbeats benachrichtigen</translation>
     </message>
@@ -2338,7 +2338,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Empfänger</translation>
     </message>
     <message>
-        <source>A chat gets messages for people. Its address is a secret, so only its beginning is shown again.</source>
+        <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>Ein Chat erhält Nachrichten für Menschen. Seine Adresse ist ein Secret, daher wird nur ihr Anfang wieder angezeigt.</translation>
     </message>
 </context>
@@ -2349,7 +2349,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-Hooks</translation>
     </message>
     <message>
-        <source>Filter by what is watched, name or endpoint</source>
+        <source>Filter by watched resource, name or endpoint</source>
         <translation>Nach überwachter Ressource, Name oder Endpunkt filtern</translation>
     </message>
     <message>
@@ -2368,11 +2368,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Noch keine Web-Hooks</translation>
     </message>
     <message>
-        <source>A web-hook watches an application or a service: at every change of it, Nesoi sends a request to a URL that you choose.</source>
+        <source>A web-hook watches an application or a service. Whenever that changes, Nesoi sends a request to a URL that you choose.</source>
         <translation>Ein Web-Hook überwacht eine Anwendung oder einen Dienst: bei jeder Änderung sendet Nesoi eine Anfrage an eine URL, die Sie wählen.</translation>
     </message>
     <message>
-        <source>What is watched, names and endpoints are searched; in each, all the words have to be found.</source>
+        <source>The filter searches watched resources, names and endpoints. A web-hook must contain all the words.</source>
         <translation>Überwachte Ressourcen, Namen und Endpunkte werden durchsucht; jeder Web-Hook muss alle Wörter enthalten.</translation>
     </message>
     <message>
@@ -2380,7 +2380,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-Hooks werden gelesen…</translation>
     </message>
     <message>
-        <source>Web-hooks are shown as soon as a node answers.</source>
+        <source>Web-hooks appear as soon as a node can be reached.</source>
         <translation>Web-Hooks erscheinen, sobald ein Knoten antwortet.</translation>
     </message>
     <message>
@@ -2388,7 +2388,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Kein Web-Hook überwacht %1</translation>
     </message>
     <message>
-        <source>Create one, and Nesoi sends a request to a URL that you choose at every change.</source>
+        <source>Create one, and Nesoi sends a request to a URL of your choice after every change.</source>
         <translation>Legen Sie einen an, und Nesoi sendet bei jeder Änderung eine Anfrage an eine URL, die Sie wählen.</translation>
     </message>
     <message>
@@ -2401,9 +2401,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-Hooks aller Anwendungen und Dienste zeigen</translation>
     </message>
     <message>
-        <source>Only of %1</source>
+        <source>Only for %1</source>
         <extracomment>Filter: only web-hooks that watch %1 (&quot;/app/shop&quot;).</extracomment>
-        <translation>Nur von %1</translation>
+        <translation>Nur für %1</translation>
     </message>
     <message>
         <source>Failing</source>
@@ -2450,12 +2450,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>schlägt fehl</translation>
     </message>
     <message>
-        <source>Last answer: %1.</source>
+        <source>Last response: %1.</source>
         <extracomment>Result of the last delivery to a web-hook: %1 is an HTTP status code, such as 503, or a word such as &quot;timeout&quot;.</extracomment>
         <translation>Letzte Antwort: %1.</translation>
     </message>
     <message>
-        <source>Next try: %1.</source>
+        <source>Next attempt: %1.</source>
         <extracomment>When a delivery to a web-hook will be repeated: %1 is a date and time.</extracomment>
         <translation>Nächster Versuch: %1.</translation>
     </message>
@@ -2506,7 +2506,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Neuer Web-Hook…</translation>
     </message>
     <message>
-        <source>Show What It &amp;Watches</source>
+        <source>Show &amp;Watched Resource</source>
         <translation>Überwachte Ress&amp;ource zeigen</translation>
     </message>
     <message>
@@ -2514,7 +2514,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Kein Web-Hook ausgewählt</translation>
     </message>
     <message>
-        <source>Choose one in the list to see and edit it, and what was sent to it lately.</source>
+        <source>Choose one in the list to edit it and to see its recent deliveries.</source>
         <translation>Wählen Sie einen in der Liste, um ihn und das zuletzt Gesendete zu sehen und um ihn zu bearbeiten.</translation>
     </message>
     <message numerus="yes">
@@ -2569,7 +2569,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Tagen</translation>
     </message>
     <message>
-        <source>Expires without a heartbeat for</source>
+        <source>Expire after no heartbeat for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>Läuft ohne Heartbeat ab nach</translation>
     </message>
@@ -2578,7 +2578,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Der Host muss sich innerhalb dieser Zeit erneut registrieren. Sonst gilt er als abgelaufen.</translation>
     </message>
     <message>
-        <source>Is deleted when expired for</source>
+        <source>Delete after being expired for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>Wird gelöscht, wenn abgelaufen seit</translation>
     </message>
@@ -2623,7 +2623,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 hat keine Hosts</translation>
     </message>
     <message>
-        <source>The service is back as soon as a host registers itself for it, or you create one.</source>
+        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
         <translation>Der Dienst ist wieder da, sobald sich ein Host für ihn registriert oder Sie einen anlegen.</translation>
     </message>
     <message>
@@ -2631,7 +2631,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Hosts werden gelesen…</translation>
     </message>
     <message>
-        <source>Hosts are shown as soon as a node answers.</source>
+        <source>Hosts appear as soon as a node can be reached.</source>
         <translation>Hosts erscheinen, sobald ein Knoten antwortet.</translation>
     </message>
     <message>
@@ -2646,7 +2646,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No host is expired</source>
+        <source>No host has expired</source>
         <translation>Kein Host ist abgelaufen</translation>
     </message>
     <message>
@@ -2658,7 +2658,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nach Name, Label oder Endpunkt filtern</translation>
     </message>
     <message>
-        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches names, labels and endpoints. A host must contain all the words.</source>
         <translation>Namen, Labels und Endpunkte werden durchsucht; jeder Host muss alle Wörter enthalten.</translation>
     </message>
     <message>
@@ -2666,7 +2666,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nach Dienst, Name, Label oder Endpunkt filtern</translation>
     </message>
     <message>
-        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches services, names, labels and endpoints. A host must contain all the words.</source>
         <translation>Dienste, Namen, Labels und Endpunkte werden durchsucht; jeder Host muss alle Wörter enthalten.</translation>
     </message>
     <message>
@@ -2713,7 +2713,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>veraltet</translation>
     </message>
     <message>
-        <source>It says that it is the master, but another host said so later: clients trust that one.</source>
+        <source>This host claims to be the master, but another host made that claim later. Clients use the other host.</source>
         <translation>Er bezeichnet sich als Master, aber ein anderer Host tat es später: Clients vertrauen jenem.</translation>
     </message>
     <message>
@@ -2737,9 +2737,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Master</translation>
     </message>
     <message>
-        <source>Lifetime</source>
+        <source>TTL</source>
         <extracomment>Title of a column: how long a host stays alive without a heartbeat (time to live).</extracomment>
-        <translation>Lebensdauer</translation>
+        <translation>TTL</translation>
     </message>
     <message>
         <source>Updated</source>
@@ -2757,12 +2757,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dienst</translation>
     </message>
     <message>
-        <source>It uses %1 of %2.</source>
+        <source>It uses the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>Verwendet %1 in der Version vom %2.</translation>
     </message>
     <message>
-        <source>It has refused %1 of %2.</source>
+        <source>It has refused the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>Hat %1 in der Version vom %2 abgelehnt.</translation>
     </message>
@@ -2795,11 +2795,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>testet</translation>
     </message>
     <message>
-        <source>Its --verify command has not accepted the change.</source>
+        <source>Its --verify command did not accept the change.</source>
         <translation>Der --verify-Befehl hat die Änderung nicht akzeptiert.</translation>
     </message>
     <message>
-        <source>Its --verify command refuses the change with exit code %1.</source>
+        <source>Its --verify command refused the change with exit code %1.</source>
         <translation>Der --verify-Befehl lehnt die Änderung mit Exit-Code %1 ab.</translation>
     </message>
     <message>
@@ -2807,11 +2807,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Das Programm lässt sich mit der Änderung nicht starten.</translation>
     </message>
     <message>
-        <source>Its program has ended with exit code %1 since the change.</source>
+        <source>Its program exited with code %1 after the change.</source>
         <translation>Das Programm hat sich nach der Änderung mit Exit-Code %1 beendet.</translation>
     </message>
     <message>
-        <source>Its check fails since the change.</source>
+        <source>Its health check has been failing since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
         <translation>Der Health-Check schlägt seit der Änderung fehl.</translation>
     </message>
@@ -2820,19 +2820,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Die Instanz kann die neue Datei nicht schreiben.</translation>
     </message>
     <message>
-        <source>It has expired since the change.</source>
+        <source>It expired after the change.</source>
         <translation>Der Host ist nach der Änderung abgelaufen.</translation>
     </message>
     <message>
-        <source>It has restarted again and again since the change.</source>
+        <source>It has restarted repeatedly since the change.</source>
         <translation>Die Instanz wurde seit der Änderung immer wieder neu gestartet.</translation>
     </message>
     <message>
-        <source>It has ended, and has not registered again in time.</source>
+        <source>It exited and did not register again in time.</source>
         <translation>Die Instanz wurde beendet und hat sich nicht rechtzeitig neu registriert.</translation>
     </message>
     <message>
-        <source>It has not become healthy with the change in time.</source>
+        <source>It did not become healthy in time after the change.</source>
         <translation>Die Instanz wurde mit der Änderung nicht rechtzeitig betriebsbereit.</translation>
     </message>
     <message>
@@ -2848,23 +2848,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Unter %1 antwortet kein Dienst.</translation>
     </message>
     <message>
-        <source>The name in %1 is not known.</source>
-        <translation>Der Name in %1 ist nicht bekannt.</translation>
+        <source>Cannot resolve the host name in %1.</source>
+        <translation>Der Hostname in %1 kann nicht aufgelöst werden.</translation>
     </message>
     <message>
         <source>%1 cannot be reached.</source>
         <translation>%1 ist nicht erreichbar.</translation>
     </message>
     <message>
-        <source>%1 did not answer in time.</source>
+        <source>%1 did not respond in time.</source>
         <translation>%1 hat nicht rechtzeitig geantwortet.</translation>
     </message>
     <message>
-        <source>The connection to %1 was lost before it answered.</source>
+        <source>The connection to %1 was lost before it responded.</source>
         <translation>Die Verbindung zu %1 brach ab, bevor eine Antwort kam.</translation>
     </message>
     <message>
-        <source>The answer of %1 is too large to be taken.</source>
+        <source>The response from %1 is too large.</source>
         <translation>Die Antwort von %1 ist zu groß.</translation>
     </message>
     <message>
@@ -2875,16 +2875,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ImportPlan</name>
     <message>
-        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <source>Skipped, because they are not applications, schemas, hosts or web-hooks: %1</source>
         <extracomment>%1: a list of paths.</extracomment>
         <translation>Ausgelassen, weil es keine Anwendungen, Schemas, Hosts oder Web-Hooks sind: %1</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
         <translation>Die Datei ist unvollständig: Ihr Feld „gaps“ nennt, was fehlt.</translation>
     </message>
     <message>
-        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <source>“config” does not match the file, so programs will not get the file. In an export, edit the file&apos;s “text” and remove “config”.</source>
         <extracomment>Do not translate the words in quotes.</extracomment>
         <translation>„config“ passt nicht zur Datei, daher erhalten Programme die Datei nicht. Ändern Sie in einem Export deren „text“ und entfernen Sie „config“.</translation>
     </message>
@@ -2963,11 +2963,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Normale Größe</translation>
     </message>
     <message>
-        <source>What is wrong with the text</source>
-        <translation>Was an dem Text falsch ist</translation>
+        <source>Errors in the text</source>
+        <translation>Fehler im Text</translation>
     </message>
     <message>
-        <source>Place of the caret</source>
+        <source>Cursor position</source>
         <translation>Cursorposition</translation>
     </message>
     <message>
@@ -3038,7 +3038,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ist nicht erreichbar</translation>
     </message>
     <message>
-        <source>It is tried again by itself.</source>
+        <source>The console keeps trying to connect.</source>
         <translation>Die Konsole versucht es automatisch erneut.</translation>
     </message>
     <message>
@@ -3051,7 +3051,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Über Nesoi</translation>
     </message>
     <message>
-        <source>Version %1, with Qt %2</source>
+        <source>Release %1, with Qt %2</source>
         <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
         <translation>Version %1, mit Qt %2</translation>
     </message>
@@ -3085,7 +3085,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>0, calm</source>
+        <source>0, normal</source>
         <extracomment>The low end of a scale: no problem</extracomment>
         <translation>0, normal</translation>
     </message>
@@ -3117,8 +3117,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Generation</translation>
     </message>
     <message>
-        <source>Heartbeat</source>
-        <translation>Heartbeat</translation>
+        <source>Gossip heartbeat</source>
+        <translation>Gossip-Heartbeat</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -3126,7 +3126,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Priorität</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <translation>Version</translation>
     </message>
     <message>
@@ -3143,7 +3143,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Phi %1</translation>
     </message>
     <message>
-        <source>Version %1</source>
+        <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
         <translation>Version %1</translation>
     </message>
@@ -3166,9 +3166,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Id %1</translation>
     </message>
     <message>
-        <source>No member selected</source>
+        <source>No node selected</source>
         <extracomment>Shown instead of the description of a cluster member.</extracomment>
-        <translation>Kein Mitglied ausgewählt</translation>
+        <translation>Kein Knoten ausgewählt</translation>
     </message>
     <message>
         <source>Choose one on the map or in the table.</source>
@@ -3198,12 +3198,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious its silence is: 8 is as good as certainly dead.</source>
-        <translation>Wie verdächtig das Ausbleiben der Heartbeats ist: 8 heißt so gut wie sicher ausgefallen.</translation>
+        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
+        <translation>Wie verdächtig das Ausbleiben der Gossip-Heartbeats ist: 8 heißt so gut wie sicher ausgefallen.</translation>
     </message>
     <message>
-        <source>How far its clock is ahead of that of the node that the console talks to.</source>
-        <translation>Wie weit die Uhr der Uhr des Knotens voraus ist, mit dem die Konsole verbunden ist.</translation>
+        <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
+        <translation>Wie weit die Uhr dieses Knotens gegenüber der des Knotens vorgeht, mit dem die Konsole verbunden ist.</translation>
     </message>
     <message>
         <source>Address</source>
@@ -3231,7 +3231,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Uhr</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <extracomment>Title of a column: the version of a member&apos;s software.</extracomment>
         <translation>Version</translation>
     </message>
@@ -3271,8 +3271,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>vor %1 s</translation>
     </message>
     <message>
-        <source>When its last finished comparison with another member began. If that was more than a minute ago, it lags.</source>
-        <translation>Wann der letzte fertige Abgleich mit einem anderen Mitglied begann. Ist das mehr als eine Minute her, liegt es zurück.</translation>
+        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
+        <translation>Wann der letzte fertige Abgleich mit einem anderen Knoten begann. Ist das mehr als eine Minute her, liegt der Knoten zurück.</translation>
     </message>
     <message>
         <source>Compared</source>
@@ -3411,8 +3411,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 kopiert.</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Mitglieder</translation>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
     </message>
     <message>
         <source>Cluster “%1”, as %2 sees it</source>
@@ -3428,12 +3428,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>A&amp;dresse kopieren</translation>
     </message>
     <message>
-        <source>How the members have been doing</source>
-        <translation>Zustand der Mitglieder im Zeitverlauf</translation>
+        <source>Recent measurements of the nodes</source>
+        <translation>Zustand der Knoten im Zeitverlauf</translation>
     </message>
     <message>
-        <source>Choose a member on the map or in the table.</source>
-        <translation>Wählen Sie ein Mitglied auf der Karte oder in der Tabelle.</translation>
+        <source>Choose a node on the map or in the table.</source>
+        <translation>Wählen Sie einen Knoten auf der Karte oder in der Tabelle.</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -3511,7 +3511,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Conflict %1: take mine, theirs or both, or write here what should stand.</source>
+        <source>Conflict %1: take mine, theirs or both, or write the result here.</source>
         <translation>Konflikt %1: Übernehmen Sie Ihre Version, die fremde oder beide, oder schreiben Sie hier, was dort stehen soll.</translation>
     </message>
     <message numerus="yes">
@@ -3553,7 +3553,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>„%1“ gibt es schon. Wählen Sie einen anderen Namen.</translation>
     </message>
     <message>
-        <source>A name has 128 characters at most.</source>
+        <source>A name can have at most 128 characters.</source>
         <translation>Ein Name hat höchstens 128 Zeichen.</translation>
     </message>
     <message>
@@ -3562,33 +3562,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>„%1“ ist ein reservierter Name. Wählen Sie einen anderen.</translation>
     </message>
     <message>
-        <source>A name is made of the letters A to Z and a to z, digits, “.”, “_” and “-”, and is neither “.” nor “..”.</source>
+        <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>Ein Name besteht aus den Buchstaben A bis Z und a bis z, Ziffern, „.“, „_“ und „-“ und ist weder „.“ noch „..“.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::NodeHints</name>
     <message>
-        <source>The disk does not accept writes: see the log of the node.</source>
+        <source>The node cannot write to its disk. See its log.</source>
         <translation>Der Knoten kann nicht auf seinen Datenträger schreiben: siehe sein Log.</translation>
     </message>
     <message>
-        <source>The disk is nearly full: %1 are free.</source>
+        <source>The disk is nearly full: only %1 is free.</source>
         <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
         <translation>Der Datenträger ist fast voll: %1 sind frei.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used.</source>
+        <source>%1 % of --max-storage is used.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>%1 % von --max-storage sind belegt.</translation>
     </message>
     <message>
-        <source>The memory grows steadily: from %1 to %2 in the last minutes.</source>
+        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
         <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
         <translation>Der Speicherbedarf wächst stetig: von %1 auf %2 in den letzten Minuten.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx): see the log of the node.</source>
+        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
         <translation>
             <numerusform>%Ln Anfrage ist in der letzten Minute fehlgeschlagen (5xx): siehe das Log des Knotens.</numerusform>
             <numerusform>%Ln Anfragen sind in der letzten Minute fehlgeschlagen (5xx): siehe das Log des Knotens.</numerusform>
@@ -3697,7 +3697,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Letzte Änderungen</translation>
     </message>
     <message>
-        <source>Nothing has changed since you connected. What changes, at whichever node, appears here.</source>
+        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
         <translation>Seit Sie verbunden sind, hat sich nichts geändert. Was sich ändert, auf welchem Knoten auch immer, erscheint hier.</translation>
     </message>
     <message>
@@ -3722,8 +3722,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dienste</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Mitglieder</translation>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
     </message>
     <message numerus="yes">
         <source>%Ln dead</source>
@@ -3781,12 +3781,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>keiner schlägt fehl</translation>
     </message>
     <message>
-        <source>no right</source>
+        <source>no permission</source>
         <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
-        <translation>kein Zugriff</translation>
+        <translation>keine Berechtigung</translation>
     </message>
     <message>
-        <source>only a part</source>
+        <source>partial count</source>
         <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
         <translation>nur ein Teil</translation>
     </message>
@@ -3877,7 +3877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This has not worked.</source>
+        <source>The operation failed.</source>
         <translation>Das ist fehlgeschlagen.</translation>
     </message>
     <message numerus="yes">
@@ -3944,7 +3944,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
         <translation>Ihr Token darf nicht alle Hosts lesen, deshalb ist nicht bekannt, welche Instanzen betroffen sind.</translation>
     </message>
     <message>
@@ -4000,7 +4000,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Keine laufende Instanz hat den Namen oder das Label „%1“.</translation>
     </message>
     <message>
-        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <source>The current secret of the web-hook will be lost. Undo cannot restore it.</source>
         <translation>Das aktuelle Secret des Web-Hooks geht verloren. Das lässt sich nicht rückgängig machen.</translation>
     </message>
     <message>
@@ -4048,16 +4048,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Diese Verbindung ist schreibgeschützt.</translation>
     </message>
     <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Ihrem Token fehlt das Recht, sie zu ändern.</translation>
+        <source>Your token has no write permission on this resource.</source>
+        <translation>Ihr Token hat keine Schreibberechtigung für diese Ressource.</translation>
     </message>
     <message>
-        <source>Another user has just changed it.</source>
-        <translation>Jemand hat sie gerade geändert.</translation>
+        <source>Another user has just changed this resource.</source>
+        <translation>Jemand hat diese Ressource gerade geändert.</translation>
     </message>
     <message>
-        <source>It is not known whether it was changed: review it again.</source>
-        <translation>Es ist nicht bekannt, ob sie geändert wurde: Prüfen Sie sie erneut.</translation>
+        <source>It is not known whether this resource was changed. Review it again.</source>
+        <translation>Es ist nicht bekannt, ob diese Ressource geändert wurde: Prüfen Sie sie erneut.</translation>
     </message>
     <message>
         <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
@@ -4075,12 +4075,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Das Token erhält ein neues Secret, das nur einmal angezeigt wird.</translation>
     </message>
     <message>
-        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <source>If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards.</source>
         <translation>Falls der Web-Hook ein Secret hatte, wird er ohne dieses wiederhergestellt. Geben Sie es danach erneut ein.</translation>
     </message>
     <message>
-        <source>It has been changed since.</source>
-        <translation>Sie wurde seitdem geändert.</translation>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>Diese Ressource wurde inzwischen geändert.</translation>
     </message>
     <message>
         <source>Its earlier content is not known.</source>
@@ -4129,12 +4129,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <source>The service %1 has no other hosts, so it will disappear as well.</source>
         <extracomment>%1: name of a service.</extracomment>
         <translation>Der Dienst %1 hat keine anderen Hosts und verschwindet deshalb ebenfalls.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <source>%Ln service(s) have no other hosts, so they will disappear as well.</source>
         <translation>
             <numerusform>%Ln Dienst hat keine anderen Hosts und verschwindet deshalb ebenfalls.</numerusform>
             <numerusform>%Ln Dienste haben keine anderen Hosts und verschwinden deshalb ebenfalls.</numerusform>
@@ -4160,7 +4160,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <source>Its users lose access at once. A new token with the same name gets a different secret.</source>
         <translation>Wer es benutzt, verliert sofort den Zugriff. Ein neues Token mit diesem Namen hat ein anderes Secret.</translation>
     </message>
     <message>
@@ -4172,15 +4172,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Sie wurde gelöscht.</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <source>This web-hook has a secret, which nodes never show. Create the new web-hook yourself, and enter the secret there.</source>
         <translation>Dieser Web-Hook hat ein Secret, das Knoten nicht zeigen: legen Sie den neuen mit seinem Secret an.</translation>
     </message>
     <message>
-        <source>It was changed after it was copied, so both exist now.</source>
-        <translation>Sie wurde nach dem Kopieren geändert, deshalb gibt es jetzt beide.</translation>
+        <source>The resource was changed after it was copied, so both the original and the copy exist.</source>
+        <translation>Die Ressource wurde nach dem Kopieren geändert, deshalb gibt es jetzt beide.</translation>
     </message>
     <message>
-        <source>%1 exists already.</source>
+        <source>%1 already exists.</source>
         <translation>%1 existiert bereits.</translation>
     </message>
     <message numerus="yes">
@@ -4235,7 +4235,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>It has come back, and is kept.</source>
+        <source>The host has come back, so it is kept.</source>
         <translation>Der Host ist wieder da und bleibt erhalten.</translation>
     </message>
     <message>
@@ -4249,7 +4249,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Umbenennen</translation>
     </message>
     <message>
-        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <source>Web-hooks, token rules and the history stay with the old name.</source>
         <translation>Web-Hooks, Token-Regeln und der Verlauf bleiben beim alten Namen.</translation>
     </message>
     <message>
@@ -4272,7 +4272,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Clients no longer find such a host, even if it sends heartbeats or restarts.</source>
+        <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>Clients finden einen solchen Host nicht mehr, auch wenn er Heartbeats sendet oder neu startet.</translation>
     </message>
 </context>
@@ -4303,7 +4303,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ResourceBrowser</name>
     <message>
-        <source>Select a single one to see what it holds.</source>
+        <source>Select a single one to see its content.</source>
         <translation>Wählen Sie einen einzelnen Eintrag, um seinen Inhalt zu sehen.</translation>
     </message>
     <message>
@@ -4363,8 +4363,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-Hook von %1</translation>
     </message>
     <message>
-        <source>Member</source>
-        <translation>Mitglied</translation>
+        <source>Node</source>
+        <translation>Knoten</translation>
     </message>
 </context>
 <context>
@@ -4390,7 +4390,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>%1 is not there</source>
+        <source>%1 does not exist</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 gibt es nicht</translation>
     </message>
@@ -4468,7 +4468,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Verwerfen</translation>
     </message>
     <message>
-        <source>Goes back to what stands on the node; can be undone</source>
+        <source>Reverts to the version stored on the node. You can undo this.</source>
         <translation>Kehrt zum Stand auf dem Knoten zurück; kann rückgängig gemacht werden</translation>
     </message>
     <message>
@@ -4536,7 +4536,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Kein Zugriff</translation>
     </message>
     <message>
-        <source>None that you may read</source>
+        <source>None that you have permission to read</source>
         <translation>Nichts, was Sie lesen dürfen</translation>
     </message>
 </context>
@@ -4596,44 +4596,44 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RightsNotice</name>
     <message>
-        <source>Your token may read only some applications.</source>
+        <source>Your token has permission to read only some applications.</source>
         <translation>Ihr Token darf nur bestimmte Anwendungen lesen.</translation>
     </message>
     <message>
-        <source>Your token may not read applications.</source>
+        <source>Your token does not have permission to read applications.</source>
         <translation>Ihr Token darf keine Anwendungen lesen.</translation>
     </message>
     <message>
-        <source>Your token may read only some services.</source>
+        <source>Your token has permission to read only some services.</source>
         <translation>Ihr Token darf nur bestimmte Dienste lesen.</translation>
     </message>
     <message>
-        <source>Your token may not read services.</source>
+        <source>Your token does not have permission to read services.</source>
         <translation>Ihr Token darf keine Dienste lesen.</translation>
     </message>
     <message>
-        <source>Your token may read only some web-hooks.</source>
+        <source>Your token has permission to read only some web-hooks.</source>
         <translation>Ihr Token darf nur bestimmte Web-Hooks lesen.</translation>
     </message>
     <message>
-        <source>Your token may not read web-hooks.</source>
+        <source>Your token does not have permission to read web-hooks.</source>
         <translation>Ihr Token darf keine Web-Hooks lesen.</translation>
     </message>
     <message>
-        <source>Your token may read only some resources.</source>
+        <source>Your token has permission to read only some resources.</source>
         <translation>Ihr Token darf nur bestimmte Ressourcen lesen.</translation>
     </message>
     <message>
-        <source>Your token may not read any resource.</source>
+        <source>Your token does not have permission to read any resource.</source>
         <translation>Ihr Token darf keine Ressourcen lesen.</translation>
     </message>
     <message>
-        <source>Your token may read only a part of %1.</source>
+        <source>Your token has permission to read only a part of %1.</source>
         <extracomment>%1 is a path such as /srv/shop.</extracomment>
         <translation>Ihr Token darf nur einen Teil von %1 lesen.</translation>
     </message>
     <message>
-        <source>Your token may not read %1.</source>
+        <source>Your token does not have permission to read %1.</source>
         <translation>Ihr Token darf %1 nicht lesen.</translation>
     </message>
     <message>
@@ -4657,12 +4657,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Schritte</translation>
     </message>
     <message>
-        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
         <translation>Wie viele Instanzen die Änderung nach jedem Schritt haben: aufsteigende Zahlen oder Prozentwerte.</translation>
     </message>
     <message>
-        <source>First label</source>
-        <translation>Erstes Label</translation>
+        <source>Canary label</source>
+        <translation>Canary-Label</translation>
     </message>
     <message>
         <source>The instances with this label get the change first.</source>
@@ -4694,11 +4694,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rollout starten</translation>
     </message>
     <message>
-        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
-        <translation>Zuerst erhalten nur wenige Instanzen die Änderung. Schlägt sie bei einer davon fehl, rollt der Cluster sie zurück.</translation>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Zuerst erhalten die Canary-Instanzen die Änderung. Schlägt sie bei einer Instanz fehl, rollt der Cluster sie zurück.</translation>
     </message>
     <message>
-        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
         <translation>Ein Rollout verteilt eine Datei, deshalb wird die Konfiguration als JSON-Datei gespeichert.</translation>
     </message>
     <message>
@@ -4706,12 +4706,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Die Anwendung wurde anderswo geändert. Führen Sie die Änderungen zuerst im Editor zusammen.</translation>
     </message>
     <message>
-        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
         <extracomment>%1: names of members of a JSON document.</extracomment>
         <translation>Ein Rollout verteilt nur die Konfiguration. Machen Sie Ihre Änderungen an %1 rückgängig, oder speichern Sie ohne Rollout.</translation>
     </message>
     <message>
-        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <source>No running instance can try the change. Start one, or save without a rollout.</source>
         <translation>Es läuft keine Instanz, die die Änderung testen könnte. Starten Sie eine, oder speichern Sie ohne Rollout.</translation>
     </message>
     <message>
@@ -4724,7 +4724,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Freigeben</translation>
     </message>
     <message>
-        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <source>All instances get the change at once. It will no longer be rolled back if one of them fails.</source>
         <translation>Alle Instanzen erhalten die Änderung sofort. Sie wird nicht mehr zurückgerollt, wenn sie bei einer davon fehlschlägt.</translation>
     </message>
     <message>
@@ -4736,8 +4736,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rollout abbrechen</translation>
     </message>
     <message>
-        <source>Only instances that try the change go back. The application stays as it is.</source>
-        <translation>Nur Instanzen, die die Änderung testen, werden zurückgesetzt. Die Anwendung bleibt unverändert.</translation>
+        <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
+        <translation>Nur Instanzen, die die Änderung testen, werden zurückgerollt. Die Anwendung bleibt unverändert.</translation>
     </message>
 </context>
 <context>
@@ -4792,7 +4792,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Die Änderung wurde gespeichert.</translation>
     </message>
     <message>
-        <source>Taken back in step %1 of %2</source>
+        <source>Rolled back in step %1 of %2</source>
         <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
         <translation>Zurückgerollt in Schritt %1 von %2</translation>
     </message>
@@ -4805,7 +4805,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Abgelöst in Schritt %1 von %2</translation>
     </message>
     <message>
-        <source>Another change of the application has ended the rollout.</source>
+        <source>Another change to the application has ended the rollout.</source>
         <translation>Eine andere Änderung der Anwendung hat den Rollout beendet.</translation>
     </message>
     <message>
@@ -4817,15 +4817,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dieser Knoten ist zu alt für Rollouts und Schemas</translation>
     </message>
     <message>
-        <source>Upgrade all members to use them.</source>
-        <translation>Aktualisieren Sie alle Mitglieder, um diese Funktionen zu nutzen.</translation>
+        <source>Upgrade all nodes to use them.</source>
+        <translation>Aktualisieren Sie alle Knoten, um diese Funktionen zu nutzen.</translation>
     </message>
     <message>
         <source>The rollout cannot be read</source>
         <translation>Der Rollout kann nicht gelesen werden</translation>
     </message>
     <message>
-        <source>Your token may not read it.</source>
+        <source>Your token does not have permission to read it.</source>
         <translation>Ihr Token darf ihn nicht lesen.</translation>
     </message>
     <message>
@@ -4877,7 +4877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Änderung bearbeiten</translation>
     </message>
     <message>
-        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <source>Some instances are trying another configuration. Saving a change ends the rollout.</source>
         <translation>Einige Instanzen testen eine andere Konfiguration. Wenn Sie eine Änderung speichern, endet der Rollout.</translation>
     </message>
     <message>
@@ -4912,7 +4912,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
-        <source>It needs a newer console.</source>
+        <source>Showing this rollout requires a newer release of the console.</source>
         <translation>Dafür ist eine neuere Konsole nötig.</translation>
     </message>
 </context>
@@ -4932,12 +4932,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Ersetzen…</translation>
     </message>
     <message>
-        <source>Searching after %1…</source>
+        <source>Searched up to %1…</source>
         <extracomment>Progress of a search. %1: path of a resource.</extracomment>
         <translation>Bis %1 durchsucht…</translation>
     </message>
     <message>
-        <source>There may be more: the search has ended at %1.</source>
+        <source>There may be more results: the search stopped at %1.</source>
         <translation>Vielleicht gibt es mehr: die Suche endete bei %1.</translation>
     </message>
     <message>
@@ -4953,7 +4953,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Welche Ressourcen enthalten einen Text?</translation>
     </message>
     <message>
-        <source>Such as a host name. You can replace it everywhere, and undo that.</source>
+        <source>Search for a host name, for example. You can replace the text everywhere, and undo the replacement.</source>
         <translation>Etwa einen Hostnamen. Sie können ihn überall ersetzen und das auch rückgängig machen.</translation>
     </message>
     <message>
@@ -5065,7 +5065,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Die Suche wurde gestoppt</translation>
     </message>
     <message>
-        <source>Nothing that you may read contains “%1”</source>
+        <source>No resource that you have permission to read contains “%1”</source>
         <translation>Nichts, was Sie lesen dürfen, enthält „%1“</translation>
     </message>
     <message>
@@ -5195,11 +5195,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Noch keine Dienste</translation>
     </message>
     <message>
-        <source>A service is there as soon as a host registers itself for it, or you create its first host.</source>
+        <source>A service appears as soon as a host registers for it, or you create its first host.</source>
         <translation>Einen Dienst gibt es, sobald sich ein Host für ihn registriert oder Sie seinen ersten Host anlegen.</translation>
     </message>
     <message>
-        <source>Only names of services are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only service names. A name must contain all the words.</source>
         <translation>Nur die Namen von Diensten werden durchsucht; jeder muss alle Wörter enthalten.</translation>
     </message>
     <message>
@@ -5207,7 +5207,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dienste werden gelesen…</translation>
     </message>
     <message>
-        <source>Services are shown as soon as a node answers.</source>
+        <source>Services appear as soon as a node can be reached.</source>
         <translation>Dienste erscheinen, sobald ein Knoten antwortet.</translation>
     </message>
 </context>
@@ -5251,7 +5251,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>All hosts are expired</source>
+        <source>All hosts have expired</source>
         <translation>Alle Hosts sind abgelaufen</translation>
     </message>
     <message numerus="yes">
@@ -5413,7 +5413,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Anonym</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything.</source>
+        <source>Anyone who can reach a node can read and change everything.</source>
         <translation>Wer einen Knoten erreicht, darf alles lesen und ändern.</translation>
     </message>
 </context>
@@ -5457,7 +5457,7 @@ nesoid --cluster-key-file FILE --admin-token</source>
 nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
-        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <source>The token is stored in your keyring or, if there is none, as plain text in %1.</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>Es wird dann in Ihrem Schlüsselbund abgelegt oder, falls es keinen gibt, im Klartext in %1.</translation>
     </message>
@@ -5486,7 +5486,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Write /app/NAME for an application, or /srv/NAME for a service.</source>
+        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
         <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
         <translation>Schreiben Sie /app/NAME für eine Anwendung oder /srv/NAME für einen Dienst.</translation>
     </message>
@@ -5554,7 +5554,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>%1: as good as dead</source>
+        <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1: wohl ausgefallen</translation>
     </message>
@@ -5564,7 +5564,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Schreibvorgänge pro Sekunde</translation>
     </message>
     <message>
-        <source>over %1: lags</source>
+        <source>over %1: lagging</source>
         <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
         <translation>über %1: liegt zurück</translation>
     </message>
@@ -5581,8 +5581,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Pfad</translation>
     </message>
     <message>
-        <source>Right</source>
-        <translation>Recht</translation>
+        <source>Permission</source>
+        <translation>Berechtigung</translation>
     </message>
     <message>
         <source>Add Rule</source>
@@ -5598,22 +5598,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>lesen</translation>
     </message>
     <message>
-        <source>read and change</source>
+        <source>read and write</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>lesen und ändern</translation>
+        <translation>lesen und schreiben</translation>
     </message>
     <message>
-        <source>nothing</source>
+        <source>none</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>nichts</translation>
+        <translation>keine</translation>
     </message>
     <message>
-        <source>What the token may do</source>
+        <source>Permissions</source>
         <extracomment>Heading of a list of rules.</extracomment>
-        <translation>Was das Token darf</translation>
+        <translation>Berechtigungen</translation>
     </message>
     <message>
-        <source>A rule also holds for everything below its path. If several rules fit, the longest path decides.</source>
+        <source>A rule also applies to everything below its path. If several rules match, the one with the longest path wins.</source>
         <translation>Eine Regel gilt auch für alles unter ihrem Pfad. Passen mehrere Regeln, entscheidet der längste Pfad.</translation>
     </message>
     <message>
@@ -5637,11 +5637,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Sie benutzen das Token „%1“.</translation>
     </message>
     <message>
-        <source>This cluster is open to everybody</source>
+        <source>This cluster is open to everyone</source>
         <translation>Dieser Cluster steht allen offen</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything, without a token. To protect the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes one.</source>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
         <translation>Wer einen Knoten erreicht, darf ohne Token alles lesen und ändern. Um den Cluster zu schützen, starten Sie die Knoten mit einem Clusterschlüssel: nesoid --new-cluster-key FILE erzeugt einen.</translation>
     </message>
     <message>
@@ -5653,7 +5653,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Es gibt noch keine Token</translation>
     </message>
     <message>
-        <source>Create one for each application or person. It says what its owner may read and change.</source>
+        <source>Create one for each application or person. A token defines what its owner has permission to read and change.</source>
         <translation>Erstellen Sie eines für jede Anwendung oder Person. Es legt fest, was sein Besitzer lesen und ändern darf.</translation>
     </message>
     <message>
@@ -5714,7 +5714,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Die Konsole kennt keine Anwendung mit diesem Namen. Prüfen Sie die Schreibweise.</translation>
     </message>
     <message>
-        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
         <translation>Das Token darf dann diese Anwendung samt Verlauf, Schema, Rollout und Web-Hooks lesen, aber nichts ändern. Lassen Sie das Feld leer, um andere Regeln zu wählen.</translation>
     </message>
     <message>
@@ -5722,7 +5722,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Kein Zugriff</translation>
     </message>
     <message>
-        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
         <translation>Ihr Token darf keine Token lesen. Dafür brauchen Sie ein Administrator-Token.</translation>
     </message>
     <message>
@@ -5812,10 +5812,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) do not respond, and may have more.</source>
+        <source>%Ln node(s) cannot be reached, and may have more changes.</source>
         <translation>
-            <numerusform>%Ln Mitglied antwortet nicht und hat möglicherweise weitere Änderungen.</numerusform>
-            <numerusform>%Ln Mitglieder antworten nicht und haben möglicherweise weitere Änderungen.</numerusform>
+            <numerusform>%Ln Knoten ist nicht erreichbar und hat möglicherweise weitere Änderungen.</numerusform>
+            <numerusform>%Ln Knoten sind nicht erreichbar und haben möglicherweise weitere Änderungen.</numerusform>
         </translation>
     </message>
 </context>
@@ -5865,8 +5865,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Willkommen bei Nesoi</translation>
     </message>
     <message>
-        <source>Connect to any node of your cluster: the console learns of the others from it.</source>
-        <translation>Verbinden Sie sich mit einem beliebigen Knoten Ihres Clusters: von ihm erfährt die Konsole von den anderen.</translation>
+        <source>Connect to any node of your cluster. The console discovers the other nodes automatically.</source>
+        <translation>Verbinden Sie sich mit einem beliebigen Knoten Ihres Clusters. Die Konsole findet die anderen Knoten automatisch.</translation>
     </message>
     <message>
         <source>A&amp;ddress of a node</source>
@@ -5891,7 +5891,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Noch kein Cluster?</translation>
     </message>
     <message>
-        <source>Start three nodes on this machine with this command, in the folder of Nesoi&apos;s sources. Then connect to the address above.</source>
+        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
         <translation>Starten Sie mit diesem Befehl im Ordner der Nesoi-Quellen drei Knoten auf diesem Rechner. Verbinden Sie sich dann mit der Adresse oben.</translation>
     </message>
     <message>

@@ -12,123 +12,123 @@
 <context>
     <name>ErrorText</name>
     <message>
-        <source>There is nothing yet. Begin with { and }.</source>
-        <translation>There is nothing yet. Begin with { and }.</translation>
+        <source>The text is empty. Start with { and }.</source>
+        <translation>The text is empty. Start with { and }.</translation>
     </message>
     <message>
-        <source>A value belongs here: a text in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
-        <translation>A value belongs here: a text in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</translation>
+        <source>Expected a value: a string in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
+        <translation>Expected a value: a string in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</translation>
     </message>
     <message>
-        <source>A name in &quot;quotes&quot; belongs here.</source>
+        <source>Expected a key in &quot;quotes&quot;.</source>
         <extracomment>The name of a member of a JSON object.</extracomment>
-        <translation>A name in &quot;quotes&quot; belongs here.</translation>
+        <translation>Expected a key in &quot;quotes&quot;.</translation>
     </message>
     <message>
-        <source>A colon belongs between a name and its value.</source>
-        <translation>A colon belongs between a name and its value.</translation>
+        <source>Expected a colon between the key and its value.</source>
+        <translation>Expected a colon between the key and its value.</translation>
     </message>
     <message>
         <source>A comma or a closing bracket is missing before this.</source>
         <translation>A comma or a closing bracket is missing before this.</translation>
     </message>
     <message>
-        <source>Leave this comma out: nothing follows before the closing bracket.</source>
-        <translation>Leave this comma out: nothing follows before the closing bracket.</translation>
+        <source>Remove this comma: nothing follows before the closing bracket.</source>
+        <translation>Remove this comma: nothing follows before the closing bracket.</translation>
     </message>
     <message>
-        <source>This bracket does not close what was opened last.</source>
-        <translation>This bracket does not close what was opened last.</translation>
+        <source>This bracket does not match the last opening bracket.</source>
+        <translation>This bracket does not match the last opening bracket.</translation>
     </message>
     <message>
         <source>This bracket is never closed.</source>
         <translation>This bracket is never closed.</translation>
     </message>
     <message>
-        <source>This text has no closing quote.</source>
-        <translation>This text has no closing quote.</translation>
+        <source>This string has no closing quote.</source>
+        <translation>This string has no closing quote.</translation>
     </message>
     <message>
-        <source>Write this character as an escape, such as \t for a tab.</source>
-        <translation>Write this character as an escape, such as \t for a tab.</translation>
+        <source>Write this character as an escape sequence, such as \t for a tab.</source>
+        <translation>Write this character as an escape sequence, such as \t for a tab.</translation>
     </message>
     <message>
-        <source>After a backslash, JSON knows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
-        <translation>After a backslash, JSON knows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</translation>
+        <source>After a backslash, JSON allows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
+        <translation>After a backslash, JSON allows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</translation>
     </message>
     <message>
-        <source>This is not a valid JSON number. Put it into &quot;quotes&quot; if it is a text.</source>
-        <translation>This is not a valid JSON number. Put it into &quot;quotes&quot; if it is a text.</translation>
+        <source>This is not a valid JSON number. If it is a string, put it in &quot;quotes&quot;.</source>
+        <translation>This is not a valid JSON number. If it is a string, put it in &quot;quotes&quot;.</translation>
     </message>
     <message>
-        <source>JSON knows the words true, false and null. Put any other text into &quot;quotes&quot;.</source>
-        <translation>JSON knows the words true, false and null. Put any other text into &quot;quotes&quot;.</translation>
+        <source>Only the words true, false and null are valid without quotes. Put any other text in &quot;quotes&quot;.</source>
+        <translation>Only the words true, false and null are valid without quotes. Put any other text in &quot;quotes&quot;.</translation>
     </message>
     <message>
-        <source>Nothing may follow here: the JSON has ended before this.</source>
-        <translation>Nothing may follow here: the JSON has ended before this.</translation>
+        <source>Unexpected text after the end of the JSON value.</source>
+        <translation>Unexpected text after the end of the JSON value.</translation>
     </message>
     <message>
-        <source>An object belongs here, in braces: { }.</source>
-        <translation>An object belongs here, in braces: { }.</translation>
+        <source>Expected an object in braces: { }.</source>
+        <translation>Expected an object in braces: { }.</translation>
     </message>
     <message>
         <source>This is nested too deeply.</source>
         <translation>This is nested too deeply.</translation>
     </message>
     <message>
-        <source>This number would come back different, as it has more digits than can be kept. Put it into &quot;quotes&quot;.</source>
-        <translation>This number would come back different, as it has more digits than can be kept. Put it into &quot;quotes&quot;.</translation>
+        <source>This number has too many digits to be stored exactly. Put it in &quot;quotes&quot;.</source>
+        <translation>This number has too many digits to be stored exactly. Put it in &quot;quotes&quot;.</translation>
     </message>
     <message>
-        <source>This name is used twice here. Choose another one.</source>
-        <translation>This name is used twice here. Choose another one.</translation>
+        <source>This key is used twice here. Choose another one.</source>
+        <translation>This key is used twice here. Choose another one.</translation>
     </message>
     <message>
-        <source>This time must be longer than 0 seconds, and at most 10 years.</source>
-        <translation>This time must be longer than 0 seconds, and at most 10 years.</translation>
+        <source>This duration must be longer than 0 seconds, and at most 10 years.</source>
+        <translation>This duration must be longer than 0 seconds, and at most 10 years.</translation>
     </message>
     <message>
-        <source>A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.</source>
-        <translation>A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.</translation>
+        <source>Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.</source>
+        <translation>Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.</translation>
     </message>
     <message>
         <source>A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.</source>
         <translation>A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.</translation>
     </message>
     <message>
-        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
-        <translation>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</translation>
+        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a prefix such as /app/shop*.</source>
+        <translation>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a prefix such as /app/shop*.</translation>
     </message>
     <message>
-        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <source>The field “config” is missing. It must hold the configuration.</source>
         <extracomment>Do not translate the word in quotes.</extracomment>
-        <translation>The configuration belongs into the member “config”, which is missing here.</translation>
+        <translation>The field “config” is missing. It must hold the configuration.</translation>
     </message>
     <message>
-        <source>Add the member “%1”.</source>
-        <translation>Add the member “%1”.</translation>
+        <source>Add the field “%1”.</source>
+        <translation>Add the field “%1”.</translation>
     </message>
     <message>
         <source>This must be the name of the resource. To change it, use More → Rename.</source>
         <translation>This must be the name of the resource. To change it, use More → Rename.</translation>
     </message>
     <message>
-        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
-        <translation>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+        <source>Endpoints must map names to strings, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Endpoints must map names to strings, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
     </message>
     <message>
-        <source>Only true or false belongs here.</source>
-        <translation>Only true or false belongs here.</translation>
+        <source>Expected true or false.</source>
+        <translation>Expected true or false.</translation>
     </message>
     <message>
-        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
-        <translation>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</translation>
+        <source>Expected a timestamp in UTC, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>Expected a timestamp in UTC, such as &quot;2027-01-31 12:00:00&quot;.</translation>
     </message>
     <message>
-        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <source>“config” must match the values in the application&apos;s file. Edit the file on the “Configuration” tab.</source>
         <extracomment>Do not translate &quot;config&quot;.</extracomment>
-        <translation>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</translation>
+        <translation>“config” must match the values in the application&apos;s file. Edit the file on the “Configuration” tab.</translation>
     </message>
     <message>
         <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
@@ -136,9 +136,9 @@
         <translation>The patches in “for” work only with JSON. Remove them, or choose that format.</translation>
     </message>
     <message>
-        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
         <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
-        <translation>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</translation>
+        <translation>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</translation>
     </message>
     <message>
         <source>%1 To keep the text as it is, choose the format “%2”.</source>
@@ -187,35 +187,35 @@
 <context>
     <name>HookTexts</name>
     <message>
-        <source>The last time, no answer came in time.</source>
-        <translation>The last time, no answer came in time.</translation>
+        <source>The last attempt timed out.</source>
+        <translation>The last attempt timed out.</translation>
     </message>
     <message>
-        <source>The last time, the receiver could not be reached.</source>
-        <translation>The last time, the receiver could not be reached.</translation>
+        <source>The last attempt could not reach the receiver.</source>
+        <translation>The last attempt could not reach the receiver.</translation>
     </message>
     <message>
-        <source>The last time, the TLS connection failed or was not trusted.</source>
-        <translation>The last time, the TLS connection failed or was not trusted.</translation>
+        <source>In the last attempt, the TLS connection failed or was not trusted.</source>
+        <translation>In the last attempt, the TLS connection failed or was not trusted.</translation>
     </message>
     <message>
-        <source>The last time, the node was not allowed to send there.</source>
+        <source>In the last attempt, the node was not allowed to send to this address.</source>
         <extracomment>The operators of a node decide where it may send notifications.</extracomment>
-        <translation>The last time, the node was not allowed to send there.</translation>
+        <translation>In the last attempt, the node was not allowed to send to this address.</translation>
     </message>
     <message>
-        <source>The last answer had the status %1.</source>
+        <source>The last response had status %1.</source>
         <extracomment>%1: an HTTP status, such as 503.</extracomment>
-        <translation>The last answer had the status %1.</translation>
+        <translation>The last response had status %1.</translation>
     </message>
     <message>
-        <source>It is tried again any moment.</source>
-        <translation>It is tried again any moment.</translation>
+        <source>The next attempt is about to start.</source>
+        <translation>The next attempt is about to start.</translation>
     </message>
     <message>
-        <source>Next try in %1.</source>
+        <source>Next attempt in %1.</source>
         <extracomment>When a notification is sent again. %1: a duration, such as &quot;8 s&quot;.</extracomment>
-        <translation>Next try in %1.</translation>
+        <translation>Next attempt in %1.</translation>
     </message>
     <message>
         <source>Idle</source>
@@ -256,62 +256,62 @@
         </translation>
     </message>
     <message>
-        <source>Nothing has been sent to it yet.</source>
-        <translation>Nothing has been sent to it yet.</translation>
+        <source>Nothing has been sent to this web-hook yet.</source>
+        <translation>Nothing has been sent to this web-hook yet.</translation>
     </message>
     <message>
-        <source>The last notification was received, %1.</source>
+        <source>The last notification was received %1.</source>
         <comment>%1 is how long ago</comment>
-        <translation>The last notification was received, %1.</translation>
+        <translation>The last notification was received %1.</translation>
     </message>
     <message>
-        <source>Nothing waits to be sent.</source>
-        <translation>Nothing waits to be sent.</translation>
+        <source>No notification is pending.</source>
+        <translation>No notification is pending.</translation>
     </message>
     <message>
-        <source>It was given up until %1 changes or a test is received.</source>
+        <source>Deliveries have stopped until %1 changes or a test succeeds.</source>
         <extracomment>%1: the resource that a web-hook watches, such as &quot;/app/shop&quot;.</extracomment>
-        <translation>It was given up until %1 changes or a test is received.</translation>
+        <translation>Deliveries have stopped until %1 changes or a test succeeds.</translation>
     </message>
     <message>
-        <source>The last time, nothing was sent, because the leading node could not write to its disk.</source>
-        <translation>The last time, nothing was sent, because the leading node could not write to its disk.</translation>
+        <source>The last attempt sent nothing, because the leader could not write to its disk.</source>
+        <translation>The last attempt sent nothing, because the leader could not write to its disk.</translation>
     </message>
     <message>
         <source>Redirects are not followed. Enter the new address of the receiver.</source>
         <translation>Redirects are not followed. Enter the new address of the receiver.</translation>
     </message>
     <message>
-        <source>The receiver demands a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
-        <translation>The receiver demands a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</translation>
+        <source>The receiver requires a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
+        <translation>The receiver requires a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</translation>
     </message>
     <message>
-        <source>The receiver answers, but not at this address. Correct the path in the address.</source>
-        <translation>The receiver answers, but not at this address. Correct the path in the address.</translation>
+        <source>The receiver responds, but not at this address. Correct the path in the address.</source>
+        <translation>The receiver responds, but not at this address. Correct the path in the address.</translation>
     </message>
     <message>
-        <source>The receiver was reached, but had a problem. Look at its answer below, and at its log.</source>
-        <translation>The receiver was reached, but had a problem. Look at its answer below, and at its log.</translation>
+        <source>The receiver was reached, but reported an error. Check its response below, and its log.</source>
+        <translation>The receiver was reached, but reported an error. Check its response below, and its log.</translation>
     </message>
     <message>
-        <source>The receiver must answer first and do slow work afterwards. If it is fast, a firewall may drop the requests.</source>
-        <translation>The receiver must answer first and do slow work afterwards. If it is fast, a firewall may drop the requests.</translation>
+        <source>The receiver must respond first and do slow work afterwards. If it already does, a firewall may be dropping the requests.</source>
+        <translation>The receiver must respond first and do slow work afterwards. If it already does, a firewall may be dropping the requests.</translation>
     </message>
     <message>
-        <source>Check that the receiver runs, that the host and the port in its address are right, and that no firewall is between it and the nodes.</source>
-        <translation>Check that the receiver runs, that the host and the port in its address are right, and that no firewall is between it and the nodes.</translation>
+        <source>Check that the receiver is running, that the host and port in its address are correct, and that no firewall blocks the nodes from reaching it.</source>
+        <translation>Check that the receiver is running, that the host and port in its address are correct, and that no firewall blocks the nodes from reaching it.</translation>
     </message>
     <message>
-        <source>The receiver needs a certificate for its host name that the systems of the nodes trust.</source>
-        <translation>The receiver needs a certificate for its host name that the systems of the nodes trust.</translation>
+        <source>The receiver needs a certificate for its host name, issued by a CA that the nodes trust.</source>
+        <translation>The receiver needs a certificate for its host name, issued by a CA that the nodes trust.</translation>
     </message>
     <message>
-        <source>Choose another receiver, or allow this one with the option --hook-allow of the nodes.</source>
-        <translation>Choose another receiver, or allow this one with the option --hook-allow of the nodes.</translation>
+        <source>Choose another receiver, or allow this one with the --hook-allow option of the nodes.</source>
+        <translation>Choose another receiver, or allow this one with the --hook-allow option of the nodes.</translation>
     </message>
     <message>
-        <source>Free space on the disk of the leading node. Its log says more.</source>
-        <translation>Free space on the disk of the leading node. Its log says more.</translation>
+        <source>Free up space on the leader&apos;s disk. See its log for details.</source>
+        <translation>Free up space on the leader&apos;s disk. See its log for details.</translation>
     </message>
 </context>
 <context>
@@ -321,9 +321,9 @@
         <translation>New Token</translation>
     </message>
     <message>
-        <source>Copy the token %1 now. It is never shown again.</source>
+        <source>Copy the token %1 now. It will not be shown again.</source>
         <extracomment>%1: name of a token.</extracomment>
-        <translation>Copy the token %1 now. It is never shown again.</translation>
+        <translation>Copy the token %1 now. It will not be shown again.</translation>
     </message>
     <message>
         <source>&amp;Copy and Close</source>
@@ -347,37 +347,37 @@
         <translation>ADDRESS[,ADDRESS…]</translation>
     </message>
     <message>
-        <source>“%1” is not understood: see --help.</source>
+        <source>Unexpected argument “%1”. See --help.</source>
         <extracomment>%1 is an unexpected argument on the command line.</extracomment>
-        <translation>“%1” is not understood: see --help.</translation>
+        <translation>Unexpected argument “%1”. See --help.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::AccessCheck</name>
     <message>
-        <source>Write a path, such as /app/shop.</source>
-        <translation>Write a path, such as /app/shop.</translation>
+        <source>Enter a path, such as /app/shop.</source>
+        <translation>Enter a path, such as /app/shop.</translation>
     </message>
     <message>
-        <source>The token may read and change it.</source>
-        <translation>The token may read and change it.</translation>
+        <source>The token has read and write permission on this path.</source>
+        <translation>The token has read and write permission on this path.</translation>
     </message>
     <message>
-        <source>The token may read it, but not change it.</source>
-        <translation>The token may read it, but not change it.</translation>
+        <source>The token has read permission on this path, but no write permission.</source>
+        <translation>The token has read permission on this path, but no write permission.</translation>
     </message>
     <message>
-        <source>The token sees only a part of what is below.</source>
-        <translation>The token sees only a part of what is below.</translation>
+        <source>The token can read only some of the resources below this path.</source>
+        <translation>The token can read only some of the resources below this path.</translation>
     </message>
     <message>
-        <source>The token may not even read it.</source>
-        <translation>The token may not even read it.</translation>
+        <source>The token has no permission on this path.</source>
+        <translation>The token has no permission on this path.</translation>
     </message>
     <message>
-        <source>&amp;What may this token do at</source>
+        <source>&amp;What can this token do at this path?</source>
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>&amp;What may this token do at</translation>
+        <translation>&amp;What can this token do at this path?</translation>
     </message>
 </context>
 <context>
@@ -436,9 +436,9 @@
 <context>
     <name>nesoi::ApiResponse</name>
     <message>
-        <source>The node answered %1 (%2).</source>
+        <source>The node responded with %1 (%2).</source>
         <extracomment>%1 is an HTTP status code, such as 503. %2 is its name in English, such as &quot;Service Unavailable&quot;.</extracomment>
-        <translation>The node answered %1 (%2).</translation>
+        <translation>The node responded with %1 (%2).</translation>
     </message>
 </context>
 <context>
@@ -471,16 +471,16 @@
         <translation>An application has a name, and a configuration that its programs read and watch.</translation>
     </message>
     <message>
-        <source>Only names are searched; in each, all the words have to be found.</source>
-        <translation>Only names are searched; in each, all the words have to be found.</translation>
+        <source>The filter searches only names. A name must contain all the words.</source>
+        <translation>The filter searches only names. A name must contain all the words.</translation>
     </message>
     <message>
         <source>Reading applications…</source>
         <translation>Reading applications…</translation>
     </message>
     <message>
-        <source>Applications are shown as soon as a node answers.</source>
-        <translation>Applications are shown as soon as a node answers.</translation>
+        <source>Applications appear as soon as a node can be reached.</source>
+        <translation>Applications appear as soon as a node can be reached.</translation>
     </message>
 </context>
 <context>
@@ -625,8 +625,8 @@
 <context>
     <name>nesoi::ChangeSet</name>
     <message>
-        <source>Order of the members</source>
-        <translation>Order of the members</translation>
+        <source>Order of the keys</source>
+        <translation>Order of the keys</translation>
     </message>
     <message>
         <source>Order in %1</source>
@@ -658,12 +658,12 @@
         <translation>File</translation>
     </message>
     <message>
-        <source>A file and its values must agree. Choose all of their changes, or none.</source>
-        <translation>A file and its values must agree. Choose all of their changes, or none.</translation>
+        <source>A file and its values must match. Choose either all of their changes or none.</source>
+        <translation>A file and its values must match. Choose either all of their changes or none.</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
-        <translation>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</translation>
+        <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
+        <translation>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</translation>
     </message>
     <message>
         <source>This choice is not valid: %1</source>
@@ -674,8 +674,8 @@
         <translation>Line %L1</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
-        <translation>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</translation>
+        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
+        <translation>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</translation>
     </message>
 </context>
 <context>
@@ -739,8 +739,8 @@
         <translation>&amp;Compare With Now…</translation>
     </message>
     <message>
-        <source>Lists what was different at this time, and can bring it back</source>
-        <translation>Lists what was different at this time, and can bring it back</translation>
+        <source>Lists what was different at that time, and lets you restore it</source>
+        <translation>Lists what was different at that time, and lets you restore it</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -790,8 +790,8 @@
         </translation>
     </message>
     <message>
-        <source>The list does not follow changes at the moment.</source>
-        <translation>The list does not follow changes at the moment.</translation>
+        <source>The list is paused and does not show new changes.</source>
+        <translation>The list is paused and does not show new changes.</translation>
     </message>
     <message>
         <source>Who changed what. Select two versions of a resource to compare them, or several changes to undo them.</source>
@@ -807,8 +807,8 @@
         <translation>&amp;Pause</translation>
     </message>
     <message>
-        <source>Brings this version back. Shows the difference before anything is sent.</source>
-        <translation>Brings this version back. Shows the difference before anything is sent.</translation>
+        <source>Restores this version. Shows the difference before anything is sent.</source>
+        <translation>Restores this version. Shows the difference before anything is sent.</translation>
     </message>
     <message>
         <source>&amp;Undo…</source>
@@ -832,12 +832,12 @@
         <translation>The difference is not known. %1</translation>
     </message>
     <message>
-        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
-        <translation>Some selected changes are not undone, because later ones of the same resource are not selected.</translation>
+        <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
+        <translation>Some selected changes will not be undone, because later changes to the same resource are not selected.</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file, also the older ones</source>
-        <translation>Writes the listed changes to a file, also the older ones</translation>
+        <source>Writes the listed changes to a file, including older ones</source>
+        <translation>Writes the listed changes to a file, including older ones</translation>
     </message>
     <message>
         <source>Filter by path, author or reason</source>
@@ -853,19 +853,19 @@
         <translation>Show h&amp;osts</translation>
     </message>
     <message>
-        <source>Each instance changes its host when it gets a new configuration</source>
-        <translation>Each instance changes its host when it gets a new configuration</translation>
+        <source>Each instance updates its host record when it gets a new configuration</source>
+        <translation>Each instance updates its host record when it gets a new configuration</translation>
     </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
     <message>
-        <source>No node of the cluster can be reached.</source>
-        <translation>No node of the cluster can be reached.</translation>
+        <source>Cannot reach any node of the cluster.</source>
+        <translation>Cannot reach any node of the cluster.</translation>
     </message>
     <message>
-        <source>%1 answers, but it is not a Nesoi node.</source>
-        <translation>%1 answers, but it is not a Nesoi node.</translation>
+        <source>%1 responds, but it is not a Nesoi node.</source>
+        <translation>%1 responds, but it is not a Nesoi node.</translation>
     </message>
     <message>
         <source>%1 belongs to another cluster, “%2”.</source>
@@ -876,8 +876,8 @@
         <translation>No address of a node is known.</translation>
     </message>
     <message>
-        <source>The connection to the node was lost before it answered.</source>
-        <translation>The connection to the node was lost before it answered.</translation>
+        <source>The connection to the node was lost before it responded.</source>
+        <translation>The connection to the node was lost before it responded.</translation>
     </message>
     <message>
         <source>Nothing was sent, because the connection is read-only.</source>
@@ -915,16 +915,16 @@
         <translation>No cluster is known yet.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s): %1.</source>
+        <source>%Ln node(s): %1.</source>
         <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
         <translation>
-            <numerusform>%Ln member: %1.</numerusform>
-            <numerusform>%Ln members: %1.</numerusform>
+            <numerusform>%Ln node: %1.</numerusform>
+            <numerusform>%Ln nodes: %1.</numerusform>
         </translation>
     </message>
     <message>
-        <source>No leader is agreed on.</source>
-        <translation>No leader is agreed on.</translation>
+        <source>The nodes have not agreed on a leader.</source>
+        <translation>The nodes have not agreed on a leader.</translation>
     </message>
     <message>
         <source>The leader is %1.</source>
@@ -935,13 +935,13 @@
         <translation>No cluster yet</translation>
     </message>
     <message>
-        <source>Connect to any of its nodes, and all members appear here.</source>
-        <translation>Connect to any of its nodes, and all members appear here.</translation>
+        <source>Connect to any node, and all nodes of its cluster appear here.</source>
+        <translation>Connect to any node, and all nodes of its cluster appear here.</translation>
     </message>
     <message>
-        <source>Offline. This is how it was %1 ago.</source>
+        <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
-        <translation>Offline. This is how it was %1 ago.</translation>
+        <translation>Offline. This was the state %1 ago.</translation>
     </message>
 </context>
 <context>
@@ -959,8 +959,8 @@
         <translation>Find</translation>
     </message>
     <message>
-        <source>What was found</source>
-        <translation>What was found</translation>
+        <source>Results</source>
+        <translation>Results</translation>
     </message>
     <message>
         <source>No matches. Try fewer letters.</source>
@@ -1053,12 +1053,12 @@
         <translation>&amp;Close</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>The file is incomplete: its member “gaps” lists what is missing.</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>The file is incomplete: its field “gaps” lists what is missing.</translation>
     </message>
     <message>
-        <source>A comparison needs a token that may read everything.</source>
-        <translation>A comparison needs a token that may read everything.</translation>
+        <source>A comparison needs a token with read permission on everything.</source>
+        <translation>A comparison needs a token with read permission on everything.</translation>
     </message>
     <message>
         <source>%1 could not be read. %2</source>
@@ -1066,9 +1066,9 @@
         <translation>%1 could not be read. %2</translation>
     </message>
     <message>
-        <source>Restore in %1 the State of %2</source>
+        <source>Restore %1 to Its State at %2</source>
         <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
-        <translation>Restore in %1 the State of %2</translation>
+        <translation>Restore %1 to Its State at %2</translation>
     </message>
     <message numerus="yes">
         <source>%Ln resource(s) restored in %1</source>
@@ -1086,9 +1086,9 @@
         </translation>
     </message>
     <message>
-        <source>%1. The button “Undo” is in the main window.</source>
+        <source>%1. The “Undo” button is in the main window.</source>
         <extracomment>%1: what was done.</extracomment>
-        <translation>%1. The button “Undo” is in the main window.</translation>
+        <translation>%1. The “Undo” button is in the main window.</translation>
     </message>
     <message>
         <source>&amp;Restore…</source>
@@ -1145,12 +1145,12 @@
 <context>
     <name>nesoi::ConfigEditor</name>
     <message>
-        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
-        <translation>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</translation>
+        <source>The stored file does not match these values, which are what programs receive. To change them, first choose a format below. Doing so replaces the file.</source>
+        <translation>The stored file does not match these values, which are what programs receive. To change them, first choose a format below. Doing so replaces the file.</translation>
     </message>
     <message>
-        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
-        <translation>The configuration cannot be shown. Correct the tab “Document” first.</translation>
+        <source>The configuration cannot be shown. Fix the error on the “Document” tab first.</source>
+        <translation>The configuration cannot be shown. Fix the error on the “Document” tab first.</translation>
     </message>
     <message>
         <source>Format</source>
@@ -1178,8 +1178,8 @@
         <translation>The port in “%1” must be from 1 to 65535.</translation>
     </message>
     <message>
-        <source>Give the address of at least one node.</source>
-        <translation>Give the address of at least one node.</translation>
+        <source>Enter the address of at least one node.</source>
+        <translation>Enter the address of at least one node.</translation>
     </message>
 </context>
 <context>
@@ -1224,9 +1224,9 @@
 <context>
     <name>nesoi::ConnectionControl</name>
     <message>
-        <source>Now connected to %1, because %2 doesn’t answer any more.</source>
+        <source>Now connected to %1, because %2 no longer responds.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
-        <translation>Now connected to %1, because %2 doesn’t answer any more.</translation>
+        <translation>Now connected to %1, because %2 no longer responds.</translation>
     </message>
     <message>
         <source>Now connected to %1 instead of %2.</source>
@@ -1234,8 +1234,8 @@
         <translation>Now connected to %1 instead of %2.</translation>
     </message>
     <message>
-        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
-        <translation>Its data may be out of date, and your changes reach the other nodes only later.</translation>
+        <source>This node&apos;s data may be out of date, and your changes will reach the other nodes only later.</source>
+        <translation>This node&apos;s data may be out of date, and your changes will reach the other nodes only later.</translation>
     </message>
     <message>
         <source>The cluster doesn’t accept your token any more.</source>
@@ -1349,8 +1349,8 @@
         <translation>Si&amp;gn Out</translation>
     </message>
     <message>
-        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
-        <translation>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</translation>
+        <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
+        <translation>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</translation>
     </message>
 </context>
 <context>
@@ -1366,18 +1366,18 @@
     <message>
         <source>%1
 
-Accept it only if its SHA-256 fingerprint is the same on the node:
+Accept the certificate only if it has the same SHA-256 fingerprint on the node:
 %2
 
-There, this command shows it:
+To see the fingerprint, run this command on the node:
 openssl x509 -noout -fingerprint -sha256 -in FILE</source>
         <extracomment>%1: the reason. %2: 32 numbers. The command stays as it is.</extracomment>
         <translation>%1
 
-Accept it only if its SHA-256 fingerprint is the same on the node:
+Accept the certificate only if it has the same SHA-256 fingerprint on the node:
 %2
 
-There, this command shows it:
+To see the fingerprint, run this command on the node:
 openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
@@ -1393,12 +1393,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Search for “%1” in contents</translation>
     </message>
     <message>
-        <source>Unsent changes will be lost if the console ends</source>
-        <translation>Unsent changes will be lost if the console ends</translation>
+        <source>Unsent changes will be lost if the console exits</source>
+        <translation>Unsent changes will be lost if the console exits</translation>
     </message>
     <message>
-        <source>Unsent changes from an earlier start are back</source>
-        <translation>Unsent changes from an earlier start are back</translation>
+        <source>Unsent changes from an earlier session were restored</source>
+        <translation>Unsent changes from an earlier session were restored</translation>
     </message>
     <message>
         <source>Show</source>
@@ -1406,11 +1406,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Show</translation>
     </message>
     <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <source>Reading the cluster&apos;s data: %Ln resource(s) so far…</source>
         <extracomment>The total number of resources is not known.</extracomment>
         <translation>
-            <numerusform>Reading what there is in the cluster: %Ln resource so far…</numerusform>
-            <numerusform>Reading what there is in the cluster: %Ln resources so far…</numerusform>
+            <numerusform>Reading the cluster&apos;s data: %Ln resource so far…</numerusform>
+            <numerusform>Reading the cluster&apos;s data: %Ln resources so far…</numerusform>
         </translation>
     </message>
 </context>
@@ -1487,9 +1487,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>It took %1.</translation>
     </message>
     <message>
-        <source>The answer: “%1”</source>
+        <source>Response: “%1”</source>
         <extracomment>%1: the beginning of the response to a web-hook.</extracomment>
-        <translation>The answer: “%1”</translation>
+        <translation>Response: “%1”</translation>
     </message>
     <message>
         <source>The test may not have been sent</source>
@@ -1514,13 +1514,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Reading the last deliveries…</translation>
     </message>
     <message>
-        <source>Nothing was sent lately. Send a test to see whether the receiver answers.</source>
-        <translation>Nothing was sent lately. Send a test to see whether the receiver answers.</translation>
+        <source>Nothing was sent recently. Send a test to see whether the receiver responds.</source>
+        <translation>Nothing was sent recently. Send a test to see whether the receiver responds.</translation>
     </message>
     <message>
-        <source>There is no answer to be shown.</source>
+        <source>There is no response to show.</source>
         <extracomment>The response to a web-hook has no content.</extracomment>
-        <translation>There is no answer to be shown.</translation>
+        <translation>There is no response to show.</translation>
     </message>
     <message>
         <source>Sends a notification with the event “test” now (%1)</source>
@@ -1531,16 +1531,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Last deliveries</translation>
     </message>
     <message>
-        <source>The receiver&apos;s answer</source>
-        <translation>The receiver&apos;s answer</translation>
+        <source>The receiver&apos;s response</source>
+        <translation>The receiver&apos;s response</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
-        <translation>The node&apos;s answer is no list of deliveries.</translation>
+        <source>The node&apos;s response is not a list of deliveries.</source>
+        <translation>The node&apos;s response is not a list of deliveries.</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
-        <translation>The node&apos;s answer is no delivery.</translation>
+        <source>The node&apos;s response does not describe a delivery.</source>
+        <translation>The node&apos;s response does not describe a delivery.</translation>
     </message>
     <message numerus="yes">
         <source>Nodes keep only the last %Ln attempt(s).</source>
@@ -1577,9 +1577,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Status</translation>
     </message>
     <message>
-        <source>Took</source>
+        <source>Duration</source>
         <extracomment>Title of a column: how long a delivery took.</extracomment>
-        <translation>Took</translation>
+        <translation>Duration</translation>
     </message>
     <message>
         <source>Cause</source>
@@ -1724,8 +1724,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Other members of the document</source>
-        <translation>Other members of the document</translation>
+        <source>Other fields of the document</source>
+        <translation>Other fields of the document</translation>
     </message>
 </context>
 <context>
@@ -1804,9 +1804,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Close</translation>
     </message>
     <message>
-        <source>When you began</source>
+        <source>When you started editing</source>
         <extracomment>Title of the version that the user began to edit.</extracomment>
-        <translation>When you began</translation>
+        <translation>When you started editing</translation>
     </message>
     <message>
         <source>Now</source>
@@ -1830,12 +1830,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::EditorHints</name>
     <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
-        <translation>Your text is kept. Saving shows both, to be merged.</translation>
+        <source>Your text is kept. When you save, you can merge the two versions.</source>
+        <translation>Your text is kept. When you save, you can merge the two versions.</translation>
     </message>
     <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>It was changed elsewhere while you edited it</translation>
+        <source>This resource was changed elsewhere while you were editing it</source>
+        <translation>This resource was changed elsewhere while you were editing it</translation>
     </message>
     <message>
         <source>Changed by %1.</source>
@@ -1862,12 +1862,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>This application has no schema yet</translation>
     </message>
     <message>
-        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
-        <translation>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</translation>
+        <source>This schema is a proposal, based on the current configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <translation>This schema is a proposal, based on the current configuration. After you save it, nodes refuse configurations that violate it.</translation>
     </message>
     <message>
-        <source>It was deleted elsewhere</source>
-        <translation>It was deleted elsewhere</translation>
+        <source>This resource was deleted elsewhere</source>
+        <translation>This resource was deleted elsewhere</translation>
     </message>
     <message>
         <source>What you see here is all that is left of it.</source>
@@ -1878,29 +1878,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Create again…</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>You can read it, but not change it</translation>
+        <source>You can read this resource, but not change it</source>
+        <translation>You can read this resource, but not change it</translation>
     </message>
     <message>
         <source>This connection is read-only. To change that, open File → Connections.</source>
         <translation>This connection is read-only. To change that, open File → Connections.</translation>
     </message>
     <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <source>Your token “%1” has no write permission on %2. Ask an administrator to grant it.</source>
         <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Your token “%1” has no right to write %2. Ask an administrator for it.</translation>
+        <translation>Your token “%1” has no write permission on %2. Ask an administrator to grant it.</translation>
     </message>
     <message>
-        <source>It could not be read</source>
-        <translation>It could not be read</translation>
+        <source>This resource could not be read</source>
+        <translation>This resource could not be read</translation>
     </message>
     <message>
-        <source>It is not known whether it was saved</source>
-        <translation>It is not known whether it was saved</translation>
+        <source>It is not known whether your changes were saved</source>
+        <translation>It is not known whether your changes were saved</translation>
     </message>
     <message>
-        <source>It was not saved</source>
-        <translation>It was not saved</translation>
+        <source>Your changes were not saved</source>
+        <translation>Your changes were not saved</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -1914,8 +1914,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>This is not a Nesoi export file.</translation>
     </message>
     <message>
-        <source>The file is of version %1 of the format, which this console does not know.</source>
-        <translation>The file is of version %1 of the format, which this console does not know.</translation>
+        <source>The file has format version %1, which this console does not support.</source>
+        <translation>The file has format version %1, which this console does not support.</translation>
     </message>
 </context>
 <context>
@@ -1981,8 +1981,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 could not be read</translation>
     </message>
     <message>
-        <source>It is too large to be an export of Nesoi.</source>
-        <translation>It is too large to be an export of Nesoi.</translation>
+        <source>The file is too large to be a Nesoi export.</source>
+        <translation>The file is too large to be a Nesoi export.</translation>
     </message>
     <message>
         <source>Import %1</source>
@@ -1990,9 +1990,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Import %1</translation>
     </message>
     <message>
-        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <source>%1 omits resources that were deleted during the export, or that your token does not have permission to read: %2</source>
         <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
-        <translation>%1 lacks what was deleted meanwhile, or what your token may not read: %2</translation>
+        <translation>%1 omits resources that were deleted during the export, or that your token does not have permission to read: %2</translation>
     </message>
     <message>
         <source>Reading %1…</source>
@@ -2035,22 +2035,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Match &amp;case</translation>
     </message>
     <message>
-        <source>Previous place (Shift+F3)</source>
+        <source>Previous match (Shift+F3)</source>
         <extracomment>Tooltip of a button that goes to the previous match of a search.</extracomment>
-        <translation>Previous place (Shift+F3)</translation>
+        <translation>Previous match (Shift+F3)</translation>
     </message>
     <message>
-        <source>Previous place</source>
-        <translation>Previous place</translation>
+        <source>Previous match</source>
+        <translation>Previous match</translation>
     </message>
     <message>
-        <source>Next place (F3)</source>
+        <source>Next match (F3)</source>
         <extracomment>Tooltip of a button that goes to the next match of a search.</extracomment>
-        <translation>Next place (F3)</translation>
+        <translation>Next match (F3)</translation>
     </message>
     <message>
-        <source>Next place</source>
-        <translation>Next place</translation>
+        <source>Next match</source>
+        <translation>Next match</translation>
     </message>
     <message>
         <source>Close (Esc)</source>
@@ -2103,20 +2103,20 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nothing is here yet</translation>
     </message>
     <message>
-        <source>Whatever is created at one node is soon on all of them, and shown here at once. Begin with one of these, here or with the command.</source>
-        <translation>Whatever is created at one node is soon on all of them, and shown here at once. Begin with one of these, here or with the command.</translation>
+        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
+        <translation>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</translation>
     </message>
     <message>
-        <source>An application holds a configuration, which programs read, and are told of when it changes.</source>
-        <translation>An application holds a configuration, which programs read, and are told of when it changes.</translation>
+        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
+        <translation>An application holds a configuration. Programs read it, and are notified when it changes.</translation>
     </message>
     <message>
         <source>Create an Application…</source>
         <translation>Create an Application…</translation>
     </message>
     <message>
-        <source>A service lists the hosts that offer something, and where. Hosts register themselves.</source>
-        <translation>A service lists the hosts that offer something, and where. Hosts register themselves.</translation>
+        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
+        <translation>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</translation>
     </message>
     <message>
         <source>Register a Host…</source>
@@ -2128,8 +2128,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Copy</translation>
     </message>
     <message>
-        <source>The same as a command for a shell</source>
-        <translation>The same as a command for a shell</translation>
+        <source>The equivalent shell command</source>
+        <translation>The equivalent shell command</translation>
     </message>
 </context>
 <context>
@@ -2139,12 +2139,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>All is well.</translation>
     </message>
     <message>
-        <source>No node answers. The console goes on trying.</source>
-        <translation>No node answers. The console goes on trying.</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>Cannot reach any node. The console keeps trying.</translation>
     </message>
     <message>
-        <source>No leader is agreed on. Until there is one, web-hooks are not called.</source>
-        <translation>No leader is agreed on. Until there is one, web-hooks are not called.</translation>
+        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
+        <translation>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</translation>
     </message>
     <message>
         <source>%1 is dead.</source>
@@ -2152,11 +2152,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 is dead.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are dead: %1</source>
+        <source>%Ln node(s) are dead: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln member is dead: %1</numerusform>
-            <numerusform>%Ln members are dead: %1</numerusform>
+            <numerusform>%Ln node is dead: %1</numerusform>
+            <numerusform>%Ln nodes are dead: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2165,11 +2165,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 is suspect: it has been silent for longer than usual.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are suspect, silent for longer than usual: %1</source>
+        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln member is suspect, silent for longer than usual: %1</numerusform>
-            <numerusform>%Ln members are suspect, silent for longer than usual: %1</numerusform>
+            <numerusform>%Ln node is suspect, because it has been silent for longer than usual: %1</numerusform>
+            <numerusform>%Ln nodes are suspect, because they have been silent for longer than usual: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2181,11 +2181,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>The clock of %1 is %2 s slow.</translation>
     </message>
     <message numerus="yes">
-        <source>The clocks of %Ln member(s) are off by more than a second: %1</source>
+        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>The clock of %Ln member is off by more than a second: %1</numerusform>
-            <numerusform>The clocks of %Ln members are off by more than a second: %1</numerusform>
+            <numerusform>The clock of %Ln node is off by more than a second: %1</numerusform>
+            <numerusform>The clocks of %Ln nodes are off by more than a second: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2194,48 +2194,48 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 cannot write to its disk. See its log.</translation>
     </message>
     <message numerus="yes">
-        <source>%n member(s) cannot write to their disks: %1</source>
+        <source>%n node(s) cannot write to their disks: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%n member cannot write to its disk: %1</numerusform>
-            <numerusform>%n members cannot write to their disks: %1</numerusform>
+            <numerusform>%n node cannot write to its disk: %1</numerusform>
+            <numerusform>%n nodes cannot write to their disks: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 lags: its last comparison with another member began %2 s ago.</source>
+        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
         <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 lags: its last comparison with another member began %2 s ago.</translation>
+        <translation>%1 is lagging: its last comparison with another node began %2 s ago.</translation>
     </message>
     <message>
-        <source>It is unknown whether %1 is up to date: since its start it has not finished a comparison with another member.</source>
+        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
         <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>It is unknown whether %1 is up to date: since its start it has not finished a comparison with another member.</translation>
+        <translation>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</translation>
     </message>
     <message numerus="yes">
-        <source>It is unknown whether %Ln member(s) are up to date: %1</source>
+        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>It is unknown whether %Ln member is up to date: %1</numerusform>
-            <numerusform>It is unknown whether %Ln members are up to date: %1</numerusform>
+            <numerusform>It is unknown whether %Ln node is up to date: %1</numerusform>
+            <numerusform>It is unknown whether %Ln nodes are up to date: %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) lag, last compared more than a minute ago: %1</source>
+        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln member lags, last compared more than a minute ago: %1</numerusform>
-            <numerusform>%Ln members lag, last compared more than a minute ago: %1</numerusform>
+            <numerusform>%Ln node is lagging, and last compared its data more than a minute ago: %1</numerusform>
+            <numerusform>%Ln nodes are lagging, and last compared their data more than a minute ago: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The cluster is open: everybody who reaches a node may read and change everything.</source>
-        <translation>The cluster is open: everybody who reaches a node may read and change everything.</translation>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
+        <translation>The cluster is open: anyone who can reach a node can read and change everything.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln web-hook(s) fail: their receivers do not accept notifications.</source>
+        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
         <translation>
-            <numerusform>%Ln web-hook fails: its receiver does not accept notifications.</numerusform>
-            <numerusform>%Ln web-hooks fail: their receivers do not accept notifications.</numerusform>
+            <numerusform>%Ln web-hook is failing: its receiver does not accept notifications.</numerusform>
+            <numerusform>%Ln web-hooks are failing: their receivers do not accept notifications.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2246,16 +2246,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
         <comment>a member</comment>
-        <translation>%1 is cut off from the majority of the members. Its data may be out of date.</translation>
+        <translation>%1 is cut off from the majority of the nodes. Its data may be out of date.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <source>%Ln node(s) are cut off from the majority: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln member is cut off from the majority: %1</numerusform>
-            <numerusform>%Ln members are cut off from the majority: %1</numerusform>
+            <numerusform>%Ln node is cut off from the majority: %1</numerusform>
+            <numerusform>%Ln nodes are cut off from the majority: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2268,26 +2268,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>The last backup of %1 is old (%2). See its log.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) have no recent backup: %1</source>
+        <source>%Ln node(s) have no recent backup: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln member has no recent backup: %1</numerusform>
-            <numerusform>%Ln members have no recent backup: %1</numerusform>
+            <numerusform>%Ln node has no recent backup: %1</numerusform>
+            <numerusform>%Ln nodes have no recent backup: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <source>The nodes run different releases: %1. Finish the upgrade.</source>
         <extracomment>%1 is a list of software versions</extracomment>
-        <translation>The members run different versions: %1. Finish the upgrade.</translation>
+        <translation>The nodes run different releases: %1. Finish the upgrade.</translation>
     </message>
     <message>
-        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
-        <translation>Your token may not read everything, so problems can be missing here. Use another token.</translation>
+        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
+        <translation>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % of --max-storage are used. Writes that exceed it are refused.</translation>
+        <translation>%1 % of --max-storage is used. Writes that exceed the limit are refused.</translation>
     </message>
     <message>
         <source>The cluster needs a valid token. Sign in.</source>
@@ -2308,21 +2308,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Address of the receiver</translation>
     </message>
     <message>
-        <source>Nesoi sends a request to this web address after each change.</source>
-        <translation>Nesoi sends a request to this web address after each change.</translation>
+        <source>Nesoi sends a request to this URL after each change.</source>
+        <translation>Nesoi sends a request to this URL after each change.</translation>
     </message>
     <message>
         <source>Secret</source>
         <translation>Secret</translation>
     </message>
     <message>
-        <source>The receiver checks with it that a notification comes from Nesoi. Copy a new secret before you save: it is not shown again.</source>
-        <translation>The receiver checks with it that a notification comes from Nesoi. Copy a new secret before you save: it is not shown again.</translation>
+        <source>The receiver uses the secret to verify that a notification comes from Nesoi. Copy a new secret before you save: it will not be shown again.</source>
+        <translation>The receiver uses the secret to verify that a notification comes from Nesoi. Copy a new secret before you save: it will not be shown again.</translation>
     </message>
     <message>
-        <source>Also notify it of heartbeats</source>
+        <source>Also notify on heartbeats</source>
         <extracomment>Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.</extracomment>
-        <translation>Also notify it of heartbeats</translation>
+        <translation>Also notify on heartbeats</translation>
     </message>
     <message>
         <source>Hosts that send heartbeats cause a notification every few seconds.</source>
@@ -2338,8 +2338,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Receiver</translation>
     </message>
     <message>
-        <source>A chat gets messages for people. Its address is a secret, so only its beginning is shown again.</source>
-        <translation>A chat gets messages for people. Its address is a secret, so only its beginning is shown again.</translation>
+        <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
+        <translation>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</translation>
     </message>
 </context>
 <context>
@@ -2349,8 +2349,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-hooks</translation>
     </message>
     <message>
-        <source>Filter by what is watched, name or endpoint</source>
-        <translation>Filter by what is watched, name or endpoint</translation>
+        <source>Filter by watched resource, name or endpoint</source>
+        <translation>Filter by watched resource, name or endpoint</translation>
     </message>
     <message>
         <source>New Web-hook…</source>
@@ -2368,28 +2368,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>No web-hooks yet</translation>
     </message>
     <message>
-        <source>A web-hook watches an application or a service: at every change of it, Nesoi sends a request to a URL that you choose.</source>
-        <translation>A web-hook watches an application or a service: at every change of it, Nesoi sends a request to a URL that you choose.</translation>
+        <source>A web-hook watches an application or a service. Whenever that changes, Nesoi sends a request to a URL that you choose.</source>
+        <translation>A web-hook watches an application or a service. Whenever that changes, Nesoi sends a request to a URL that you choose.</translation>
     </message>
     <message>
-        <source>What is watched, names and endpoints are searched; in each, all the words have to be found.</source>
-        <translation>What is watched, names and endpoints are searched; in each, all the words have to be found.</translation>
+        <source>The filter searches watched resources, names and endpoints. A web-hook must contain all the words.</source>
+        <translation>The filter searches watched resources, names and endpoints. A web-hook must contain all the words.</translation>
     </message>
     <message>
         <source>Reading web-hooks…</source>
         <translation>Reading web-hooks…</translation>
     </message>
     <message>
-        <source>Web-hooks are shown as soon as a node answers.</source>
-        <translation>Web-hooks are shown as soon as a node answers.</translation>
+        <source>Web-hooks appear as soon as a node can be reached.</source>
+        <translation>Web-hooks appear as soon as a node can be reached.</translation>
     </message>
     <message>
         <source>No web-hook watches %1</source>
         <translation>No web-hook watches %1</translation>
     </message>
     <message>
-        <source>Create one, and Nesoi sends a request to a URL that you choose at every change.</source>
-        <translation>Create one, and Nesoi sends a request to a URL that you choose at every change.</translation>
+        <source>Create one, and Nesoi sends a request to a URL of your choice after every change.</source>
+        <translation>Create one, and Nesoi sends a request to a URL of your choice after every change.</translation>
     </message>
     <message>
         <source>All</source>
@@ -2401,9 +2401,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Show the web-hooks of all applications and services</translation>
     </message>
     <message>
-        <source>Only of %1</source>
+        <source>Only for %1</source>
         <extracomment>Filter: only web-hooks that watch %1 (&quot;/app/shop&quot;).</extracomment>
-        <translation>Only of %1</translation>
+        <translation>Only for %1</translation>
     </message>
     <message>
         <source>Failing</source>
@@ -2450,14 +2450,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>failing</translation>
     </message>
     <message>
-        <source>Last answer: %1.</source>
+        <source>Last response: %1.</source>
         <extracomment>Result of the last delivery to a web-hook: %1 is an HTTP status code, such as 503, or a word such as &quot;timeout&quot;.</extracomment>
-        <translation>Last answer: %1.</translation>
+        <translation>Last response: %1.</translation>
     </message>
     <message>
-        <source>Next try: %1.</source>
+        <source>Next attempt: %1.</source>
         <extracomment>When a delivery to a web-hook will be repeated: %1 is a date and time.</extracomment>
-        <translation>Next try: %1.</translation>
+        <translation>Next attempt: %1.</translation>
     </message>
     <message>
         <source>Watches</source>
@@ -2506,16 +2506,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;New Web-hook…</translation>
     </message>
     <message>
-        <source>Show What It &amp;Watches</source>
-        <translation>Show What It &amp;Watches</translation>
+        <source>Show &amp;Watched Resource</source>
+        <translation>Show &amp;Watched Resource</translation>
     </message>
     <message>
         <source>No web-hook selected</source>
         <translation>No web-hook selected</translation>
     </message>
     <message>
-        <source>Choose one in the list to see and edit it, and what was sent to it lately.</source>
-        <translation>Choose one in the list to see and edit it, and what was sent to it lately.</translation>
+        <source>Choose one in the list to edit it and to see its recent deliveries.</source>
+        <translation>Choose one in the list to edit it and to see its recent deliveries.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln web-hook(s) selected</source>
@@ -2569,18 +2569,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>days</translation>
     </message>
     <message>
-        <source>Expires without a heartbeat for</source>
+        <source>Expire after no heartbeat for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
-        <translation>Expires without a heartbeat for</translation>
+        <translation>Expire after no heartbeat for</translation>
     </message>
     <message>
         <source>The host must register again within this time. Otherwise, it counts as expired.</source>
         <translation>The host must register again within this time. Otherwise, it counts as expired.</translation>
     </message>
     <message>
-        <source>Is deleted when expired for</source>
+        <source>Delete after being expired for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
-        <translation>Is deleted when expired for</translation>
+        <translation>Delete after being expired for</translation>
     </message>
     <message>
         <source>Without this, an expired host stays in the list.</source>
@@ -2623,16 +2623,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 has no hosts</translation>
     </message>
     <message>
-        <source>The service is back as soon as a host registers itself for it, or you create one.</source>
-        <translation>The service is back as soon as a host registers itself for it, or you create one.</translation>
+        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
+        <translation>The service reappears as soon as a host registers for it, or you create a host.</translation>
     </message>
     <message>
         <source>Reading hosts…</source>
         <translation>Reading hosts…</translation>
     </message>
     <message>
-        <source>Hosts are shown as soon as a node answers.</source>
-        <translation>Hosts are shown as soon as a node answers.</translation>
+        <source>Hosts appear as soon as a node can be reached.</source>
+        <translation>Hosts appear as soon as a node can be reached.</translation>
     </message>
     <message>
         <source>Expired hosts</source>
@@ -2646,8 +2646,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No host is expired</source>
-        <translation>No host is expired</translation>
+        <source>No host has expired</source>
+        <translation>No host has expired</translation>
     </message>
     <message>
         <source>No host has missed its heartbeats.</source>
@@ -2658,16 +2658,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Filter by name, label or endpoint</translation>
     </message>
     <message>
-        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Names, labels and endpoints are searched; in each host, all the words have to be found.</translation>
+        <source>The filter searches names, labels and endpoints. A host must contain all the words.</source>
+        <translation>The filter searches names, labels and endpoints. A host must contain all the words.</translation>
     </message>
     <message>
         <source>Filter by service, name, label or endpoint</source>
         <translation>Filter by service, name, label or endpoint</translation>
     </message>
     <message>
-        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
-        <translation>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</translation>
+        <source>The filter searches services, names, labels and endpoints. A host must contain all the words.</source>
+        <translation>The filter searches services, names, labels and endpoints. A host must contain all the words.</translation>
     </message>
     <message>
         <source>Instances</source>
@@ -2713,8 +2713,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>outdated</translation>
     </message>
     <message>
-        <source>It says that it is the master, but another host said so later: clients trust that one.</source>
-        <translation>It says that it is the master, but another host said so later: clients trust that one.</translation>
+        <source>This host claims to be the master, but another host made that claim later. Clients use the other host.</source>
+        <translation>This host claims to be the master, but another host made that claim later. Clients use the other host.</translation>
     </message>
     <message>
         <source>Host</source>
@@ -2737,9 +2737,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Master</translation>
     </message>
     <message>
-        <source>Lifetime</source>
+        <source>TTL</source>
         <extracomment>Title of a column: how long a host stays alive without a heartbeat (time to live).</extracomment>
-        <translation>Lifetime</translation>
+        <translation>TTL</translation>
     </message>
     <message>
         <source>Updated</source>
@@ -2757,14 +2757,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Service</translation>
     </message>
     <message>
-        <source>It uses %1 of %2.</source>
+        <source>It uses the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
-        <translation>It uses %1 of %2.</translation>
+        <translation>It uses the version of %1 from %2.</translation>
     </message>
     <message>
-        <source>It has refused %1 of %2.</source>
+        <source>It has refused the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
-        <translation>It has refused %1 of %2.</translation>
+        <translation>It has refused the version of %1 from %2.</translation>
     </message>
     <message>
         <source>Labels</source>
@@ -2795,45 +2795,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>trying</translation>
     </message>
     <message>
-        <source>Its --verify command has not accepted the change.</source>
-        <translation>Its --verify command has not accepted the change.</translation>
+        <source>Its --verify command did not accept the change.</source>
+        <translation>Its --verify command did not accept the change.</translation>
     </message>
     <message>
-        <source>Its --verify command refuses the change with exit code %1.</source>
-        <translation>Its --verify command refuses the change with exit code %1.</translation>
+        <source>Its --verify command refused the change with exit code %1.</source>
+        <translation>Its --verify command refused the change with exit code %1.</translation>
     </message>
     <message>
         <source>Its program cannot be started with the change.</source>
         <translation>Its program cannot be started with the change.</translation>
     </message>
     <message>
-        <source>Its program has ended with exit code %1 since the change.</source>
-        <translation>Its program has ended with exit code %1 since the change.</translation>
+        <source>Its program exited with code %1 after the change.</source>
+        <translation>Its program exited with code %1 after the change.</translation>
     </message>
     <message>
-        <source>Its check fails since the change.</source>
+        <source>Its health check has been failing since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
-        <translation>Its check fails since the change.</translation>
+        <translation>Its health check has been failing since the change.</translation>
     </message>
     <message>
         <source>It cannot write the new file.</source>
         <translation>It cannot write the new file.</translation>
     </message>
     <message>
-        <source>It has expired since the change.</source>
-        <translation>It has expired since the change.</translation>
+        <source>It expired after the change.</source>
+        <translation>It expired after the change.</translation>
     </message>
     <message>
-        <source>It has restarted again and again since the change.</source>
-        <translation>It has restarted again and again since the change.</translation>
+        <source>It has restarted repeatedly since the change.</source>
+        <translation>It has restarted repeatedly since the change.</translation>
     </message>
     <message>
-        <source>It has ended, and has not registered again in time.</source>
-        <translation>It has ended, and has not registered again in time.</translation>
+        <source>It exited and did not register again in time.</source>
+        <translation>It exited and did not register again in time.</translation>
     </message>
     <message>
-        <source>It has not become healthy with the change in time.</source>
-        <translation>It has not become healthy with the change in time.</translation>
+        <source>It did not become healthy in time after the change.</source>
+        <translation>It did not become healthy in time after the change.</translation>
     </message>
     <message>
         <source>out of service</source>
@@ -2848,24 +2848,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nothing is listening at %1.</translation>
     </message>
     <message>
-        <source>The name in %1 is not known.</source>
-        <translation>The name in %1 is not known.</translation>
+        <source>Cannot resolve the host name in %1.</source>
+        <translation>Cannot resolve the host name in %1.</translation>
     </message>
     <message>
         <source>%1 cannot be reached.</source>
         <translation>%1 cannot be reached.</translation>
     </message>
     <message>
-        <source>%1 did not answer in time.</source>
-        <translation>%1 did not answer in time.</translation>
+        <source>%1 did not respond in time.</source>
+        <translation>%1 did not respond in time.</translation>
     </message>
     <message>
-        <source>The connection to %1 was lost before it answered.</source>
-        <translation>The connection to %1 was lost before it answered.</translation>
+        <source>The connection to %1 was lost before it responded.</source>
+        <translation>The connection to %1 was lost before it responded.</translation>
     </message>
     <message>
-        <source>The answer of %1 is too large to be taken.</source>
-        <translation>The answer of %1 is too large to be taken.</translation>
+        <source>The response from %1 is too large.</source>
+        <translation>The response from %1 is too large.</translation>
     </message>
     <message>
         <source>%1 has no certificate that this computer trusts.</source>
@@ -2875,18 +2875,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ImportPlan</name>
     <message>
-        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <source>Skipped, because they are not applications, schemas, hosts or web-hooks: %1</source>
         <extracomment>%1: a list of paths.</extracomment>
-        <translation>Left out, because they are no applications, schemas, hosts or web-hooks: %1</translation>
+        <translation>Skipped, because they are not applications, schemas, hosts or web-hooks: %1</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>The file is incomplete: its member “gaps” lists what is missing.</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>The file is incomplete: its field “gaps” lists what is missing.</translation>
     </message>
     <message>
-        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <source>“config” does not match the file, so programs will not get the file. In an export, edit the file&apos;s “text” and remove “config”.</source>
         <extracomment>Do not translate the words in quotes.</extracomment>
-        <translation>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</translation>
+        <translation>“config” does not match the file, so programs will not get the file. In an export, edit the file&apos;s “text” and remove “config”.</translation>
     </message>
 </context>
 <context>
@@ -2963,12 +2963,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Normal Size</translation>
     </message>
     <message>
-        <source>What is wrong with the text</source>
-        <translation>What is wrong with the text</translation>
+        <source>Errors in the text</source>
+        <translation>Errors in the text</translation>
     </message>
     <message>
-        <source>Place of the caret</source>
-        <translation>Place of the caret</translation>
+        <source>Cursor position</source>
+        <translation>Cursor position</translation>
     </message>
     <message>
         <source>JSON text</source>
@@ -3038,8 +3038,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 can&apos;t be reached</translation>
     </message>
     <message>
-        <source>It is tried again by itself.</source>
-        <translation>It is tried again by itself.</translation>
+        <source>The console keeps trying to connect.</source>
+        <translation>The console keeps trying to connect.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3051,9 +3051,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>About Nesoi</translation>
     </message>
     <message>
-        <source>Version %1, with Qt %2</source>
+        <source>Release %1, with Qt %2</source>
         <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
-        <translation>Version %1, with Qt %2</translation>
+        <translation>Release %1, with Qt %2</translation>
     </message>
     <message>
         <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
@@ -3085,9 +3085,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>0, calm</source>
+        <source>0, normal</source>
         <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, calm</translation>
+        <translation>0, normal</translation>
     </message>
     <message>
         <source>8, alarm</source>
@@ -3117,8 +3117,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Generation</translation>
     </message>
     <message>
-        <source>Heartbeat</source>
-        <translation>Heartbeat</translation>
+        <source>Gossip heartbeat</source>
+        <translation>Gossip heartbeat</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -3126,8 +3126,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Priority</translation>
     </message>
     <message>
-        <source>Version</source>
-        <translation>Version</translation>
+        <source>Release</source>
+        <translation>Release</translation>
     </message>
     <message>
         <source>Compared</source>
@@ -3143,9 +3143,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>phi %1</translation>
     </message>
     <message>
-        <source>Version %1</source>
+        <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
-        <translation>Version %1</translation>
+        <translation>Release %1</translation>
     </message>
     <message>
         <source>priority %1</source>
@@ -3166,9 +3166,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>id %1</translation>
     </message>
     <message>
-        <source>No member selected</source>
+        <source>No node selected</source>
         <extracomment>Shown instead of the description of a cluster member.</extracomment>
-        <translation>No member selected</translation>
+        <translation>No node selected</translation>
     </message>
     <message>
         <source>Choose one on the map or in the table.</source>
@@ -3198,12 +3198,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious its silence is: 8 is as good as certainly dead.</source>
-        <translation>How suspicious its silence is: 8 is as good as certainly dead.</translation>
+        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
+        <translation>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</translation>
     </message>
     <message>
-        <source>How far its clock is ahead of that of the node that the console talks to.</source>
-        <translation>How far its clock is ahead of that of the node that the console talks to.</translation>
+        <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
+        <translation>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</translation>
     </message>
     <message>
         <source>Address</source>
@@ -3231,9 +3231,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Clock</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <extracomment>Title of a column: the version of a member&apos;s software.</extracomment>
-        <translation>Version</translation>
+        <translation>Release</translation>
     </message>
     <message>
         <source>Id</source>
@@ -3271,8 +3271,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 s ago</translation>
     </message>
     <message>
-        <source>When its last finished comparison with another member began. If that was more than a minute ago, it lags.</source>
-        <translation>When its last finished comparison with another member began. If that was more than a minute ago, it lags.</translation>
+        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
+        <translation>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</translation>
     </message>
     <message>
         <source>Compared</source>
@@ -3411,8 +3411,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Copied %1.</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Members</translation>
+        <source>Nodes</source>
+        <translation>Nodes</translation>
     </message>
     <message>
         <source>Cluster “%1”, as %2 sees it</source>
@@ -3428,12 +3428,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Copy A&amp;ddress</translation>
     </message>
     <message>
-        <source>How the members have been doing</source>
-        <translation>How the members have been doing</translation>
+        <source>Recent measurements of the nodes</source>
+        <translation>Recent measurements of the nodes</translation>
     </message>
     <message>
-        <source>Choose a member on the map or in the table.</source>
-        <translation>Choose a member on the map or in the table.</translation>
+        <source>Choose a node on the map or in the table.</source>
+        <translation>Choose a node on the map or in the table.</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -3511,8 +3511,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Result</translation>
     </message>
     <message>
-        <source>Conflict %1: take mine, theirs or both, or write here what should stand.</source>
-        <translation>Conflict %1: take mine, theirs or both, or write here what should stand.</translation>
+        <source>Conflict %1: take mine, theirs or both, or write the result here.</source>
+        <translation>Conflict %1: take mine, theirs or both, or write the result here.</translation>
     </message>
     <message numerus="yes">
         <source>%n conflict(s) left</source>
@@ -3553,8 +3553,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>“%1” already exists. Choose another name.</translation>
     </message>
     <message>
-        <source>A name has 128 characters at most.</source>
-        <translation>A name has 128 characters at most.</translation>
+        <source>A name can have at most 128 characters.</source>
+        <translation>A name can have at most 128 characters.</translation>
     </message>
     <message>
         <source>“%1” is a reserved name. Choose another one.</source>
@@ -3562,36 +3562,36 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>“%1” is a reserved name. Choose another one.</translation>
     </message>
     <message>
-        <source>A name is made of the letters A to Z and a to z, digits, “.”, “_” and “-”, and is neither “.” nor “..”.</source>
-        <translation>A name is made of the letters A to Z and a to z, digits, “.”, “_” and “-”, and is neither “.” nor “..”.</translation>
+        <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
+        <translation>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::NodeHints</name>
     <message>
-        <source>The disk does not accept writes: see the log of the node.</source>
-        <translation>The disk does not accept writes: see the log of the node.</translation>
+        <source>The node cannot write to its disk. See its log.</source>
+        <translation>The node cannot write to its disk. See its log.</translation>
     </message>
     <message>
-        <source>The disk is nearly full: %1 are free.</source>
+        <source>The disk is nearly full: only %1 is free.</source>
         <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
-        <translation>The disk is nearly full: %1 are free.</translation>
+        <translation>The disk is nearly full: only %1 is free.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used.</source>
+        <source>%1 % of --max-storage is used.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % of --max-storage are used.</translation>
+        <translation>%1 % of --max-storage is used.</translation>
     </message>
     <message>
-        <source>The memory grows steadily: from %1 to %2 in the last minutes.</source>
+        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
         <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
-        <translation>The memory grows steadily: from %1 to %2 in the last minutes.</translation>
+        <translation>Memory use is growing steadily: from %1 to %2 in the last few minutes.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx): see the log of the node.</source>
+        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
         <translation>
-            <numerusform>%Ln request failed in the last minute (5xx): see the log of the node.</numerusform>
-            <numerusform>%Ln requests failed in the last minute (5xx): see the log of the node.</numerusform>
+            <numerusform>%Ln request failed in the last minute (5xx). See the node&apos;s log.</numerusform>
+            <numerusform>%Ln requests failed in the last minute (5xx). See the node&apos;s log.</numerusform>
         </translation>
     </message>
 </context>
@@ -3697,8 +3697,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Recent changes</translation>
     </message>
     <message>
-        <source>Nothing has changed since you connected. What changes, at whichever node, appears here.</source>
-        <translation>Nothing has changed since you connected. What changes, at whichever node, appears here.</translation>
+        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
+        <translation>Nothing has changed since you connected. Changes made on any node appear here.</translation>
     </message>
     <message>
         <source>Map</source>
@@ -3722,8 +3722,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Services</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Members</translation>
+        <source>Nodes</source>
+        <translation>Nodes</translation>
     </message>
     <message numerus="yes">
         <source>%Ln dead</source>
@@ -3781,14 +3781,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>none failing</translation>
     </message>
     <message>
-        <source>no right</source>
+        <source>no permission</source>
         <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
-        <translation>no right</translation>
+        <translation>no permission</translation>
     </message>
     <message>
-        <source>only a part</source>
+        <source>partial count</source>
         <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
-        <translation>only a part</translation>
+        <translation>partial count</translation>
     </message>
 </context>
 <context>
@@ -3877,8 +3877,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This has not worked.</source>
-        <translation>This has not worked.</translation>
+        <source>The operation failed.</source>
+        <translation>The operation failed.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln resource(s) will be changed on %1.</source>
@@ -3944,8 +3944,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
-        <translation>Your token may not read all hosts, so it is not known which instances are affected.</translation>
+        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
+        <translation>Your token does not have permission to read all hosts, so it is not known which instances are affected.</translation>
     </message>
     <message>
         <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
@@ -4000,8 +4000,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>No running instance has the name or the label “%1”.</translation>
     </message>
     <message>
-        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
-        <translation>The present secret of the web-hook is lost. Undo cannot bring it back.</translation>
+        <source>The current secret of the web-hook will be lost. Undo cannot restore it.</source>
+        <translation>The current secret of the web-hook will be lost. Undo cannot restore it.</translation>
     </message>
     <message>
         <source>“nesoi run” writes this host, so its next heartbeat reverts the change.</source>
@@ -4048,16 +4048,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>This connection is read-only.</translation>
     </message>
     <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Your token has no right to change it.</translation>
+        <source>Your token has no write permission on this resource.</source>
+        <translation>Your token has no write permission on this resource.</translation>
     </message>
     <message>
-        <source>Another user has just changed it.</source>
-        <translation>Another user has just changed it.</translation>
+        <source>Another user has just changed this resource.</source>
+        <translation>Another user has just changed this resource.</translation>
     </message>
     <message>
-        <source>It is not known whether it was changed: review it again.</source>
-        <translation>It is not known whether it was changed: review it again.</translation>
+        <source>It is not known whether this resource was changed. Review it again.</source>
+        <translation>It is not known whether this resource was changed. Review it again.</translation>
     </message>
     <message>
         <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
@@ -4075,12 +4075,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>The token gets a new secret, which is shown only once.</translation>
     </message>
     <message>
-        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
-        <translation>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</translation>
+        <source>If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards.</source>
+        <translation>If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards.</translation>
     </message>
     <message>
-        <source>It has been changed since.</source>
-        <translation>It has been changed since.</translation>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>This resource has been changed in the meantime.</translation>
     </message>
     <message>
         <source>Its earlier content is not known.</source>
@@ -4129,15 +4129,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <source>The service %1 has no other hosts, so it will disappear as well.</source>
         <extracomment>%1: name of a service.</extracomment>
-        <translation>The service %1 has no other hosts, so it is gone as well.</translation>
+        <translation>The service %1 has no other hosts, so it will disappear as well.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <source>%Ln service(s) have no other hosts, so they will disappear as well.</source>
         <translation>
-            <numerusform>%Ln service has no other hosts, so it is gone as well.</numerusform>
-            <numerusform>%Ln services have no other hosts, so they are gone as well.</numerusform>
+            <numerusform>%Ln service has no other hosts, so it will disappear as well.</numerusform>
+            <numerusform>%Ln services have no other hosts, so they will disappear as well.</numerusform>
         </translation>
     </message>
     <message>
@@ -4160,8 +4160,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
-        <translation>Its users lose access at once. A new token of this name has another secret.</translation>
+        <source>Its users lose access at once. A new token with the same name gets a different secret.</source>
+        <translation>Its users lose access at once. A new token with the same name gets a different secret.</translation>
     </message>
     <message>
         <source>Its receiver will no longer be notified.</source>
@@ -4172,16 +4172,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>It has been deleted.</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
-        <translation>This web-hook has a secret, which nodes do not show: create the new one with its secret.</translation>
+        <source>This web-hook has a secret, which nodes never show. Create the new web-hook yourself, and enter the secret there.</source>
+        <translation>This web-hook has a secret, which nodes never show. Create the new web-hook yourself, and enter the secret there.</translation>
     </message>
     <message>
-        <source>It was changed after it was copied, so both exist now.</source>
-        <translation>It was changed after it was copied, so both exist now.</translation>
+        <source>The resource was changed after it was copied, so both the original and the copy exist.</source>
+        <translation>The resource was changed after it was copied, so both the original and the copy exist.</translation>
     </message>
     <message>
-        <source>%1 exists already.</source>
-        <translation>%1 exists already.</translation>
+        <source>%1 already exists.</source>
+        <translation>%1 already exists.</translation>
     </message>
     <message numerus="yes">
         <source>Undo %Ln change(s)</source>
@@ -4235,8 +4235,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>It has come back, and is kept.</source>
-        <translation>It has come back, and is kept.</translation>
+        <source>The host has come back, so it is kept.</source>
+        <translation>The host has come back, so it is kept.</translation>
     </message>
     <message>
         <source>Rename %1 to %2</source>
@@ -4249,8 +4249,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Rename</translation>
     </message>
     <message>
-        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
-        <translation>Web-hooks, the rules of tokens and the history stay with the old name.</translation>
+        <source>Web-hooks, token rules and the history stay with the old name.</source>
+        <translation>Web-hooks, token rules and the history stay with the old name.</translation>
     </message>
     <message>
         <source>%1 is now called %2</source>
@@ -4272,8 +4272,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Clients no longer find such a host, even if it sends heartbeats or restarts.</source>
-        <translation>Clients no longer find such a host, even if it sends heartbeats or restarts.</translation>
+        <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
+        <translation>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</translation>
     </message>
 </context>
 <context>
@@ -4303,8 +4303,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ResourceBrowser</name>
     <message>
-        <source>Select a single one to see what it holds.</source>
-        <translation>Select a single one to see what it holds.</translation>
+        <source>Select a single one to see its content.</source>
+        <translation>Select a single one to see its content.</translation>
     </message>
     <message>
         <source>Dupl&amp;icate…</source>
@@ -4363,8 +4363,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-hook of %1</translation>
     </message>
     <message>
-        <source>Member</source>
-        <translation>Member</translation>
+        <source>Node</source>
+        <translation>Node</translation>
     </message>
 </context>
 <context>
@@ -4390,9 +4390,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Retry</translation>
     </message>
     <message>
-        <source>%1 is not there</source>
+        <source>%1 does not exist</source>
         <extracomment>%1: path of a resource.</extracomment>
-        <translation>%1 is not there</translation>
+        <translation>%1 does not exist</translation>
     </message>
     <message>
         <source>It may have been deleted.</source>
@@ -4468,8 +4468,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Discard</translation>
     </message>
     <message>
-        <source>Goes back to what stands on the node; can be undone</source>
-        <translation>Goes back to what stands on the node; can be undone</translation>
+        <source>Reverts to the version stored on the node. You can undo this.</source>
+        <translation>Reverts to the version stored on the node. You can undo this.</translation>
     </message>
     <message>
         <source>More</source>
@@ -4536,8 +4536,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>No access</translation>
     </message>
     <message>
-        <source>None that you may read</source>
-        <translation>None that you may read</translation>
+        <source>None that you have permission to read</source>
+        <translation>None that you have permission to read</translation>
     </message>
 </context>
 <context>
@@ -4596,45 +4596,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RightsNotice</name>
     <message>
-        <source>Your token may read only some applications.</source>
-        <translation>Your token may read only some applications.</translation>
+        <source>Your token has permission to read only some applications.</source>
+        <translation>Your token has permission to read only some applications.</translation>
     </message>
     <message>
-        <source>Your token may not read applications.</source>
-        <translation>Your token may not read applications.</translation>
+        <source>Your token does not have permission to read applications.</source>
+        <translation>Your token does not have permission to read applications.</translation>
     </message>
     <message>
-        <source>Your token may read only some services.</source>
-        <translation>Your token may read only some services.</translation>
+        <source>Your token has permission to read only some services.</source>
+        <translation>Your token has permission to read only some services.</translation>
     </message>
     <message>
-        <source>Your token may not read services.</source>
-        <translation>Your token may not read services.</translation>
+        <source>Your token does not have permission to read services.</source>
+        <translation>Your token does not have permission to read services.</translation>
     </message>
     <message>
-        <source>Your token may read only some web-hooks.</source>
-        <translation>Your token may read only some web-hooks.</translation>
+        <source>Your token has permission to read only some web-hooks.</source>
+        <translation>Your token has permission to read only some web-hooks.</translation>
     </message>
     <message>
-        <source>Your token may not read web-hooks.</source>
-        <translation>Your token may not read web-hooks.</translation>
+        <source>Your token does not have permission to read web-hooks.</source>
+        <translation>Your token does not have permission to read web-hooks.</translation>
     </message>
     <message>
-        <source>Your token may read only some resources.</source>
-        <translation>Your token may read only some resources.</translation>
+        <source>Your token has permission to read only some resources.</source>
+        <translation>Your token has permission to read only some resources.</translation>
     </message>
     <message>
-        <source>Your token may not read any resource.</source>
-        <translation>Your token may not read any resource.</translation>
+        <source>Your token does not have permission to read any resource.</source>
+        <translation>Your token does not have permission to read any resource.</translation>
     </message>
     <message>
-        <source>Your token may read only a part of %1.</source>
+        <source>Your token has permission to read only a part of %1.</source>
         <extracomment>%1 is a path such as /srv/shop.</extracomment>
-        <translation>Your token may read only a part of %1.</translation>
+        <translation>Your token has permission to read only a part of %1.</translation>
     </message>
     <message>
-        <source>Your token may not read %1.</source>
-        <translation>Your token may not read %1.</translation>
+        <source>Your token does not have permission to read %1.</source>
+        <translation>Your token does not have permission to read %1.</translation>
     </message>
     <message>
         <source>Sign In…</source>
@@ -4657,12 +4657,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Steps</translation>
     </message>
     <message>
-        <source>How many instances have the change after each step: growing counts or percentages.</source>
-        <translation>How many instances have the change after each step: growing counts or percentages.</translation>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>How many instances have the change after each step, as increasing counts or percentages.</translation>
     </message>
     <message>
-        <source>First label</source>
-        <translation>First label</translation>
+        <source>Canary label</source>
+        <translation>Canary label</translation>
     </message>
     <message>
         <source>The instances with this label get the change first.</source>
@@ -4694,25 +4694,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Start Rollout</translation>
     </message>
     <message>
-        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
-        <translation>A few instances get the change first. If one of them fails, the cluster takes it back.</translation>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</translation>
     </message>
     <message>
-        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
-        <translation>A rollout carries a file, so the configuration will be stored as a JSON file.</translation>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
+        <translation>A rollout distributes a file, so the configuration will be stored as a JSON file.</translation>
     </message>
     <message>
         <source>The application was changed elsewhere. Merge that change in the editor first.</source>
         <translation>The application was changed elsewhere. Merge that change in the editor first.</translation>
     </message>
     <message>
-        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
         <extracomment>%1: names of members of a JSON document.</extracomment>
-        <translation>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</translation>
+        <translation>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</translation>
     </message>
     <message>
-        <source>No running instance could try the change. Start one, or save without a rollout.</source>
-        <translation>No running instance could try the change. Start one, or save without a rollout.</translation>
+        <source>No running instance can try the change. Start one, or save without a rollout.</source>
+        <translation>No running instance can try the change. Start one, or save without a rollout.</translation>
     </message>
     <message>
         <source>Promote the rollout of %1</source>
@@ -4724,8 +4724,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Promote</translation>
     </message>
     <message>
-        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
-        <translation>All instances get the change at once. It is no longer taken back if one of them fails.</translation>
+        <source>All instances get the change at once. It will no longer be rolled back if one of them fails.</source>
+        <translation>All instances get the change at once. It will no longer be rolled back if one of them fails.</translation>
     </message>
     <message>
         <source>Abort the rollout of %1</source>
@@ -4736,8 +4736,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Abort Rollout</translation>
     </message>
     <message>
-        <source>Only instances that try the change go back. The application stays as it is.</source>
-        <translation>Only instances that try the change go back. The application stays as it is.</translation>
+        <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
+        <translation>Only the instances that are trying the change are rolled back. The application stays as it is.</translation>
     </message>
 </context>
 <context>
@@ -4792,9 +4792,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>The change was stored.</translation>
     </message>
     <message>
-        <source>Taken back in step %1 of %2</source>
+        <source>Rolled back in step %1 of %2</source>
         <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
-        <translation>Taken back in step %1 of %2</translation>
+        <translation>Rolled back in step %1 of %2</translation>
     </message>
     <message>
         <source>Aborted in step %1 of %2</source>
@@ -4805,8 +4805,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Superseded in step %1 of %2</translation>
     </message>
     <message>
-        <source>Another change of the application has ended the rollout.</source>
-        <translation>Another change of the application has ended the rollout.</translation>
+        <source>Another change to the application has ended the rollout.</source>
+        <translation>Another change to the application has ended the rollout.</translation>
     </message>
     <message>
         <source>Reading the rollout…</source>
@@ -4817,16 +4817,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>This node is too old for rollouts and schemas</translation>
     </message>
     <message>
-        <source>Upgrade all members to use them.</source>
-        <translation>Upgrade all members to use them.</translation>
+        <source>Upgrade all nodes to use them.</source>
+        <translation>Upgrade all nodes to use them.</translation>
     </message>
     <message>
         <source>The rollout cannot be read</source>
         <translation>The rollout cannot be read</translation>
     </message>
     <message>
-        <source>Your token may not read it.</source>
-        <translation>Your token may not read it.</translation>
+        <source>Your token does not have permission to read it.</source>
+        <translation>Your token does not have permission to read it.</translation>
     </message>
     <message>
         <source>No rollout yet</source>
@@ -4877,8 +4877,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Edit This Change</translation>
     </message>
     <message>
-        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
-        <translation>Some instances try another configuration. Saving a change ends the rollout.</translation>
+        <source>Some instances are trying another configuration. Saving a change ends the rollout.</source>
+        <translation>Some instances are trying another configuration. Saving a change ends the rollout.</translation>
     </message>
     <message>
         <source>Show</source>
@@ -4912,8 +4912,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
-        <source>It needs a newer console.</source>
-        <translation>It needs a newer console.</translation>
+        <source>Showing this rollout requires a newer release of the console.</source>
+        <translation>Showing this rollout requires a newer release of the console.</translation>
     </message>
 </context>
 <context>
@@ -4932,13 +4932,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Replace…</translation>
     </message>
     <message>
-        <source>Searching after %1…</source>
+        <source>Searched up to %1…</source>
         <extracomment>Progress of a search. %1: path of a resource.</extracomment>
-        <translation>Searching after %1…</translation>
+        <translation>Searched up to %1…</translation>
     </message>
     <message>
-        <source>There may be more: the search has ended at %1.</source>
-        <translation>There may be more: the search has ended at %1.</translation>
+        <source>There may be more results: the search stopped at %1.</source>
+        <translation>There may be more results: the search stopped at %1.</translation>
     </message>
     <message>
         <source>Searching…</source>
@@ -4953,8 +4953,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Which resources contain a text?</translation>
     </message>
     <message>
-        <source>Such as a host name. You can replace it everywhere, and undo that.</source>
-        <translation>Such as a host name. You can replace it everywhere, and undo that.</translation>
+        <source>Search for a host name, for example. You can replace the text everywhere, and undo the replacement.</source>
+        <translation>Search for a host name, for example. You can replace the text everywhere, and undo the replacement.</translation>
     </message>
     <message>
         <source>No resource contains “%1”</source>
@@ -5065,8 +5065,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>The search was stopped</translation>
     </message>
     <message>
-        <source>Nothing that you may read contains “%1”</source>
-        <translation>Nothing that you may read contains “%1”</translation>
+        <source>No resource that you have permission to read contains “%1”</source>
+        <translation>No resource that you have permission to read contains “%1”</translation>
     </message>
     <message>
         <source>Schemas and the secrets of web-hooks and tokens are not searched.</source>
@@ -5195,20 +5195,20 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>No services yet</translation>
     </message>
     <message>
-        <source>A service is there as soon as a host registers itself for it, or you create its first host.</source>
-        <translation>A service is there as soon as a host registers itself for it, or you create its first host.</translation>
+        <source>A service appears as soon as a host registers for it, or you create its first host.</source>
+        <translation>A service appears as soon as a host registers for it, or you create its first host.</translation>
     </message>
     <message>
-        <source>Only names of services are searched; in each, all the words have to be found.</source>
-        <translation>Only names of services are searched; in each, all the words have to be found.</translation>
+        <source>The filter searches only service names. A name must contain all the words.</source>
+        <translation>The filter searches only service names. A name must contain all the words.</translation>
     </message>
     <message>
         <source>Reading services…</source>
         <translation>Reading services…</translation>
     </message>
     <message>
-        <source>Services are shown as soon as a node answers.</source>
-        <translation>Services are shown as soon as a node answers.</translation>
+        <source>Services appear as soon as a node can be reached.</source>
+        <translation>Services appear as soon as a node can be reached.</translation>
     </message>
 </context>
 <context>
@@ -5251,8 +5251,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>All hosts are expired</source>
-        <translation>All hosts are expired</translation>
+        <source>All hosts have expired</source>
+        <translation>All hosts have expired</translation>
     </message>
     <message numerus="yes">
         <source>%Ln out of service</source>
@@ -5413,8 +5413,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Anonymous</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything.</source>
-        <translation>Everybody who reaches a node may read and change everything.</translation>
+        <source>Anyone who can reach a node can read and change everything.</source>
+        <translation>Anyone who can reach a node can read and change everything.</translation>
     </message>
 </context>
 <context>
@@ -5457,9 +5457,9 @@ nesoid --cluster-key-file FILE --admin-token</source>
 nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
-        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <source>The token is stored in your keyring or, if there is none, as plain text in %1.</source>
         <extracomment>%1 is the name of a file.</extracomment>
-        <translation>It then goes to your keyring or, if there is none, as plain text to %1.</translation>
+        <translation>The token is stored in your keyring or, if there is none, as plain text in %1.</translation>
     </message>
     <message>
         <source>Token</source>
@@ -5486,9 +5486,9 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Write /app/NAME for an application, or /srv/NAME for a service.</source>
+        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
         <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
-        <translation>Write /app/NAME for an application, or /srv/NAME for a service.</translation>
+        <translation>Enter /app/NAME for an application, or /srv/NAME for a service.</translation>
     </message>
     <message>
         <source>There is no application %1 yet: the web-hook waits for it.</source>
@@ -5554,9 +5554,9 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>%1: as good as dead</source>
+        <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
-        <translation>%1: as good as dead</translation>
+        <translation>%1: almost certainly dead</translation>
     </message>
     <message>
         <source>Writes per second</source>
@@ -5564,9 +5564,9 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Writes per second</translation>
     </message>
     <message>
-        <source>over %1: lags</source>
+        <source>over %1: lagging</source>
         <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
-        <translation>over %1: lags</translation>
+        <translation>over %1: lagging</translation>
     </message>
     <message>
         <source>Seconds since the last comparison</source>
@@ -5581,8 +5581,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Path</translation>
     </message>
     <message>
-        <source>Right</source>
-        <translation>Right</translation>
+        <source>Permission</source>
+        <translation>Permission</translation>
     </message>
     <message>
         <source>Add Rule</source>
@@ -5598,23 +5598,23 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>read</translation>
     </message>
     <message>
-        <source>read and change</source>
+        <source>read and write</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>read and change</translation>
+        <translation>read and write</translation>
     </message>
     <message>
-        <source>nothing</source>
+        <source>none</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>nothing</translation>
+        <translation>none</translation>
     </message>
     <message>
-        <source>What the token may do</source>
+        <source>Permissions</source>
         <extracomment>Heading of a list of rules.</extracomment>
-        <translation>What the token may do</translation>
+        <translation>Permissions</translation>
     </message>
     <message>
-        <source>A rule also holds for everything below its path. If several rules fit, the longest path decides.</source>
-        <translation>A rule also holds for everything below its path. If several rules fit, the longest path decides.</translation>
+        <source>A rule also applies to everything below its path. If several rules match, the one with the longest path wins.</source>
+        <translation>A rule also applies to everything below its path. If several rules match, the one with the longest path wins.</translation>
     </message>
     <message>
         <source>Expires on</source>
@@ -5637,12 +5637,12 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>You use the token “%1”.</translation>
     </message>
     <message>
-        <source>This cluster is open to everybody</source>
-        <translation>This cluster is open to everybody</translation>
+        <source>This cluster is open to everyone</source>
+        <translation>This cluster is open to everyone</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything, without a token. To protect the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes one.</source>
-        <translation>Everybody who reaches a node may read and change everything, without a token. To protect the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes one.</translation>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
+        <translation>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</translation>
     </message>
     <message>
         <source>The tokens cannot be shown</source>
@@ -5653,8 +5653,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>There are no tokens yet</translation>
     </message>
     <message>
-        <source>Create one for each application or person. It says what its owner may read and change.</source>
-        <translation>Create one for each application or person. It says what its owner may read and change.</translation>
+        <source>Create one for each application or person. A token defines what its owner has permission to read and change.</source>
+        <translation>Create one for each application or person. A token defines what its owner has permission to read and change.</translation>
     </message>
     <message>
         <source>Tokens</source>
@@ -5714,16 +5714,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>The console knows no application with this name. Check the spelling.</translation>
     </message>
     <message>
-        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
-        <translation>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</translation>
+        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
+        <translation>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</translation>
     </message>
     <message>
         <source>No access</source>
         <translation>No access</translation>
     </message>
     <message>
-        <source>Your token may not read tokens. An administrator’s token may.</source>
-        <translation>Your token may not read tokens. An administrator’s token may.</translation>
+        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
+        <translation>Your token does not have permission to read tokens. Use an administrator’s token.</translation>
     </message>
     <message>
         <source>Reading tokens…</source>
@@ -5812,10 +5812,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) do not respond, and may have more.</source>
+        <source>%Ln node(s) cannot be reached, and may have more changes.</source>
         <translation>
-            <numerusform>%Ln member does not respond, and may have more.</numerusform>
-            <numerusform>%Ln members do not respond, and may have more.</numerusform>
+            <numerusform>%Ln node cannot be reached, and may have more changes.</numerusform>
+            <numerusform>%Ln nodes cannot be reached, and may have more changes.</numerusform>
         </translation>
     </message>
 </context>
@@ -5865,8 +5865,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Welcome to Nesoi</translation>
     </message>
     <message>
-        <source>Connect to any node of your cluster: the console learns of the others from it.</source>
-        <translation>Connect to any node of your cluster: the console learns of the others from it.</translation>
+        <source>Connect to any node of your cluster. The console discovers the other nodes automatically.</source>
+        <translation>Connect to any node of your cluster. The console discovers the other nodes automatically.</translation>
     </message>
     <message>
         <source>A&amp;ddress of a node</source>
@@ -5891,8 +5891,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>No cluster yet?</translation>
     </message>
     <message>
-        <source>Start three nodes on this machine with this command, in the folder of Nesoi&apos;s sources. Then connect to the address above.</source>
-        <translation>Start three nodes on this machine with this command, in the folder of Nesoi&apos;s sources. Then connect to the address above.</translation>
+        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
+        <translation>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</translation>
     </message>
     <message>
         <source>Command that starts a cluster</source>

@@ -12,121 +12,121 @@
 <context>
     <name>ErrorText</name>
     <message>
-        <source>There is nothing yet. Begin with { and }.</source>
+        <source>The text is empty. Start with { and }.</source>
         <translation>Todavía no hay nada. Empiece con { y }.</translation>
     </message>
     <message>
-        <source>A value belongs here: a text in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
-        <translation>Aquí va un valor: un texto entre &quot;comillas&quot;, un número, true, false, null, { } o [ ].</translation>
+        <source>Expected a value: a string in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
+        <translation>Se esperaba un valor: una cadena entre &quot;comillas&quot;, un número, true, false, null, { } o [ ].</translation>
     </message>
     <message>
-        <source>A name in &quot;quotes&quot; belongs here.</source>
+        <source>Expected a key in &quot;quotes&quot;.</source>
         <extracomment>The name of a member of a JSON object.</extracomment>
-        <translation>Aquí va un nombre entre &quot;comillas&quot;.</translation>
+        <translation>Se esperaba una clave entre &quot;comillas&quot;.</translation>
     </message>
     <message>
-        <source>A colon belongs between a name and its value.</source>
-        <translation>Entre un nombre y su valor van dos puntos.</translation>
+        <source>Expected a colon between the key and its value.</source>
+        <translation>Se esperaban dos puntos entre la clave y su valor.</translation>
     </message>
     <message>
         <source>A comma or a closing bracket is missing before this.</source>
         <translation>Antes de esto falta una coma o un corchete de cierre.</translation>
     </message>
     <message>
-        <source>Leave this comma out: nothing follows before the closing bracket.</source>
+        <source>Remove this comma: nothing follows before the closing bracket.</source>
         <translation>Quite esta coma: no sigue nada antes del corchete de cierre.</translation>
     </message>
     <message>
-        <source>This bracket does not close what was opened last.</source>
-        <translation>Este corchete no cierra lo último que se abrió.</translation>
+        <source>This bracket does not match the last opening bracket.</source>
+        <translation>Este corchete no corresponde al último que se abrió.</translation>
     </message>
     <message>
         <source>This bracket is never closed.</source>
         <translation>Este corchete no se cierra nunca.</translation>
     </message>
     <message>
-        <source>This text has no closing quote.</source>
-        <translation>A este texto le faltan las comillas de cierre.</translation>
+        <source>This string has no closing quote.</source>
+        <translation>A esta cadena le faltan las comillas de cierre.</translation>
     </message>
     <message>
-        <source>Write this character as an escape, such as \t for a tab.</source>
+        <source>Write this character as an escape sequence, such as \t for a tab.</source>
         <translation>Escriba este carácter como secuencia de escape, por ejemplo \t para un tabulador.</translation>
     </message>
     <message>
-        <source>After a backslash, JSON knows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
-        <translation>Tras una barra invertida, JSON solo conoce &quot; \ / b f n r t y u con cuatro dígitos hexadecimales. Escriba \\ para la propia barra invertida.</translation>
+        <source>After a backslash, JSON allows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
+        <translation>Tras una barra invertida, JSON solo admite &quot; \ / b f n r t y u con cuatro dígitos hexadecimales. Escriba \\ para la propia barra invertida.</translation>
     </message>
     <message>
-        <source>This is not a valid JSON number. Put it into &quot;quotes&quot; if it is a text.</source>
-        <translation>No es un número JSON válido. Póngalo entre &quot;comillas&quot; si es un texto.</translation>
+        <source>This is not a valid JSON number. If it is a string, put it in &quot;quotes&quot;.</source>
+        <translation>No es un número JSON válido. Póngalo entre &quot;comillas&quot; si es una cadena.</translation>
     </message>
     <message>
-        <source>JSON knows the words true, false and null. Put any other text into &quot;quotes&quot;.</source>
-        <translation>JSON conoce las palabras true, false y null. Ponga cualquier otro texto entre &quot;comillas&quot;.</translation>
+        <source>Only the words true, false and null are valid without quotes. Put any other text in &quot;quotes&quot;.</source>
+        <translation>Sin comillas solo son válidas las palabras true, false y null. Ponga cualquier otro texto entre &quot;comillas&quot;.</translation>
     </message>
     <message>
-        <source>Nothing may follow here: the JSON has ended before this.</source>
+        <source>Unexpected text after the end of the JSON value.</source>
         <translation>Aquí no puede seguir nada: el JSON ha terminado antes.</translation>
     </message>
     <message>
-        <source>An object belongs here, in braces: { }.</source>
-        <translation>Aquí va un objeto, entre llaves: { }.</translation>
+        <source>Expected an object in braces: { }.</source>
+        <translation>Se esperaba un objeto entre llaves: { }.</translation>
     </message>
     <message>
         <source>This is nested too deeply.</source>
         <translation>Está anidado a demasiada profundidad.</translation>
     </message>
     <message>
-        <source>This number would come back different, as it has more digits than can be kept. Put it into &quot;quotes&quot;.</source>
-        <translation>Este número volvería cambiado, pues tiene más cifras de las que se pueden conservar. Póngalo entre &quot;comillas&quot;.</translation>
+        <source>This number has too many digits to be stored exactly. Put it in &quot;quotes&quot;.</source>
+        <translation>Este número tiene demasiadas cifras para guardarse con exactitud. Póngalo entre &quot;comillas&quot;.</translation>
     </message>
     <message>
-        <source>This name is used twice here. Choose another one.</source>
-        <translation>Este nombre aparece aquí dos veces. Elija otro.</translation>
+        <source>This key is used twice here. Choose another one.</source>
+        <translation>Esta clave aparece aquí dos veces. Elija otra.</translation>
     </message>
     <message>
-        <source>This time must be longer than 0 seconds, and at most 10 years.</source>
-        <translation>Este tiempo debe ser mayor que 0 segundos y de 10 años como máximo.</translation>
+        <source>This duration must be longer than 0 seconds, and at most 10 years.</source>
+        <translation>Esta duración debe ser mayor que 0 segundos y de 10 años como máximo.</translation>
     </message>
     <message>
-        <source>A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.</source>
-        <translation>Aquí va una dirección web, por ejemplo https://10.0.0.7:4322/nesoi, sin espacios ni «#».</translation>
+        <source>Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.</source>
+        <translation>Se esperaba una URL, por ejemplo https://10.0.0.7:4322/nesoi, sin espacios ni «#».</translation>
     </message>
     <message>
         <source>A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.</source>
         <translation>Un secreto tiene de 16 a 256 caracteres. El secreto de otro web-hook no se puede copiar.</translation>
     </message>
     <message>
-        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
-        <translation>Una regla necesita la ruta de una aplicación o un servicio, como /app/shop, una colección entera, como /srv, o un comienzo, como /app/shop*.</translation>
+        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a prefix such as /app/shop*.</source>
+        <translation>Una regla necesita la ruta de una aplicación o un servicio, como /app/shop, una colección entera, como /srv, o un prefijo, como /app/shop*.</translation>
     </message>
     <message>
-        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <source>The field “config” is missing. It must hold the configuration.</source>
         <extracomment>Do not translate the word in quotes.</extracomment>
-        <translation>La configuración va en el miembro «config», que aquí falta.</translation>
+        <translation>Falta el campo «config», que debe contener la configuración.</translation>
     </message>
     <message>
-        <source>Add the member “%1”.</source>
-        <translation>Añada el miembro «%1».</translation>
+        <source>Add the field “%1”.</source>
+        <translation>Añada el campo «%1».</translation>
     </message>
     <message>
         <source>This must be the name of the resource. To change it, use More → Rename.</source>
         <translation>Debe ser el nombre del recurso. Para cambiarlo, use Más → Renombrar.</translation>
     </message>
     <message>
-        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
-        <translation>Los puntos de acceso son nombres con textos, por ejemplo {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+        <source>Endpoints must map names to strings, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Los puntos de acceso deben asociar nombres a cadenas, por ejemplo {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
     </message>
     <message>
-        <source>Only true or false belongs here.</source>
+        <source>Expected true or false.</source>
         <translation>Aquí solo va true o false.</translation>
     </message>
     <message>
-        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
-        <translation>Aquí va una fecha y hora en UTC, por ejemplo &quot;2027-01-31 12:00:00&quot;.</translation>
+        <source>Expected a timestamp in UTC, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>Se esperaba una marca de tiempo en UTC, por ejemplo &quot;2027-01-31 12:00:00&quot;.</translation>
     </message>
     <message>
-        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <source>“config” must match the values in the application&apos;s file. Edit the file on the “Configuration” tab.</source>
         <extracomment>Do not translate &quot;config&quot;.</extracomment>
         <translation>«config» debe tener los valores del archivo de la aplicación. Edite el archivo en la pestaña «Configuración».</translation>
     </message>
@@ -136,7 +136,7 @@
         <translation>Los parches de «for» solo funcionan con JSON. Quítelos o elija ese formato.</translation>
     </message>
     <message>
-        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
         <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
         <translation>El archivo tiene un carácter que no existe en su codificación, Latin-1. Quítelo o ponga «encoding» en utf-8 en la pestaña «Documento».</translation>
     </message>
@@ -187,33 +187,33 @@
 <context>
     <name>HookTexts</name>
     <message>
-        <source>The last time, no answer came in time.</source>
+        <source>The last attempt timed out.</source>
         <translation>La última vez no llegó respuesta a tiempo.</translation>
     </message>
     <message>
-        <source>The last time, the receiver could not be reached.</source>
+        <source>The last attempt could not reach the receiver.</source>
         <translation>La última vez no se alcanzó al receptor.</translation>
     </message>
     <message>
-        <source>The last time, the TLS connection failed or was not trusted.</source>
+        <source>In the last attempt, the TLS connection failed or was not trusted.</source>
         <translation>La última vez, la conexión TLS falló o no era de confianza.</translation>
     </message>
     <message>
-        <source>The last time, the node was not allowed to send there.</source>
+        <source>In the last attempt, the node was not allowed to send to this address.</source>
         <extracomment>The operators of a node decide where it may send notifications.</extracomment>
         <translation>La última vez no se permitió al nodo enviar a esa dirección.</translation>
     </message>
     <message>
-        <source>The last answer had the status %1.</source>
+        <source>The last response had status %1.</source>
         <extracomment>%1: an HTTP status, such as 503.</extracomment>
         <translation>La última respuesta tuvo el código %1.</translation>
     </message>
     <message>
-        <source>It is tried again any moment.</source>
+        <source>The next attempt is about to start.</source>
         <translation>Se reintentará enseguida.</translation>
     </message>
     <message>
-        <source>Next try in %1.</source>
+        <source>Next attempt in %1.</source>
         <extracomment>When a notification is sent again. %1: a duration, such as &quot;8 s&quot;.</extracomment>
         <translation>Próximo intento dentro de %1.</translation>
     </message>
@@ -256,25 +256,25 @@
         </translation>
     </message>
     <message>
-        <source>Nothing has been sent to it yet.</source>
+        <source>Nothing has been sent to this web-hook yet.</source>
         <translation>Aún no se le ha enviado nada.</translation>
     </message>
     <message>
-        <source>The last notification was received, %1.</source>
+        <source>The last notification was received %1.</source>
         <comment>%1 is how long ago</comment>
         <translation>La última notificación se recibió %1.</translation>
     </message>
     <message>
-        <source>Nothing waits to be sent.</source>
+        <source>No notification is pending.</source>
         <translation>No hay nada pendiente de envío.</translation>
     </message>
     <message>
-        <source>It was given up until %1 changes or a test is received.</source>
+        <source>Deliveries have stopped until %1 changes or a test succeeds.</source>
         <extracomment>%1: the resource that a web-hook watches, such as &quot;/app/shop&quot;.</extracomment>
         <translation>Se dejó de intentar hasta que cambie %1 o se reciba una prueba.</translation>
     </message>
     <message>
-        <source>The last time, nothing was sent, because the leading node could not write to its disk.</source>
+        <source>The last attempt sent nothing, because the leader could not write to its disk.</source>
         <translation>La última vez no se envió nada, porque el nodo líder no pudo escribir en su disco.</translation>
     </message>
     <message>
@@ -282,35 +282,35 @@
         <translation>No se siguen las redirecciones. Introduzca la nueva dirección del receptor.</translation>
     </message>
     <message>
-        <source>The receiver demands a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
+        <source>The receiver requires a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
         <translation>El receptor exige una firma o una contraseña. Compare el secreto con el que usa el receptor, o añada un usuario y una contraseña a la dirección.</translation>
     </message>
     <message>
-        <source>The receiver answers, but not at this address. Correct the path in the address.</source>
+        <source>The receiver responds, but not at this address. Correct the path in the address.</source>
         <translation>El receptor responde, pero no en esta dirección. Corrija la ruta en la dirección.</translation>
     </message>
     <message>
-        <source>The receiver was reached, but had a problem. Look at its answer below, and at its log.</source>
+        <source>The receiver was reached, but reported an error. Check its response below, and its log.</source>
         <translation>Se alcanzó al receptor, pero tuvo un problema. Consulte su respuesta abajo y su registro.</translation>
     </message>
     <message>
-        <source>The receiver must answer first and do slow work afterwards. If it is fast, a firewall may drop the requests.</source>
+        <source>The receiver must respond first and do slow work afterwards. If it already does, a firewall may be dropping the requests.</source>
         <translation>El receptor debe responder primero y hacer después el trabajo lento. Si es rápido, quizá un cortafuegos descarte las peticiones.</translation>
     </message>
     <message>
-        <source>Check that the receiver runs, that the host and the port in its address are right, and that no firewall is between it and the nodes.</source>
+        <source>Check that the receiver is running, that the host and port in its address are correct, and that no firewall blocks the nodes from reaching it.</source>
         <translation>Compruebe que el receptor esté en marcha, que el host y el puerto de su dirección sean correctos y que no haya un cortafuegos entre él y los nodos.</translation>
     </message>
     <message>
-        <source>The receiver needs a certificate for its host name that the systems of the nodes trust.</source>
-        <translation>El receptor necesita un certificado para su nombre de host en el que confíen los sistemas de los nodos.</translation>
+        <source>The receiver needs a certificate for its host name, issued by a CA that the nodes trust.</source>
+        <translation>El receptor necesita un certificado para su nombre de host, emitido por una autoridad de certificación en la que confíen los nodos.</translation>
     </message>
     <message>
-        <source>Choose another receiver, or allow this one with the option --hook-allow of the nodes.</source>
+        <source>Choose another receiver, or allow this one with the --hook-allow option of the nodes.</source>
         <translation>Elija otro receptor, o permita este con la opción --hook-allow de los nodos.</translation>
     </message>
     <message>
-        <source>Free space on the disk of the leading node. Its log says more.</source>
+        <source>Free up space on the leader&apos;s disk. See its log for details.</source>
         <translation>Libere espacio en el disco del nodo líder. Su registro da más detalles.</translation>
     </message>
 </context>
@@ -321,7 +321,7 @@
         <translation>Nuevo token</translation>
     </message>
     <message>
-        <source>Copy the token %1 now. It is never shown again.</source>
+        <source>Copy the token %1 now. It will not be shown again.</source>
         <extracomment>%1: name of a token.</extracomment>
         <translation>Copie el token %1 ahora. No se volverá a mostrar.</translation>
     </message>
@@ -347,37 +347,37 @@
         <translation>DIRECCIÓN[,DIRECCIÓN…]</translation>
     </message>
     <message>
-        <source>“%1” is not understood: see --help.</source>
+        <source>Unexpected argument “%1”. See --help.</source>
         <extracomment>%1 is an unexpected argument on the command line.</extracomment>
-        <translation>No se entiende «%1»: vea --help.</translation>
+        <translation>Argumento inesperado «%1». Consulte --help.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::AccessCheck</name>
     <message>
-        <source>Write a path, such as /app/shop.</source>
+        <source>Enter a path, such as /app/shop.</source>
         <translation>Escriba una ruta, por ejemplo /app/shop.</translation>
     </message>
     <message>
-        <source>The token may read and change it.</source>
-        <translation>El token permite leerlo y modificarlo.</translation>
+        <source>The token has read and write permission on this path.</source>
+        <translation>El token tiene permiso de lectura y escritura en esta ruta.</translation>
     </message>
     <message>
-        <source>The token may read it, but not change it.</source>
-        <translation>El token permite leerlo, pero no modificarlo.</translation>
+        <source>The token has read permission on this path, but no write permission.</source>
+        <translation>El token tiene permiso de lectura en esta ruta, pero no de escritura.</translation>
     </message>
     <message>
-        <source>The token sees only a part of what is below.</source>
-        <translation>El token solo ve una parte de lo que hay debajo.</translation>
+        <source>The token can read only some of the resources below this path.</source>
+        <translation>El token solo permite leer algunos de los recursos bajo esta ruta.</translation>
     </message>
     <message>
-        <source>The token may not even read it.</source>
-        <translation>El token ni siquiera permite leerlo.</translation>
+        <source>The token has no permission on this path.</source>
+        <translation>El token no tiene ningún permiso en esta ruta.</translation>
     </message>
     <message>
-        <source>&amp;What may this token do at</source>
+        <source>&amp;What can this token do at this path?</source>
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>&amp;Qué permite este token en</translation>
+        <translation>¿&amp;Qué permite el token en esta ruta?</translation>
     </message>
 </context>
 <context>
@@ -436,7 +436,7 @@
 <context>
     <name>nesoi::ApiResponse</name>
     <message>
-        <source>The node answered %1 (%2).</source>
+        <source>The node responded with %1 (%2).</source>
         <extracomment>%1 is an HTTP status code, such as 503. %2 is its name in English, such as &quot;Service Unavailable&quot;.</extracomment>
         <translation>El nodo respondió %1 (%2).</translation>
     </message>
@@ -471,7 +471,7 @@
         <translation>Una aplicación tiene un nombre y una configuración que sus programas leen y observan.</translation>
     </message>
     <message>
-        <source>Only names are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only names. A name must contain all the words.</source>
         <translation>Solo se busca en los nombres; cada uno debe contener todas las palabras.</translation>
     </message>
     <message>
@@ -479,7 +479,7 @@
         <translation>Leyendo aplicaciones…</translation>
     </message>
     <message>
-        <source>Applications are shown as soon as a node answers.</source>
+        <source>Applications appear as soon as a node can be reached.</source>
         <translation>Las aplicaciones se muestran en cuanto responde un nodo.</translation>
     </message>
 </context>
@@ -625,8 +625,8 @@
 <context>
     <name>nesoi::ChangeSet</name>
     <message>
-        <source>Order of the members</source>
-        <translation>Orden de los miembros</translation>
+        <source>Order of the keys</source>
+        <translation>Orden de las claves</translation>
     </message>
     <message>
         <source>Order in %1</source>
@@ -658,11 +658,11 @@
         <translation>Archivo</translation>
     </message>
     <message>
-        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <source>A file and its values must match. Choose either all of their changes or none.</source>
         <translation>Un archivo y sus valores deben coincidir. Elija todos sus cambios o ninguno.</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>Con esta selección, la línea %L1 del archivo no es válida. Elija juntos los cambios que la rodean.</translation>
     </message>
     <message>
@@ -674,7 +674,7 @@
         <translation>Línea %L1</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
         <translation>Con esta selección, la línea %L1 del archivo pasa a otra sección. Elija juntos los cambios que la rodean.</translation>
     </message>
 </context>
@@ -739,7 +739,7 @@
         <translation>&amp;Comparar con ahora…</translation>
     </message>
     <message>
-        <source>Lists what was different at this time, and can bring it back</source>
+        <source>Lists what was different at that time, and lets you restore it</source>
         <translation>Muestra qué era distinto en ese momento y puede recuperarlo</translation>
     </message>
     <message>
@@ -790,8 +790,8 @@
         </translation>
     </message>
     <message>
-        <source>The list does not follow changes at the moment.</source>
-        <translation>Por ahora, los cambios nuevos no aparecen en la lista.</translation>
+        <source>The list is paused and does not show new changes.</source>
+        <translation>La lista está en pausa y no muestra los cambios nuevos.</translation>
     </message>
     <message>
         <source>Who changed what. Select two versions of a resource to compare them, or several changes to undo them.</source>
@@ -807,7 +807,7 @@
         <translation>&amp;Pausar</translation>
     </message>
     <message>
-        <source>Brings this version back. Shows the difference before anything is sent.</source>
+        <source>Restores this version. Shows the difference before anything is sent.</source>
         <translation>Recupera esta versión. Muestra la diferencia antes de enviar nada.</translation>
     </message>
     <message>
@@ -832,11 +832,11 @@
         <translation>No se conoce la diferencia. %1</translation>
     </message>
     <message>
-        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>Algunos cambios seleccionados no se deshacen, porque no se han seleccionado otros posteriores del mismo recurso.</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file, also the older ones</source>
+        <source>Writes the listed changes to a file, including older ones</source>
         <translation>Escribe los cambios de la lista en un archivo, también los más antiguos</translation>
     </message>
     <message>
@@ -853,18 +853,18 @@
         <translation>Mostrar &amp;hosts</translation>
     </message>
     <message>
-        <source>Each instance changes its host when it gets a new configuration</source>
+        <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>Cada instancia cambia su host cuando recibe una configuración nueva</translation>
     </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
     <message>
-        <source>No node of the cluster can be reached.</source>
+        <source>Cannot reach any node of the cluster.</source>
         <translation>No se alcanza ningún nodo del clúster.</translation>
     </message>
     <message>
-        <source>%1 answers, but it is not a Nesoi node.</source>
+        <source>%1 responds, but it is not a Nesoi node.</source>
         <translation>%1 responde, pero no es un nodo de Nesoi.</translation>
     </message>
     <message>
@@ -876,7 +876,7 @@
         <translation>No se conoce la dirección de ningún nodo.</translation>
     </message>
     <message>
-        <source>The connection to the node was lost before it answered.</source>
+        <source>The connection to the node was lost before it responded.</source>
         <translation>La conexión con el nodo se perdió antes de que respondiera.</translation>
     </message>
     <message>
@@ -915,15 +915,15 @@
         <translation>Aún no se conoce ningún clúster.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s): %1.</source>
+        <source>%Ln node(s): %1.</source>
         <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
         <translation>
-            <numerusform>%Ln miembro: %1.</numerusform>
-            <numerusform>%Ln miembros: %1.</numerusform>
+            <numerusform>%Ln nodo: %1.</numerusform>
+            <numerusform>%Ln nodos: %1.</numerusform>
         </translation>
     </message>
     <message>
-        <source>No leader is agreed on.</source>
+        <source>The nodes have not agreed on a leader.</source>
         <translation>No hay acuerdo sobre un líder.</translation>
     </message>
     <message>
@@ -935,11 +935,11 @@
         <translation>Aún no hay clúster</translation>
     </message>
     <message>
-        <source>Connect to any of its nodes, and all members appear here.</source>
-        <translation>Conéctese a cualquiera de sus nodos y todos los miembros aparecerán aquí.</translation>
+        <source>Connect to any node, and all nodes of its cluster appear here.</source>
+        <translation>Conéctese a cualquier nodo y todos los nodos de su clúster aparecerán aquí.</translation>
     </message>
     <message>
-        <source>Offline. This is how it was %1 ago.</source>
+        <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Sin conexión. Así estaba hace %1.</translation>
     </message>
@@ -959,7 +959,7 @@
         <translation>Buscar</translation>
     </message>
     <message>
-        <source>What was found</source>
+        <source>Results</source>
         <translation>Resultados</translation>
     </message>
     <message>
@@ -1053,11 +1053,11 @@
         <translation>&amp;Cerrar</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>El archivo está incompleto: su miembro «gaps» indica lo que falta.</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>El archivo está incompleto: su campo «gaps» indica lo que falta.</translation>
     </message>
     <message>
-        <source>A comparison needs a token that may read everything.</source>
+        <source>A comparison needs a token with read permission on everything.</source>
         <translation>Para comparar se necesita un token que permita leerlo todo.</translation>
     </message>
     <message>
@@ -1066,7 +1066,7 @@
         <translation>No se pudo leer %1. %2</translation>
     </message>
     <message>
-        <source>Restore in %1 the State of %2</source>
+        <source>Restore %1 to Its State at %2</source>
         <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
         <translation>Restaurar en %1 el estado de %2</translation>
     </message>
@@ -1086,7 +1086,7 @@
         </translation>
     </message>
     <message>
-        <source>%1. The button “Undo” is in the main window.</source>
+        <source>%1. The “Undo” button is in the main window.</source>
         <extracomment>%1: what was done.</extracomment>
         <translation>%1. El botón «Deshacer» está en la ventana principal.</translation>
     </message>
@@ -1145,11 +1145,11 @@
 <context>
     <name>nesoi::ConfigEditor</name>
     <message>
-        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <source>The stored file does not match these values, which are what programs receive. To change them, first choose a format below. Doing so replaces the file.</source>
         <translation>El archivo guardado no coincide con estos valores, que son los que reciben los programas. Para cambiarlos, elija primero un formato abajo. Esto reemplaza el archivo.</translation>
     </message>
     <message>
-        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <source>The configuration cannot be shown. Fix the error on the “Document” tab first.</source>
         <translation>No se puede mostrar la configuración. Corrija primero la pestaña «Documento».</translation>
     </message>
     <message>
@@ -1178,7 +1178,7 @@
         <translation>El puerto en «%1» debe estar entre 1 y 65535.</translation>
     </message>
     <message>
-        <source>Give the address of at least one node.</source>
+        <source>Enter the address of at least one node.</source>
         <translation>Indique la dirección de al menos un nodo.</translation>
     </message>
 </context>
@@ -1224,7 +1224,7 @@
 <context>
     <name>nesoi::ConnectionControl</name>
     <message>
-        <source>Now connected to %1, because %2 doesn’t answer any more.</source>
+        <source>Now connected to %1, because %2 no longer responds.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
         <translation>Conectado ahora a %1, porque %2 ya no responde.</translation>
     </message>
@@ -1234,8 +1234,8 @@
         <translation>Conectado ahora a %1 en lugar de %2.</translation>
     </message>
     <message>
-        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
-        <translation>Sus datos pueden estar desactualizados, y los cambios solo llegarán más tarde a los demás nodos.</translation>
+        <source>This node&apos;s data may be out of date, and your changes will reach the other nodes only later.</source>
+        <translation>Los datos de este nodo pueden estar desactualizados, y los cambios solo llegarán más tarde a los demás nodos.</translation>
     </message>
     <message>
         <source>The cluster doesn’t accept your token any more.</source>
@@ -1349,8 +1349,8 @@
         <translation>Ce&amp;rrar sesión</translation>
     </message>
     <message>
-        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
-        <translation>Basta con una: la consola guarda las direcciones de los demás miembros y las usa mientras este esté caído.</translation>
+        <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
+        <translation>Basta con una: la consola guarda las direcciones de los demás nodos y las usa mientras este esté caído.</translation>
     </message>
 </context>
 <context>
@@ -1366,15 +1366,15 @@
     <message>
         <source>%1
 
-Accept it only if its SHA-256 fingerprint is the same on the node:
+Accept the certificate only if it has the same SHA-256 fingerprint on the node:
 %2
 
-There, this command shows it:
+To see the fingerprint, run this command on the node:
 openssl x509 -noout -fingerprint -sha256 -in FILE</source>
         <extracomment>%1: the reason. %2: 32 numbers. The command stays as it is.</extracomment>
         <translation>%1
 
-Acéptelo solo si su huella SHA-256 es la misma en el nodo:
+Acepte el certificado solo si su huella SHA-256 es la misma en el nodo:
 %2
 
 Allí la muestra esta orden:
@@ -1393,11 +1393,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Buscar «%1» en los contenidos</translation>
     </message>
     <message>
-        <source>Unsent changes will be lost if the console ends</source>
+        <source>Unsent changes will be lost if the console exits</source>
         <translation>Los cambios sin enviar se perderán si se cierra la consola</translation>
     </message>
     <message>
-        <source>Unsent changes from an earlier start are back</source>
+        <source>Unsent changes from an earlier session were restored</source>
         <translation>Se han recuperado cambios sin enviar de una ejecución anterior</translation>
     </message>
     <message>
@@ -1406,7 +1406,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Mostrar</translation>
     </message>
     <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <source>Reading the cluster&apos;s data: %Ln resource(s) so far…</source>
         <extracomment>The total number of resources is not known.</extracomment>
         <translation>
             <numerusform>Leyendo lo que hay en el clúster: %Ln recurso hasta ahora…</numerusform>
@@ -1487,7 +1487,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Tardó %1.</translation>
     </message>
     <message>
-        <source>The answer: “%1”</source>
+        <source>Response: “%1”</source>
         <extracomment>%1: the beginning of the response to a web-hook.</extracomment>
         <translation>La respuesta: «%1»</translation>
     </message>
@@ -1514,11 +1514,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Leyendo las últimas entregas…</translation>
     </message>
     <message>
-        <source>Nothing was sent lately. Send a test to see whether the receiver answers.</source>
+        <source>Nothing was sent recently. Send a test to see whether the receiver responds.</source>
         <translation>No se ha enviado nada últimamente. Envíe una prueba para ver si responde el receptor.</translation>
     </message>
     <message>
-        <source>There is no answer to be shown.</source>
+        <source>There is no response to show.</source>
         <extracomment>The response to a web-hook has no content.</extracomment>
         <translation>No hay ninguna respuesta que mostrar.</translation>
     </message>
@@ -1531,15 +1531,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Últimas entregas</translation>
     </message>
     <message>
-        <source>The receiver&apos;s answer</source>
+        <source>The receiver&apos;s response</source>
         <translation>Respuesta del receptor</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
+        <source>The node&apos;s response is not a list of deliveries.</source>
         <translation>La respuesta del nodo no es una lista de entregas.</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
+        <source>The node&apos;s response does not describe a delivery.</source>
         <translation>La respuesta del nodo no es una entrega.</translation>
     </message>
     <message numerus="yes">
@@ -1577,7 +1577,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Código</translation>
     </message>
     <message>
-        <source>Took</source>
+        <source>Duration</source>
         <extracomment>Title of a column: how long a delivery took.</extracomment>
         <translation>Duración</translation>
     </message>
@@ -1724,8 +1724,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Other members of the document</source>
-        <translation>Otros miembros del documento</translation>
+        <source>Other fields of the document</source>
+        <translation>Otros campos del documento</translation>
     </message>
 </context>
 <context>
@@ -1804,7 +1804,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Cerrar</translation>
     </message>
     <message>
-        <source>When you began</source>
+        <source>When you started editing</source>
         <extracomment>Title of the version that the user began to edit.</extracomment>
         <translation>Al empezar</translation>
     </message>
@@ -1830,12 +1830,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::EditorHints</name>
     <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <source>Your text is kept. When you save, you can merge the two versions.</source>
         <translation>Su texto se conserva. Al guardar se muestran ambos para combinarlos.</translation>
     </message>
     <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>Se cambió en otro lugar mientras lo editaba</translation>
+        <source>This resource was changed elsewhere while you were editing it</source>
+        <translation>Este recurso se cambió en otro lugar mientras lo editaba</translation>
     </message>
     <message>
         <source>Changed by %1.</source>
@@ -1862,12 +1862,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Esta aplicación aún no tiene esquema</translation>
     </message>
     <message>
-        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <source>This schema is a proposal, based on the current configuration. After you save it, nodes refuse configurations that violate it.</source>
         <translation>Esta es una propuesta basada en su configuración actual. Cuando la guarde, los nodos rechazarán las configuraciones que no la cumplan.</translation>
     </message>
     <message>
-        <source>It was deleted elsewhere</source>
-        <translation>Se eliminó en otro lugar</translation>
+        <source>This resource was deleted elsewhere</source>
+        <translation>Este recurso se eliminó en otro lugar</translation>
     </message>
     <message>
         <source>What you see here is all that is left of it.</source>
@@ -1878,29 +1878,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Volver a crear…</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>Puede leerlo, pero no modificarlo</translation>
+        <source>You can read this resource, but not change it</source>
+        <translation>Puede leer este recurso, pero no modificarlo</translation>
     </message>
     <message>
         <source>This connection is read-only. To change that, open File → Connections.</source>
         <translation>Esta conexión es de solo lectura. Para cambiarlo, abra Archivo → Conexiones.</translation>
     </message>
     <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <source>Your token “%1” has no write permission on %2. Ask an administrator to grant it.</source>
         <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Su token «%1» no tiene derecho a escribir %2. Pídaselo a un administrador.</translation>
+        <translation>Su token «%1» no tiene permiso de escritura en %2. Pídaselo a un administrador.</translation>
     </message>
     <message>
-        <source>It could not be read</source>
-        <translation>No se pudo leer</translation>
+        <source>This resource could not be read</source>
+        <translation>No se pudo leer este recurso</translation>
     </message>
     <message>
-        <source>It is not known whether it was saved</source>
-        <translation>No se sabe si se guardó</translation>
+        <source>It is not known whether your changes were saved</source>
+        <translation>No se sabe si se guardaron sus cambios</translation>
     </message>
     <message>
-        <source>It was not saved</source>
-        <translation>No se guardó</translation>
+        <source>Your changes were not saved</source>
+        <translation>No se guardaron sus cambios</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -1914,7 +1914,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Este archivo no ha sido exportado por Nesoi.</translation>
     </message>
     <message>
-        <source>The file is of version %1 of the format, which this console does not know.</source>
+        <source>The file has format version %1, which this console does not support.</source>
         <translation>El archivo es de la versión %1 del formato, que esta consola no conoce.</translation>
     </message>
 </context>
@@ -1981,7 +1981,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>No se pudo leer %1</translation>
     </message>
     <message>
-        <source>It is too large to be an export of Nesoi.</source>
+        <source>The file is too large to be a Nesoi export.</source>
         <translation>Es demasiado grande para ser una exportación de Nesoi.</translation>
     </message>
     <message>
@@ -1990,7 +1990,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Importar %1</translation>
     </message>
     <message>
-        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <source>%1 omits resources that were deleted during the export, or that your token does not have permission to read: %2</source>
         <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
         <translation>En %1 falta lo que se eliminó entretanto o lo que su token no permite leer: %2</translation>
     </message>
@@ -2035,22 +2035,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Distinguir &amp;mayúsculas</translation>
     </message>
     <message>
-        <source>Previous place (Shift+F3)</source>
+        <source>Previous match (Shift+F3)</source>
         <extracomment>Tooltip of a button that goes to the previous match of a search.</extracomment>
-        <translation>Lugar anterior (Mayús+F3)</translation>
+        <translation>Coincidencia anterior (Mayús+F3)</translation>
     </message>
     <message>
-        <source>Previous place</source>
-        <translation>Lugar anterior</translation>
+        <source>Previous match</source>
+        <translation>Coincidencia anterior</translation>
     </message>
     <message>
-        <source>Next place (F3)</source>
+        <source>Next match (F3)</source>
         <extracomment>Tooltip of a button that goes to the next match of a search.</extracomment>
-        <translation>Lugar siguiente (F3)</translation>
+        <translation>Coincidencia siguiente (F3)</translation>
     </message>
     <message>
-        <source>Next place</source>
-        <translation>Lugar siguiente</translation>
+        <source>Next match</source>
+        <translation>Coincidencia siguiente</translation>
     </message>
     <message>
         <source>Close (Esc)</source>
@@ -2103,11 +2103,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Aquí todavía no hay nada</translation>
     </message>
     <message>
-        <source>Whatever is created at one node is soon on all of them, and shown here at once. Begin with one of these, here or with the command.</source>
+        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
         <translation>Lo que se crea en un nodo está enseguida en todos y se muestra aquí al momento. Empiece con uno de estos, aquí o con la orden.</translation>
     </message>
     <message>
-        <source>An application holds a configuration, which programs read, and are told of when it changes.</source>
+        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
         <translation>Una aplicación contiene una configuración que los programas leen; cuando cambia, reciben el aviso.</translation>
     </message>
     <message>
@@ -2115,8 +2115,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Crear una aplicación…</translation>
     </message>
     <message>
-        <source>A service lists the hosts that offer something, and where. Hosts register themselves.</source>
-        <translation>Un servicio enumera los hosts que ofrecen algo, y dónde. Los hosts se registran solos.</translation>
+        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
+        <translation>Un servicio enumera los hosts que lo ofrecen, con sus direcciones. Los hosts se registran solos.</translation>
     </message>
     <message>
         <source>Register a Host…</source>
@@ -2128,7 +2128,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Copiar</translation>
     </message>
     <message>
-        <source>The same as a command for a shell</source>
+        <source>The equivalent shell command</source>
         <translation>Lo mismo, como orden para una terminal</translation>
     </message>
 </context>
@@ -2139,11 +2139,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Todo va bien.</translation>
     </message>
     <message>
-        <source>No node answers. The console goes on trying.</source>
-        <translation>Ningún nodo responde. La consola sigue intentándolo.</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>No se puede conectar con ningún nodo. La consola sigue intentándolo.</translation>
     </message>
     <message>
-        <source>No leader is agreed on. Until there is one, web-hooks are not called.</source>
+        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
         <translation>No hay acuerdo sobre un líder. Hasta que lo haya no se llama a los web-hooks.</translation>
     </message>
     <message>
@@ -2152,11 +2152,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 está muerto.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are dead: %1</source>
+        <source>%Ln node(s) are dead: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln miembro está muerto: %1</numerusform>
-            <numerusform>%Ln miembros están muertos: %1</numerusform>
+            <numerusform>%Ln nodo está muerto: %1</numerusform>
+            <numerusform>%Ln nodos están muertos: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2165,11 +2165,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 es sospechoso: lleva callado más de lo habitual.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are suspect, silent for longer than usual: %1</source>
+        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln miembro es sospechoso, callado más de lo habitual: %1</numerusform>
-            <numerusform>%Ln miembros son sospechosos, callados más de lo habitual: %1</numerusform>
+            <numerusform>%Ln nodo es sospechoso, callado más de lo habitual: %1</numerusform>
+            <numerusform>%Ln nodos son sospechosos, callados más de lo habitual: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2181,11 +2181,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>El reloj de %1 atrasa %2 s.</translation>
     </message>
     <message numerus="yes">
-        <source>The clocks of %Ln member(s) are off by more than a second: %1</source>
+        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>El reloj de %Ln miembro se desvía más de un segundo: %1</numerusform>
-            <numerusform>Los relojes de %Ln miembros se desvían más de un segundo: %1</numerusform>
+            <numerusform>El reloj de %Ln nodo se desvía más de un segundo: %1</numerusform>
+            <numerusform>Los relojes de %Ln nodos se desvían más de un segundo: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2194,45 +2194,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 no puede escribir en su disco. Consulte su registro.</translation>
     </message>
     <message numerus="yes">
-        <source>%n member(s) cannot write to their disks: %1</source>
+        <source>%n node(s) cannot write to their disks: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%n miembro no puede escribir en su disco: %1</numerusform>
-            <numerusform>%n miembros no pueden escribir en sus discos: %1</numerusform>
+            <numerusform>%n nodo no puede escribir en su disco: %1</numerusform>
+            <numerusform>%n nodos no pueden escribir en sus discos: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 lags: its last comparison with another member began %2 s ago.</source>
+        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
         <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 va con retraso: su última comparación con otro miembro empezó hace %2 s.</translation>
+        <translation>%1 va con retraso: su última comparación con otro nodo empezó hace %2 s.</translation>
     </message>
     <message>
-        <source>It is unknown whether %1 is up to date: since its start it has not finished a comparison with another member.</source>
+        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
         <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>No se sabe si %1 está al día: desde su inicio no ha terminado ninguna comparación con otro miembro.</translation>
+        <translation>No se sabe si %1 está al día: desde su inicio no ha terminado ninguna comparación con otro nodo.</translation>
     </message>
     <message numerus="yes">
-        <source>It is unknown whether %Ln member(s) are up to date: %1</source>
+        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>No se sabe si %Ln miembro está al día: %1</numerusform>
-            <numerusform>No se sabe si %Ln miembros están al día: %1</numerusform>
+            <numerusform>No se sabe si %Ln nodo está al día: %1</numerusform>
+            <numerusform>No se sabe si %Ln nodos están al día: %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) lag, last compared more than a minute ago: %1</source>
+        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln miembro va con retraso, comparado por última vez hace más de un minuto: %1</numerusform>
-            <numerusform>%Ln miembros van con retraso, comparados por última vez hace más de un minuto: %1</numerusform>
+            <numerusform>%Ln nodo va con retraso, comparado por última vez hace más de un minuto: %1</numerusform>
+            <numerusform>%Ln nodos van con retraso, comparados por última vez hace más de un minuto: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The cluster is open: everybody who reaches a node may read and change everything.</source>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>El clúster está abierto: quien llegue a un nodo puede leerlo y modificarlo todo.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln web-hook(s) fail: their receivers do not accept notifications.</source>
+        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
         <translation>
             <numerusform>%Ln web-hook falla: su receptor no acepta notificaciones.</numerusform>
             <numerusform>%Ln web-hooks fallan: sus receptores no aceptan notificaciones.</numerusform>
@@ -2246,16 +2246,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
         <comment>a member</comment>
-        <translation>%1 está aislado de la mayoría de los miembros. Sus datos pueden estar desactualizados.</translation>
+        <translation>%1 está aislado de la mayoría de los nodos. Sus datos pueden estar desactualizados.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <source>%Ln node(s) are cut off from the majority: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln miembro está aislado de la mayoría: %1</numerusform>
-            <numerusform>%Ln miembros están aislados de la mayoría: %1</numerusform>
+            <numerusform>%Ln nodo está aislado de la mayoría: %1</numerusform>
+            <numerusform>%Ln nodos están aislados de la mayoría: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2268,24 +2268,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>La última copia de seguridad de %1 es antigua (%2). Consulte su registro.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) have no recent backup: %1</source>
+        <source>%Ln node(s) have no recent backup: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln miembro no tiene una copia de seguridad reciente: %1</numerusform>
-            <numerusform>%Ln miembros no tienen una copia de seguridad reciente: %1</numerusform>
+            <numerusform>%Ln nodo no tiene una copia de seguridad reciente: %1</numerusform>
+            <numerusform>%Ln nodos no tienen una copia de seguridad reciente: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <source>The nodes run different releases: %1. Finish the upgrade.</source>
         <extracomment>%1 is a list of software versions</extracomment>
-        <translation>Los miembros ejecutan versiones distintas: %1. Termine la actualización.</translation>
+        <translation>Los nodos ejecutan versiones distintas: %1. Termine la actualización.</translation>
     </message>
     <message>
-        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
         <translation>Su token no permite leerlo todo, así que aquí pueden faltar problemas. Use otro token.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>Se usa el %1 % de --max-storage. Se rechazan las escrituras que lo superen.</translation>
     </message>
@@ -2308,19 +2308,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dirección del receptor</translation>
     </message>
     <message>
-        <source>Nesoi sends a request to this web address after each change.</source>
-        <translation>Nesoi envía una petición a esta dirección web después de cada cambio.</translation>
+        <source>Nesoi sends a request to this URL after each change.</source>
+        <translation>Nesoi envía una petición a esta URL después de cada cambio.</translation>
     </message>
     <message>
         <source>Secret</source>
         <translation>Secreto</translation>
     </message>
     <message>
-        <source>The receiver checks with it that a notification comes from Nesoi. Copy a new secret before you save: it is not shown again.</source>
+        <source>The receiver uses the secret to verify that a notification comes from Nesoi. Copy a new secret before you save: it will not be shown again.</source>
         <translation>Con él, el receptor comprueba que una notificación viene de Nesoi. Copie un secreto nuevo antes de guardar: no se vuelve a mostrar.</translation>
     </message>
     <message>
-        <source>Also notify it of heartbeats</source>
+        <source>Also notify on heartbeats</source>
         <extracomment>Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.</extracomment>
         <translation>Notificar también los latidos</translation>
     </message>
@@ -2338,7 +2338,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Receptor</translation>
     </message>
     <message>
-        <source>A chat gets messages for people. Its address is a secret, so only its beginning is shown again.</source>
+        <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>Un chat recibe mensajes para personas. Su dirección es un secreto, así que solo se vuelve a mostrar su comienzo.</translation>
     </message>
 </context>
@@ -2349,7 +2349,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-hooks</translation>
     </message>
     <message>
-        <source>Filter by what is watched, name or endpoint</source>
+        <source>Filter by watched resource, name or endpoint</source>
         <translation>Filtrar por lo observado, nombre o punto de acceso</translation>
     </message>
     <message>
@@ -2368,11 +2368,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Aún no hay web-hooks</translation>
     </message>
     <message>
-        <source>A web-hook watches an application or a service: at every change of it, Nesoi sends a request to a URL that you choose.</source>
+        <source>A web-hook watches an application or a service. Whenever that changes, Nesoi sends a request to a URL that you choose.</source>
         <translation>Un web-hook observa una aplicación o un servicio: con cada cambio, Nesoi envía una petición a la URL que usted elija.</translation>
     </message>
     <message>
-        <source>What is watched, names and endpoints are searched; in each, all the words have to be found.</source>
+        <source>The filter searches watched resources, names and endpoints. A web-hook must contain all the words.</source>
         <translation>Se busca en lo observado, los nombres y los puntos de acceso; cada web-hook debe contener todas las palabras.</translation>
     </message>
     <message>
@@ -2380,7 +2380,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Leyendo web-hooks…</translation>
     </message>
     <message>
-        <source>Web-hooks are shown as soon as a node answers.</source>
+        <source>Web-hooks appear as soon as a node can be reached.</source>
         <translation>Los web-hooks se muestran en cuanto responde un nodo.</translation>
     </message>
     <message>
@@ -2388,7 +2388,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ningún web-hook observa %1</translation>
     </message>
     <message>
-        <source>Create one, and Nesoi sends a request to a URL that you choose at every change.</source>
+        <source>Create one, and Nesoi sends a request to a URL of your choice after every change.</source>
         <translation>Cree uno y Nesoi enviará una petición a la URL que usted elija con cada cambio.</translation>
     </message>
     <message>
@@ -2401,9 +2401,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Mostrar los web-hooks de todas las aplicaciones y todos los servicios</translation>
     </message>
     <message>
-        <source>Only of %1</source>
+        <source>Only for %1</source>
         <extracomment>Filter: only web-hooks that watch %1 (&quot;/app/shop&quot;).</extracomment>
-        <translation>Solo de %1</translation>
+        <translation>Solo para %1</translation>
     </message>
     <message>
         <source>Failing</source>
@@ -2450,12 +2450,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>falla</translation>
     </message>
     <message>
-        <source>Last answer: %1.</source>
+        <source>Last response: %1.</source>
         <extracomment>Result of the last delivery to a web-hook: %1 is an HTTP status code, such as 503, or a word such as &quot;timeout&quot;.</extracomment>
         <translation>Última respuesta: %1.</translation>
     </message>
     <message>
-        <source>Next try: %1.</source>
+        <source>Next attempt: %1.</source>
         <extracomment>When a delivery to a web-hook will be repeated: %1 is a date and time.</extracomment>
         <translation>Próximo intento: %1.</translation>
     </message>
@@ -2506,15 +2506,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Nuevo web-hook…</translation>
     </message>
     <message>
-        <source>Show What It &amp;Watches</source>
-        <translation>Mostrar lo que ob&amp;serva</translation>
+        <source>Show &amp;Watched Resource</source>
+        <translation>Mostrar el recurso ob&amp;servado</translation>
     </message>
     <message>
         <source>No web-hook selected</source>
         <translation>Ningún web-hook seleccionado</translation>
     </message>
     <message>
-        <source>Choose one in the list to see and edit it, and what was sent to it lately.</source>
+        <source>Choose one in the list to edit it and to see its recent deliveries.</source>
         <translation>Elija uno en la lista para verlo y editarlo, y para ver lo que se le ha enviado últimamente.</translation>
     </message>
     <message numerus="yes">
@@ -2569,7 +2569,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>días</translation>
     </message>
     <message>
-        <source>Expires without a heartbeat for</source>
+        <source>Expire after no heartbeat for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>Caduca sin latidos durante</translation>
     </message>
@@ -2578,7 +2578,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>El host debe volver a registrarse dentro de este plazo. Si no, se considera caducado.</translation>
     </message>
     <message>
-        <source>Is deleted when expired for</source>
+        <source>Delete after being expired for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>Se elimina si lleva caducado</translation>
     </message>
@@ -2623,7 +2623,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 no tiene hosts</translation>
     </message>
     <message>
-        <source>The service is back as soon as a host registers itself for it, or you create one.</source>
+        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
         <translation>El servicio vuelve en cuanto un host se registra en él o usted crea uno.</translation>
     </message>
     <message>
@@ -2631,7 +2631,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Leyendo hosts…</translation>
     </message>
     <message>
-        <source>Hosts are shown as soon as a node answers.</source>
+        <source>Hosts appear as soon as a node can be reached.</source>
         <translation>Los hosts se muestran en cuanto responde un nodo.</translation>
     </message>
     <message>
@@ -2646,7 +2646,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No host is expired</source>
+        <source>No host has expired</source>
         <translation>Ningún host ha caducado</translation>
     </message>
     <message>
@@ -2658,7 +2658,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Filtrar por nombre, etiqueta o punto de acceso</translation>
     </message>
     <message>
-        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches names, labels and endpoints. A host must contain all the words.</source>
         <translation>Se busca en los nombres, las etiquetas y los puntos de acceso; cada host debe contener todas las palabras.</translation>
     </message>
     <message>
@@ -2666,7 +2666,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Filtrar por servicio, nombre, etiqueta o punto de acceso</translation>
     </message>
     <message>
-        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches services, names, labels and endpoints. A host must contain all the words.</source>
         <translation>Se busca en los servicios, los nombres, las etiquetas y los puntos de acceso; cada host debe contener todas las palabras.</translation>
     </message>
     <message>
@@ -2713,7 +2713,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>superado</translation>
     </message>
     <message>
-        <source>It says that it is the master, but another host said so later: clients trust that one.</source>
+        <source>This host claims to be the master, but another host made that claim later. Clients use the other host.</source>
         <translation>Dice ser el maestro, pero otro host lo dijo después: los clientes confían en ese otro.</translation>
     </message>
     <message>
@@ -2737,9 +2737,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Maestro</translation>
     </message>
     <message>
-        <source>Lifetime</source>
+        <source>TTL</source>
         <extracomment>Title of a column: how long a host stays alive without a heartbeat (time to live).</extracomment>
-        <translation>Vida</translation>
+        <translation>TTL</translation>
     </message>
     <message>
         <source>Updated</source>
@@ -2757,12 +2757,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Servicio</translation>
     </message>
     <message>
-        <source>It uses %1 of %2.</source>
+        <source>It uses the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>Usa %1 en la versión de %2.</translation>
     </message>
     <message>
-        <source>It has refused %1 of %2.</source>
+        <source>It has refused the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>Ha rechazado %1 en la versión de %2.</translation>
     </message>
@@ -2795,11 +2795,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>en prueba</translation>
     </message>
     <message>
-        <source>Its --verify command has not accepted the change.</source>
+        <source>Its --verify command did not accept the change.</source>
         <translation>Su orden --verify no ha aceptado el cambio.</translation>
     </message>
     <message>
-        <source>Its --verify command refuses the change with exit code %1.</source>
+        <source>Its --verify command refused the change with exit code %1.</source>
         <translation>Su orden --verify rechaza el cambio con el código de salida %1.</translation>
     </message>
     <message>
@@ -2807,32 +2807,32 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Su programa no se puede iniciar con el cambio.</translation>
     </message>
     <message>
-        <source>Its program has ended with exit code %1 since the change.</source>
+        <source>Its program exited with code %1 after the change.</source>
         <translation>Su programa ha terminado con el código de salida %1 tras el cambio.</translation>
     </message>
     <message>
-        <source>Its check fails since the change.</source>
+        <source>Its health check has been failing since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
-        <translation>Su comprobación de salud falla desde el cambio.</translation>
+        <translation>Su comprobación de estado falla desde el cambio.</translation>
     </message>
     <message>
         <source>It cannot write the new file.</source>
         <translation>No puede escribir el archivo nuevo.</translation>
     </message>
     <message>
-        <source>It has expired since the change.</source>
+        <source>It expired after the change.</source>
         <translation>Ha caducado tras el cambio.</translation>
     </message>
     <message>
-        <source>It has restarted again and again since the change.</source>
+        <source>It has restarted repeatedly since the change.</source>
         <translation>Se ha reiniciado una y otra vez desde el cambio.</translation>
     </message>
     <message>
-        <source>It has ended, and has not registered again in time.</source>
+        <source>It exited and did not register again in time.</source>
         <translation>Ha terminado y no se ha vuelto a registrar a tiempo.</translation>
     </message>
     <message>
-        <source>It has not become healthy with the change in time.</source>
+        <source>It did not become healthy in time after the change.</source>
         <translation>No ha llegado a estar sano a tiempo con el cambio.</translation>
     </message>
     <message>
@@ -2848,23 +2848,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nada responde en %1.</translation>
     </message>
     <message>
-        <source>The name in %1 is not known.</source>
-        <translation>No se conoce el nombre en %1.</translation>
+        <source>Cannot resolve the host name in %1.</source>
+        <translation>No se puede resolver el nombre de host en %1.</translation>
     </message>
     <message>
         <source>%1 cannot be reached.</source>
         <translation>No se alcanza %1.</translation>
     </message>
     <message>
-        <source>%1 did not answer in time.</source>
+        <source>%1 did not respond in time.</source>
         <translation>%1 no respondió a tiempo.</translation>
     </message>
     <message>
-        <source>The connection to %1 was lost before it answered.</source>
+        <source>The connection to %1 was lost before it responded.</source>
         <translation>La conexión con %1 se perdió antes de que respondiera.</translation>
     </message>
     <message>
-        <source>The answer of %1 is too large to be taken.</source>
+        <source>The response from %1 is too large.</source>
         <translation>La respuesta de %1 es demasiado grande.</translation>
     </message>
     <message>
@@ -2875,16 +2875,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ImportPlan</name>
     <message>
-        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <source>Skipped, because they are not applications, schemas, hosts or web-hooks: %1</source>
         <extracomment>%1: a list of paths.</extracomment>
         <translation>Se omiten porque no son aplicaciones, esquemas, hosts ni web-hooks: %1</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>El archivo está incompleto: su miembro «gaps» indica lo que falta.</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>El archivo está incompleto: su campo «gaps» indica lo que falta.</translation>
     </message>
     <message>
-        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <source>“config” does not match the file, so programs will not get the file. In an export, edit the file&apos;s “text” and remove “config”.</source>
         <extracomment>Do not translate the words in quotes.</extracomment>
         <translation>«config» no coincide con el archivo, así que los programas no recibirán el archivo. En una exportación, edite su «text» y quite «config».</translation>
     </message>
@@ -2963,11 +2963,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Tamaño normal</translation>
     </message>
     <message>
-        <source>What is wrong with the text</source>
-        <translation>Qué está mal en el texto</translation>
+        <source>Errors in the text</source>
+        <translation>Errores en el texto</translation>
     </message>
     <message>
-        <source>Place of the caret</source>
+        <source>Cursor position</source>
         <translation>Posición del cursor</translation>
     </message>
     <message>
@@ -3038,8 +3038,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>No se alcanza %1</translation>
     </message>
     <message>
-        <source>It is tried again by itself.</source>
-        <translation>Se vuelve a intentar solo.</translation>
+        <source>The console keeps trying to connect.</source>
+        <translation>La consola sigue intentando conectarse.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3051,7 +3051,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Acerca de Nesoi</translation>
     </message>
     <message>
-        <source>Version %1, with Qt %2</source>
+        <source>Release %1, with Qt %2</source>
         <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
         <translation>Versión %1, con Qt %2</translation>
     </message>
@@ -3085,9 +3085,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>0, calm</source>
+        <source>0, normal</source>
         <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, calma</translation>
+        <translation>0, normal</translation>
     </message>
     <message>
         <source>8, alarm</source>
@@ -3117,8 +3117,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Generación</translation>
     </message>
     <message>
-        <source>Heartbeat</source>
-        <translation>Latido</translation>
+        <source>Gossip heartbeat</source>
+        <translation>Latido de gossip</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -3126,7 +3126,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Prioridad</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <translation>Versión</translation>
     </message>
     <message>
@@ -3143,7 +3143,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>phi %1</translation>
     </message>
     <message>
-        <source>Version %1</source>
+        <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
         <translation>Versión %1</translation>
     </message>
@@ -3166,9 +3166,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>id %1</translation>
     </message>
     <message>
-        <source>No member selected</source>
+        <source>No node selected</source>
         <extracomment>Shown instead of the description of a cluster member.</extracomment>
-        <translation>Ningún miembro seleccionado</translation>
+        <translation>Ningún nodo seleccionado</translation>
     </message>
     <message>
         <source>Choose one on the map or in the table.</source>
@@ -3198,11 +3198,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious its silence is: 8 is as good as certainly dead.</source>
+        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
         <translation>Lo sospechoso que es su silencio: 8 es casi con certeza muerto.</translation>
     </message>
     <message>
-        <source>How far its clock is ahead of that of the node that the console talks to.</source>
+        <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>Cuánto adelanta su reloj al del nodo con el que habla la consola.</translation>
     </message>
     <message>
@@ -3231,7 +3231,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Reloj</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <extracomment>Title of a column: the version of a member&apos;s software.</extracomment>
         <translation>Versión</translation>
     </message>
@@ -3271,8 +3271,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>hace %1 s</translation>
     </message>
     <message>
-        <source>When its last finished comparison with another member began. If that was more than a minute ago, it lags.</source>
-        <translation>Cuándo empezó su última comparación terminada con otro miembro. Si fue hace más de un minuto, va con retraso.</translation>
+        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
+        <translation>Cuándo empezó su última comparación terminada con otro nodo. Si fue hace más de un minuto, va con retraso.</translation>
     </message>
     <message>
         <source>Compared</source>
@@ -3411,8 +3411,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Se copió %1.</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Miembros</translation>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
     </message>
     <message>
         <source>Cluster “%1”, as %2 sees it</source>
@@ -3428,12 +3428,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Copi&amp;ar la dirección</translation>
     </message>
     <message>
-        <source>How the members have been doing</source>
-        <translation>Evolución de los miembros</translation>
+        <source>Recent measurements of the nodes</source>
+        <translation>Evolución de los nodos</translation>
     </message>
     <message>
-        <source>Choose a member on the map or in the table.</source>
-        <translation>Elija un miembro en el mapa o en la tabla.</translation>
+        <source>Choose a node on the map or in the table.</source>
+        <translation>Elija un nodo en el mapa o en la tabla.</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -3511,7 +3511,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Resultado</translation>
     </message>
     <message>
-        <source>Conflict %1: take mine, theirs or both, or write here what should stand.</source>
+        <source>Conflict %1: take mine, theirs or both, or write the result here.</source>
         <translation>Conflicto %1: tome lo mío, lo suyo o ambos, o escriba aquí lo que debe quedar.</translation>
     </message>
     <message numerus="yes">
@@ -3553,7 +3553,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>«%1» ya existe. Elija otro nombre.</translation>
     </message>
     <message>
-        <source>A name has 128 characters at most.</source>
+        <source>A name can have at most 128 characters.</source>
         <translation>Un nombre tiene como máximo 128 caracteres.</translation>
     </message>
     <message>
@@ -3562,33 +3562,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>«%1» es un nombre reservado. Elija otro.</translation>
     </message>
     <message>
-        <source>A name is made of the letters A to Z and a to z, digits, “.”, “_” and “-”, and is neither “.” nor “..”.</source>
+        <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>Un nombre consta de las letras A a Z y a a z, dígitos, «.», «_» y «-», y no puede ser «.» ni «..».</translation>
     </message>
 </context>
 <context>
     <name>nesoi::NodeHints</name>
     <message>
-        <source>The disk does not accept writes: see the log of the node.</source>
+        <source>The node cannot write to its disk. See its log.</source>
         <translation>El disco no admite escrituras: consulte el registro del nodo.</translation>
     </message>
     <message>
-        <source>The disk is nearly full: %1 are free.</source>
+        <source>The disk is nearly full: only %1 is free.</source>
         <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
         <translation>El disco está casi lleno: quedan %1 libres.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used.</source>
+        <source>%1 % of --max-storage is used.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>Se usa el %1 % de --max-storage.</translation>
     </message>
     <message>
-        <source>The memory grows steadily: from %1 to %2 in the last minutes.</source>
+        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
         <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
         <translation>La memoria crece sin parar: de %1 a %2 en los últimos minutos.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx): see the log of the node.</source>
+        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
         <translation>
             <numerusform>%Ln petición falló en el último minuto (5xx): consulte el registro del nodo.</numerusform>
             <numerusform>%Ln peticiones fallaron en el último minuto (5xx): consulte el registro del nodo.</numerusform>
@@ -3697,7 +3697,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Cambios recientes</translation>
     </message>
     <message>
-        <source>Nothing has changed since you connected. What changes, at whichever node, appears here.</source>
+        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
         <translation>No ha cambiado nada desde que se conectó. Lo que cambie, en cualquier nodo, aparecerá aquí.</translation>
     </message>
     <message>
@@ -3722,8 +3722,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Servicios</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Miembros</translation>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
     </message>
     <message numerus="yes">
         <source>%Ln dead</source>
@@ -3781,12 +3781,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ninguno falla</translation>
     </message>
     <message>
-        <source>no right</source>
+        <source>no permission</source>
         <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
         <translation>sin permiso</translation>
     </message>
     <message>
-        <source>only a part</source>
+        <source>partial count</source>
         <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
         <translation>solo una parte</translation>
     </message>
@@ -3877,7 +3877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This has not worked.</source>
+        <source>The operation failed.</source>
         <translation>No ha funcionado.</translation>
     </message>
     <message numerus="yes">
@@ -3944,7 +3944,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
         <translation>Su token no permite leer todos los hosts, así que no se sabe qué instancias se ven afectadas.</translation>
     </message>
     <message>
@@ -4000,7 +4000,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ninguna instancia en ejecución tiene el nombre o la etiqueta «%1».</translation>
     </message>
     <message>
-        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <source>The current secret of the web-hook will be lost. Undo cannot restore it.</source>
         <translation>El secreto actual del web-hook se pierde. No se recupera al deshacer.</translation>
     </message>
     <message>
@@ -4048,16 +4048,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Esta conexión es de solo lectura.</translation>
     </message>
     <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Su token no tiene derecho a modificarlo.</translation>
+        <source>Your token has no write permission on this resource.</source>
+        <translation>Su token no tiene permiso de escritura en este recurso.</translation>
     </message>
     <message>
-        <source>Another user has just changed it.</source>
-        <translation>Alguien acaba de modificarlo.</translation>
+        <source>Another user has just changed this resource.</source>
+        <translation>Alguien acaba de modificar este recurso.</translation>
     </message>
     <message>
-        <source>It is not known whether it was changed: review it again.</source>
-        <translation>No se sabe si se cambió: revíselo de nuevo.</translation>
+        <source>It is not known whether this resource was changed. Review it again.</source>
+        <translation>No se sabe si se cambió este recurso: revíselo de nuevo.</translation>
     </message>
     <message>
         <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
@@ -4075,12 +4075,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>El token recibe un secreto nuevo, que solo se muestra una vez.</translation>
     </message>
     <message>
-        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <source>If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards.</source>
         <translation>Si el web-hook tenía un secreto, vuelve sin él. Vuelva a introducirlo después.</translation>
     </message>
     <message>
-        <source>It has been changed since.</source>
-        <translation>Se ha cambiado desde entonces.</translation>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>Este recurso ha cambiado entretanto.</translation>
     </message>
     <message>
         <source>Its earlier content is not known.</source>
@@ -4129,12 +4129,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <source>The service %1 has no other hosts, so it will disappear as well.</source>
         <extracomment>%1: name of a service.</extracomment>
         <translation>El servicio %1 no tiene otros hosts, así que también desaparece.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <source>%Ln service(s) have no other hosts, so they will disappear as well.</source>
         <translation>
             <numerusform>%Ln servicio no tiene otros hosts, así que también desaparece.</numerusform>
             <numerusform>%Ln servicios no tienen otros hosts, así que también desaparecen.</numerusform>
@@ -4160,7 +4160,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <source>Its users lose access at once. A new token with the same name gets a different secret.</source>
         <translation>Quien lo use pierde el acceso de inmediato. Un nuevo token con este nombre tendrá otro secreto.</translation>
     </message>
     <message>
@@ -4172,15 +4172,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Se ha eliminado.</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <source>This web-hook has a secret, which nodes never show. Create the new web-hook yourself, and enter the secret there.</source>
         <translation>Este web-hook tiene un secreto, que los nodos no muestran: cree el nuevo con su secreto.</translation>
     </message>
     <message>
-        <source>It was changed after it was copied, so both exist now.</source>
-        <translation>Se cambió después de copiarse, así que ahora existen ambos.</translation>
+        <source>The resource was changed after it was copied, so both the original and the copy exist.</source>
+        <translation>El recurso se cambió después de copiarse, así que ahora existen ambos.</translation>
     </message>
     <message>
-        <source>%1 exists already.</source>
+        <source>%1 already exists.</source>
         <translation>%1 ya existe.</translation>
     </message>
     <message numerus="yes">
@@ -4235,7 +4235,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>It has come back, and is kept.</source>
+        <source>The host has come back, so it is kept.</source>
         <translation>Ha vuelto y se conserva.</translation>
     </message>
     <message>
@@ -4249,7 +4249,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Renombrar</translation>
     </message>
     <message>
-        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <source>Web-hooks, token rules and the history stay with the old name.</source>
         <translation>Los web-hooks, las reglas de los tokens y el historial se quedan con el nombre anterior.</translation>
     </message>
     <message>
@@ -4272,7 +4272,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Clients no longer find such a host, even if it sends heartbeats or restarts.</source>
+        <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>Los clientes ya no encuentran un host así, aunque envíe latidos o se reinicie.</translation>
     </message>
 </context>
@@ -4303,7 +4303,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ResourceBrowser</name>
     <message>
-        <source>Select a single one to see what it holds.</source>
+        <source>Select a single one to see its content.</source>
         <translation>Seleccione solo un elemento para ver su contenido.</translation>
     </message>
     <message>
@@ -4363,8 +4363,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-hook de %1</translation>
     </message>
     <message>
-        <source>Member</source>
-        <translation>Miembro</translation>
+        <source>Node</source>
+        <translation>Nodo</translation>
     </message>
 </context>
 <context>
@@ -4390,7 +4390,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Reintentar</translation>
     </message>
     <message>
-        <source>%1 is not there</source>
+        <source>%1 does not exist</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 no existe</translation>
     </message>
@@ -4468,7 +4468,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Descartar</translation>
     </message>
     <message>
-        <source>Goes back to what stands on the node; can be undone</source>
+        <source>Reverts to the version stored on the node. You can undo this.</source>
         <translation>Vuelve a lo que está en el nodo; se puede deshacer</translation>
     </message>
     <message>
@@ -4536,7 +4536,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Sin acceso</translation>
     </message>
     <message>
-        <source>None that you may read</source>
+        <source>None that you have permission to read</source>
         <translation>Nada que pueda leer</translation>
     </message>
 </context>
@@ -4596,44 +4596,44 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RightsNotice</name>
     <message>
-        <source>Your token may read only some applications.</source>
+        <source>Your token has permission to read only some applications.</source>
         <translation>Su token solo permite leer algunas aplicaciones.</translation>
     </message>
     <message>
-        <source>Your token may not read applications.</source>
+        <source>Your token does not have permission to read applications.</source>
         <translation>Su token no permite leer aplicaciones.</translation>
     </message>
     <message>
-        <source>Your token may read only some services.</source>
+        <source>Your token has permission to read only some services.</source>
         <translation>Su token solo permite leer algunos servicios.</translation>
     </message>
     <message>
-        <source>Your token may not read services.</source>
+        <source>Your token does not have permission to read services.</source>
         <translation>Su token no permite leer servicios.</translation>
     </message>
     <message>
-        <source>Your token may read only some web-hooks.</source>
+        <source>Your token has permission to read only some web-hooks.</source>
         <translation>Su token solo permite leer algunos web-hooks.</translation>
     </message>
     <message>
-        <source>Your token may not read web-hooks.</source>
+        <source>Your token does not have permission to read web-hooks.</source>
         <translation>Su token no permite leer web-hooks.</translation>
     </message>
     <message>
-        <source>Your token may read only some resources.</source>
+        <source>Your token has permission to read only some resources.</source>
         <translation>Su token solo permite leer algunos recursos.</translation>
     </message>
     <message>
-        <source>Your token may not read any resource.</source>
+        <source>Your token does not have permission to read any resource.</source>
         <translation>Su token no permite leer ningún recurso.</translation>
     </message>
     <message>
-        <source>Your token may read only a part of %1.</source>
+        <source>Your token has permission to read only a part of %1.</source>
         <extracomment>%1 is a path such as /srv/shop.</extracomment>
         <translation>Su token solo permite leer una parte de %1.</translation>
     </message>
     <message>
-        <source>Your token may not read %1.</source>
+        <source>Your token does not have permission to read %1.</source>
         <translation>Su token no permite leer %1.</translation>
     </message>
     <message>
@@ -4657,12 +4657,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Pasos</translation>
     </message>
     <message>
-        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
         <translation>Cuántas instancias tienen el cambio tras cada paso: cantidades o porcentajes crecientes.</translation>
     </message>
     <message>
-        <source>First label</source>
-        <translation>Primera etiqueta</translation>
+        <source>Canary label</source>
+        <translation>Etiqueta canary</translation>
     </message>
     <message>
         <source>The instances with this label get the change first.</source>
@@ -4694,11 +4694,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Iniciar despliegue</translation>
     </message>
     <message>
-        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
-        <translation>Unas pocas instancias reciben el cambio primero. Si una falla, el clúster lo revierte.</translation>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Las instancias canary reciben el cambio primero. Si una instancia falla, el clúster revierte el cambio.</translation>
     </message>
     <message>
-        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
         <translation>Un despliegue lleva un archivo, así que la configuración se guardará como archivo JSON.</translation>
     </message>
     <message>
@@ -4706,12 +4706,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>La aplicación se cambió en otro lugar. Combine primero ese cambio en el editor.</translation>
     </message>
     <message>
-        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
         <extracomment>%1: names of members of a JSON document.</extracomment>
         <translation>Un despliegue solo lleva la configuración. Deshaga sus cambios de %1 o guarde sin despliegue.</translation>
     </message>
     <message>
-        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <source>No running instance can try the change. Start one, or save without a rollout.</source>
         <translation>Ninguna instancia en ejecución podría probar el cambio. Inicie una o guarde sin despliegue.</translation>
     </message>
     <message>
@@ -4724,7 +4724,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Promover</translation>
     </message>
     <message>
-        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <source>All instances get the change at once. It will no longer be rolled back if one of them fails.</source>
         <translation>Todas las instancias reciben el cambio a la vez. Ya no se revierte si una falla.</translation>
     </message>
     <message>
@@ -4736,8 +4736,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Abortar despliegue</translation>
     </message>
     <message>
-        <source>Only instances that try the change go back. The application stays as it is.</source>
-        <translation>Solo vuelven atrás las instancias que prueban el cambio. La aplicación queda como está.</translation>
+        <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
+        <translation>Solo se revierten las instancias que prueban el cambio. La aplicación queda como está.</translation>
     </message>
 </context>
 <context>
@@ -4792,7 +4792,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>El cambio se guardó.</translation>
     </message>
     <message>
-        <source>Taken back in step %1 of %2</source>
+        <source>Rolled back in step %1 of %2</source>
         <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
         <translation>Revertido en el paso %1 de %2</translation>
     </message>
@@ -4805,7 +4805,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Sustituido en el paso %1 de %2</translation>
     </message>
     <message>
-        <source>Another change of the application has ended the rollout.</source>
+        <source>Another change to the application has ended the rollout.</source>
         <translation>Otro cambio de la aplicación ha puesto fin al despliegue.</translation>
     </message>
     <message>
@@ -4817,15 +4817,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Este nodo es demasiado antiguo para despliegues y esquemas</translation>
     </message>
     <message>
-        <source>Upgrade all members to use them.</source>
-        <translation>Actualice todos los miembros para usarlos.</translation>
+        <source>Upgrade all nodes to use them.</source>
+        <translation>Actualice todos los nodos para usarlos.</translation>
     </message>
     <message>
         <source>The rollout cannot be read</source>
         <translation>No se puede leer el despliegue</translation>
     </message>
     <message>
-        <source>Your token may not read it.</source>
+        <source>Your token does not have permission to read it.</source>
         <translation>Su token no permite leerlo.</translation>
     </message>
     <message>
@@ -4877,7 +4877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Editar este cambio</translation>
     </message>
     <message>
-        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <source>Some instances are trying another configuration. Saving a change ends the rollout.</source>
         <translation>Algunas instancias prueban otra configuración. Guardar un cambio pone fin al despliegue.</translation>
     </message>
     <message>
@@ -4912,7 +4912,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
-        <source>It needs a newer console.</source>
+        <source>Showing this rollout requires a newer release of the console.</source>
         <translation>Necesita una consola más reciente.</translation>
     </message>
 </context>
@@ -4932,12 +4932,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Reemplazar…</translation>
     </message>
     <message>
-        <source>Searching after %1…</source>
+        <source>Searched up to %1…</source>
         <extracomment>Progress of a search. %1: path of a resource.</extracomment>
         <translation>Buscando a partir de %1…</translation>
     </message>
     <message>
-        <source>There may be more: the search has ended at %1.</source>
+        <source>There may be more results: the search stopped at %1.</source>
         <translation>Puede haber más: la búsqueda terminó en %1.</translation>
     </message>
     <message>
@@ -4953,7 +4953,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>¿Qué recursos contienen un texto?</translation>
     </message>
     <message>
-        <source>Such as a host name. You can replace it everywhere, and undo that.</source>
+        <source>Search for a host name, for example. You can replace the text everywhere, and undo the replacement.</source>
         <translation>Por ejemplo, un nombre de host. Puede reemplazarlo en todas partes, y deshacerlo.</translation>
     </message>
     <message>
@@ -5065,7 +5065,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>La búsqueda se detuvo</translation>
     </message>
     <message>
-        <source>Nothing that you may read contains “%1”</source>
+        <source>No resource that you have permission to read contains “%1”</source>
         <translation>Nada de lo que puede leer contiene «%1»</translation>
     </message>
     <message>
@@ -5195,11 +5195,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Aún no hay servicios</translation>
     </message>
     <message>
-        <source>A service is there as soon as a host registers itself for it, or you create its first host.</source>
+        <source>A service appears as soon as a host registers for it, or you create its first host.</source>
         <translation>Un servicio existe en cuanto un host se registra en él o usted crea su primer host.</translation>
     </message>
     <message>
-        <source>Only names of services are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only service names. A name must contain all the words.</source>
         <translation>Solo se busca en los nombres de los servicios; cada uno debe contener todas las palabras.</translation>
     </message>
     <message>
@@ -5207,7 +5207,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Leyendo servicios…</translation>
     </message>
     <message>
-        <source>Services are shown as soon as a node answers.</source>
+        <source>Services appear as soon as a node can be reached.</source>
         <translation>Los servicios se muestran en cuanto responde un nodo.</translation>
     </message>
 </context>
@@ -5251,7 +5251,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>All hosts are expired</source>
+        <source>All hosts have expired</source>
         <translation>Todos los hosts han caducado</translation>
     </message>
     <message numerus="yes">
@@ -5413,7 +5413,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Anónimo</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything.</source>
+        <source>Anyone who can reach a node can read and change everything.</source>
         <translation>Cualquiera que llegue a un nodo puede leerlo y modificarlo todo.</translation>
     </message>
 </context>
@@ -5457,7 +5457,7 @@ nesoid --cluster-key-file FILE --admin-token</source>
 nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
-        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <source>The token is stored in your keyring or, if there is none, as plain text in %1.</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>Se guardará en su llavero o, si no hay ninguno, como texto plano en %1.</translation>
     </message>
@@ -5486,7 +5486,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Write /app/NAME for an application, or /srv/NAME for a service.</source>
+        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
         <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
         <translation>Escriba /app/NOMBRE para una aplicación o /srv/NOMBRE para un servicio.</translation>
     </message>
@@ -5554,7 +5554,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>%1: as good as dead</source>
+        <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1: casi con certeza muerto</translation>
     </message>
@@ -5564,7 +5564,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Escrituras por segundo</translation>
     </message>
     <message>
-        <source>over %1: lags</source>
+        <source>over %1: lagging</source>
         <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
         <translation>más de %1: con retraso</translation>
     </message>
@@ -5581,8 +5581,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Ruta</translation>
     </message>
     <message>
-        <source>Right</source>
-        <translation>Derecho</translation>
+        <source>Permission</source>
+        <translation>Permiso</translation>
     </message>
     <message>
         <source>Add Rule</source>
@@ -5598,22 +5598,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>leer</translation>
     </message>
     <message>
-        <source>read and change</source>
+        <source>read and write</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>leer y modificar</translation>
+        <translation>leer y escribir</translation>
     </message>
     <message>
-        <source>nothing</source>
+        <source>none</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>nada</translation>
+        <translation>ninguno</translation>
     </message>
     <message>
-        <source>What the token may do</source>
+        <source>Permissions</source>
         <extracomment>Heading of a list of rules.</extracomment>
-        <translation>Qué permite el token</translation>
+        <translation>Permisos</translation>
     </message>
     <message>
-        <source>A rule also holds for everything below its path. If several rules fit, the longest path decides.</source>
+        <source>A rule also applies to everything below its path. If several rules match, the one with the longest path wins.</source>
         <translation>Una regla vale también para todo lo que hay debajo de su ruta. Si coinciden varias reglas, decide la ruta más larga.</translation>
     </message>
     <message>
@@ -5637,11 +5637,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Usa el token «%1».</translation>
     </message>
     <message>
-        <source>This cluster is open to everybody</source>
+        <source>This cluster is open to everyone</source>
         <translation>Este clúster está abierto a todos</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything, without a token. To protect the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes one.</source>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
         <translation>Quien llegue a un nodo puede leerlo y modificarlo todo sin token. Para proteger el clúster, inicie sus nodos con una clave de clúster: nesoid --new-cluster-key FILE crea una.</translation>
     </message>
     <message>
@@ -5653,7 +5653,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Todavía no hay tokens</translation>
     </message>
     <message>
-        <source>Create one for each application or person. It says what its owner may read and change.</source>
+        <source>Create one for each application or person. A token defines what its owner has permission to read and change.</source>
         <translation>Cree uno para cada aplicación o persona. Define lo que su titular puede leer y modificar.</translation>
     </message>
     <message>
@@ -5714,7 +5714,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>La consola no conoce ninguna aplicación con este nombre. Compruebe cómo está escrito.</translation>
     </message>
     <message>
-        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
         <translation>El token permitirá leer esta aplicación con su historial, esquema, despliegue y web-hooks, y no modificar nada. Déjelo vacío para elegir otras reglas.</translation>
     </message>
     <message>
@@ -5722,7 +5722,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Sin acceso</translation>
     </message>
     <message>
-        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
         <translation>Su token no permite leer tokens. El de un administrador sí.</translation>
     </message>
     <message>
@@ -5812,10 +5812,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) do not respond, and may have more.</source>
+        <source>%Ln node(s) cannot be reached, and may have more changes.</source>
         <translation>
-            <numerusform>%Ln miembro no responde y puede tener más cambios.</numerusform>
-            <numerusform>%Ln miembros no responden y pueden tener más cambios.</numerusform>
+            <numerusform>%Ln nodo no es accesible y puede tener más cambios.</numerusform>
+            <numerusform>%Ln nodos no son accesibles y pueden tener más cambios.</numerusform>
         </translation>
     </message>
 </context>
@@ -5865,8 +5865,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Le damos la bienvenida a Nesoi</translation>
     </message>
     <message>
-        <source>Connect to any node of your cluster: the console learns of the others from it.</source>
-        <translation>Conéctese a cualquier nodo de su clúster: la consola conoce los demás por él.</translation>
+        <source>Connect to any node of your cluster. The console discovers the other nodes automatically.</source>
+        <translation>Conéctese a cualquier nodo de su clúster. La consola descubre los demás nodos automáticamente.</translation>
     </message>
     <message>
         <source>A&amp;ddress of a node</source>
@@ -5891,7 +5891,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>¿Aún no tiene clúster?</translation>
     </message>
     <message>
-        <source>Start three nodes on this machine with this command, in the folder of Nesoi&apos;s sources. Then connect to the address above.</source>
+        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
         <translation>Inicie tres nodos en esta máquina con esta orden, en la carpeta del código fuente de Nesoi. Después conéctese a la dirección de arriba.</translation>
     </message>
     <message>

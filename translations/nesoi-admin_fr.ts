@@ -12,64 +12,64 @@
 <context>
     <name>ErrorText</name>
     <message>
-        <source>There is nothing yet. Begin with { and }.</source>
+        <source>The text is empty. Start with { and }.</source>
         <translation>Il n’y a encore rien. Commencez par { et }.</translation>
     </message>
     <message>
-        <source>A value belongs here: a text in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
-        <translation>Une valeur est attendue ici&#xa0;: un texte entre &quot;guillemets&quot;, un nombre, true, false, null, { } ou [ ].</translation>
+        <source>Expected a value: a string in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
+        <translation>Une valeur est attendue ici&#xa0;: une chaîne entre &quot;guillemets&quot;, un nombre, true, false, null, { } ou [ ].</translation>
     </message>
     <message>
-        <source>A name in &quot;quotes&quot; belongs here.</source>
+        <source>Expected a key in &quot;quotes&quot;.</source>
         <extracomment>The name of a member of a JSON object.</extracomment>
-        <translation>Un nom entre &quot;guillemets&quot; est attendu ici.</translation>
+        <translation>Une clé entre &quot;guillemets&quot; est attendue ici.</translation>
     </message>
     <message>
-        <source>A colon belongs between a name and its value.</source>
-        <translation>Il faut deux-points entre un nom et sa valeur.</translation>
+        <source>Expected a colon between the key and its value.</source>
+        <translation>Il faut deux-points entre la clé et sa valeur.</translation>
     </message>
     <message>
         <source>A comma or a closing bracket is missing before this.</source>
         <translation>Une virgule ou un crochet fermant manque avant ceci.</translation>
     </message>
     <message>
-        <source>Leave this comma out: nothing follows before the closing bracket.</source>
+        <source>Remove this comma: nothing follows before the closing bracket.</source>
         <translation>Supprimez cette virgule&#xa0;: rien ne suit avant le crochet fermant.</translation>
     </message>
     <message>
-        <source>This bracket does not close what was opened last.</source>
-        <translation>Ce crochet ne ferme pas ce qui a été ouvert en dernier.</translation>
+        <source>This bracket does not match the last opening bracket.</source>
+        <translation>Ce crochet ne correspond pas au dernier crochet ouvrant.</translation>
     </message>
     <message>
         <source>This bracket is never closed.</source>
         <translation>Ce crochet n’est jamais fermé.</translation>
     </message>
     <message>
-        <source>This text has no closing quote.</source>
-        <translation>Ce texte n’a pas de guillemet fermant.</translation>
+        <source>This string has no closing quote.</source>
+        <translation>Cette chaîne n’a pas de guillemet fermant.</translation>
     </message>
     <message>
-        <source>Write this character as an escape, such as \t for a tab.</source>
+        <source>Write this character as an escape sequence, such as \t for a tab.</source>
         <translation>Écrivez ce caractère sous forme d’échappement, par exemple \t pour une tabulation.</translation>
     </message>
     <message>
-        <source>After a backslash, JSON knows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
-        <translation>Après une barre oblique inverse, JSON ne connaît que &quot; \ / b f n r t et u suivi de quatre chiffres hexadécimaux. Écrivez \\ pour une barre oblique inverse.</translation>
+        <source>After a backslash, JSON allows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
+        <translation>Après une barre oblique inverse, JSON n’autorise que &quot; \ / b f n r t et u suivi de quatre chiffres hexadécimaux. Écrivez \\ pour une barre oblique inverse.</translation>
     </message>
     <message>
-        <source>This is not a valid JSON number. Put it into &quot;quotes&quot; if it is a text.</source>
-        <translation>Ce n’est pas un nombre JSON valide. Mettez-le entre &quot;guillemets&quot; si c’est un texte.</translation>
+        <source>This is not a valid JSON number. If it is a string, put it in &quot;quotes&quot;.</source>
+        <translation>Ce n’est pas un nombre JSON valide. Mettez-le entre &quot;guillemets&quot; si c’est une chaîne.</translation>
     </message>
     <message>
-        <source>JSON knows the words true, false and null. Put any other text into &quot;quotes&quot;.</source>
-        <translation>JSON connaît les mots true, false et null. Mettez tout autre texte entre &quot;guillemets&quot;.</translation>
+        <source>Only the words true, false and null are valid without quotes. Put any other text in &quot;quotes&quot;.</source>
+        <translation>Seuls les mots true, false et null sont valides sans guillemets. Mettez tout autre texte entre &quot;guillemets&quot;.</translation>
     </message>
     <message>
-        <source>Nothing may follow here: the JSON has ended before this.</source>
+        <source>Unexpected text after the end of the JSON value.</source>
         <translation>Rien ne peut suivre ici&#xa0;: le JSON se termine avant.</translation>
     </message>
     <message>
-        <source>An object belongs here, in braces: { }.</source>
+        <source>Expected an object in braces: { }.</source>
         <translation>Un objet est attendu ici, entre accolades&#xa0;: { }.</translation>
     </message>
     <message>
@@ -77,56 +77,56 @@
         <translation>L’imbrication est trop profonde.</translation>
     </message>
     <message>
-        <source>This number would come back different, as it has more digits than can be kept. Put it into &quot;quotes&quot;.</source>
-        <translation>Ce nombre reviendrait modifié, car il a plus de chiffres qu’on ne peut en conserver. Mettez-le entre &quot;guillemets&quot;.</translation>
+        <source>This number has too many digits to be stored exactly. Put it in &quot;quotes&quot;.</source>
+        <translation>Ce nombre a trop de chiffres pour être enregistré exactement. Mettez-le entre &quot;guillemets&quot;.</translation>
     </message>
     <message>
-        <source>This name is used twice here. Choose another one.</source>
-        <translation>Ce nom figure deux fois ici. Choisissez-en un autre.</translation>
+        <source>This key is used twice here. Choose another one.</source>
+        <translation>Cette clé figure deux fois ici. Choisissez-en une autre.</translation>
     </message>
     <message>
-        <source>This time must be longer than 0 seconds, and at most 10 years.</source>
+        <source>This duration must be longer than 0 seconds, and at most 10 years.</source>
         <translation>Cette durée doit être supérieure à 0 seconde et de 10 ans au plus.</translation>
     </message>
     <message>
-        <source>A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.</source>
-        <translation>Une adresse web est attendue ici, par exemple https://10.0.0.7:4322/nesoi, sans espace ni « # ».</translation>
+        <source>Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.</source>
+        <translation>Une URL est attendue ici, par exemple https://10.0.0.7:4322/nesoi, sans espace ni «&#xa0;#&#xa0;».</translation>
     </message>
     <message>
         <source>A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.</source>
         <translation>Un secret compte de 16 à 256 caractères. Le secret d’un autre web-hook ne peut pas être copié.</translation>
     </message>
     <message>
-        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
-        <translation>Une règle a besoin du chemin d’une application ou d’un service, comme /app/shop, d’une collection entière, comme /srv, ou d’un début, comme /app/shop*.</translation>
+        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a prefix such as /app/shop*.</source>
+        <translation>Une règle a besoin du chemin d’une application ou d’un service, comme /app/shop, d’une collection entière, comme /srv, ou d’un préfixe, comme /app/shop*.</translation>
     </message>
     <message>
-        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <source>The field “config” is missing. It must hold the configuration.</source>
         <extracomment>Do not translate the word in quotes.</extracomment>
-        <translation>La configuration va dans le membre «&#xa0;config&#xa0;», qui manque ici.</translation>
+        <translation>Le champ «&#xa0;config&#xa0;» est manquant. Il doit contenir la configuration.</translation>
     </message>
     <message>
-        <source>Add the member “%1”.</source>
-        <translation>Ajoutez le membre «&#xa0;%1&#xa0;».</translation>
+        <source>Add the field “%1”.</source>
+        <translation>Ajoutez le champ «&#xa0;%1&#xa0;».</translation>
     </message>
     <message>
         <source>This must be the name of the resource. To change it, use More → Rename.</source>
         <translation>Ce doit être le nom de la ressource. Pour le changer, utilisez Plus → Renommer.</translation>
     </message>
     <message>
-        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
-        <translation>Les points d’accès sont des noms associés à des textes, par exemple {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+        <source>Endpoints must map names to strings, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Les points d’accès doivent associer des noms à des chaînes, par exemple {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
     </message>
     <message>
-        <source>Only true or false belongs here.</source>
+        <source>Expected true or false.</source>
         <translation>Seul true ou false est admis ici.</translation>
     </message>
     <message>
-        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
-        <translation>Une date et une heure UTC sont attendues ici, par exemple &quot;2027-01-31 12:00:00&quot;.</translation>
+        <source>Expected a timestamp in UTC, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>Un horodatage UTC est attendu ici, par exemple &quot;2027-01-31 12:00:00&quot;.</translation>
     </message>
     <message>
-        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <source>“config” must match the values in the application&apos;s file. Edit the file on the “Configuration” tab.</source>
         <extracomment>Do not translate &quot;config&quot;.</extracomment>
         <translation>«&#xa0;config&#xa0;» doit avoir les valeurs du fichier de l’application. Modifiez le fichier dans l’onglet «&#xa0;Configuration&#xa0;».</translation>
     </message>
@@ -136,7 +136,7 @@
         <translation>Les patchs de «&#xa0;for&#xa0;» ne fonctionnent qu’avec JSON. Supprimez-les ou choisissez ce format.</translation>
     </message>
     <message>
-        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
         <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
         <translation>Le fichier contient un caractère absent de son encodage, Latin-1. Supprimez-le ou réglez «&#xa0;encoding&#xa0;» sur utf-8 dans l’onglet «&#xa0;Document&#xa0;».</translation>
     </message>
@@ -187,33 +187,33 @@
 <context>
     <name>HookTexts</name>
     <message>
-        <source>The last time, no answer came in time.</source>
+        <source>The last attempt timed out.</source>
         <translation>La dernière fois, aucune réponse n’est arrivée à temps.</translation>
     </message>
     <message>
-        <source>The last time, the receiver could not be reached.</source>
+        <source>The last attempt could not reach the receiver.</source>
         <translation>La dernière fois, le destinataire était injoignable.</translation>
     </message>
     <message>
-        <source>The last time, the TLS connection failed or was not trusted.</source>
+        <source>In the last attempt, the TLS connection failed or was not trusted.</source>
         <translation>La dernière fois, la connexion TLS a échoué ou n’était pas de confiance.</translation>
     </message>
     <message>
-        <source>The last time, the node was not allowed to send there.</source>
+        <source>In the last attempt, the node was not allowed to send to this address.</source>
         <extracomment>The operators of a node decide where it may send notifications.</extracomment>
         <translation>La dernière fois, le nœud n’était pas autorisé à y envoyer.</translation>
     </message>
     <message>
-        <source>The last answer had the status %1.</source>
+        <source>The last response had status %1.</source>
         <extracomment>%1: an HTTP status, such as 503.</extracomment>
         <translation>La dernière réponse avait le statut %1.</translation>
     </message>
     <message>
-        <source>It is tried again any moment.</source>
+        <source>The next attempt is about to start.</source>
         <translation>Une nouvelle tentative est imminente.</translation>
     </message>
     <message>
-        <source>Next try in %1.</source>
+        <source>Next attempt in %1.</source>
         <extracomment>When a notification is sent again. %1: a duration, such as &quot;8 s&quot;.</extracomment>
         <translation>Prochaine tentative dans %1.</translation>
     </message>
@@ -256,25 +256,25 @@
         </translation>
     </message>
     <message>
-        <source>Nothing has been sent to it yet.</source>
+        <source>Nothing has been sent to this web-hook yet.</source>
         <translation>Rien ne lui a encore été envoyé.</translation>
     </message>
     <message>
-        <source>The last notification was received, %1.</source>
+        <source>The last notification was received %1.</source>
         <comment>%1 is how long ago</comment>
         <translation>La dernière notification a été reçue %1.</translation>
     </message>
     <message>
-        <source>Nothing waits to be sent.</source>
+        <source>No notification is pending.</source>
         <translation>Rien n’est en attente d’envoi.</translation>
     </message>
     <message>
-        <source>It was given up until %1 changes or a test is received.</source>
+        <source>Deliveries have stopped until %1 changes or a test succeeds.</source>
         <extracomment>%1: the resource that a web-hook watches, such as &quot;/app/shop&quot;.</extracomment>
-        <translation>Abandonné jusqu’à ce que %1 soit modifié ou qu’un test soit reçu.</translation>
+        <translation>Les livraisons sont suspendues jusqu’à ce que %1 soit modifié ou qu’un test soit reçu.</translation>
     </message>
     <message>
-        <source>The last time, nothing was sent, because the leading node could not write to its disk.</source>
+        <source>The last attempt sent nothing, because the leader could not write to its disk.</source>
         <translation>La dernière fois, rien n’a été envoyé, car le nœud leader n’a pas pu écrire sur son disque.</translation>
     </message>
     <message>
@@ -282,35 +282,35 @@
         <translation>Les redirections ne sont pas suivies. Saisissez la nouvelle adresse du destinataire.</translation>
     </message>
     <message>
-        <source>The receiver demands a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
+        <source>The receiver requires a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
         <translation>Le destinataire exige une signature ou un mot de passe. Comparez le secret avec celui du destinataire, ou ajoutez un utilisateur et un mot de passe à l’adresse.</translation>
     </message>
     <message>
-        <source>The receiver answers, but not at this address. Correct the path in the address.</source>
+        <source>The receiver responds, but not at this address. Correct the path in the address.</source>
         <translation>Le destinataire répond, mais pas à cette adresse. Corrigez le chemin dans l’adresse.</translation>
     </message>
     <message>
-        <source>The receiver was reached, but had a problem. Look at its answer below, and at its log.</source>
+        <source>The receiver was reached, but reported an error. Check its response below, and its log.</source>
         <translation>Le destinataire a été joint, mais a eu un problème. Consultez sa réponse ci-dessous et son journal.</translation>
     </message>
     <message>
-        <source>The receiver must answer first and do slow work afterwards. If it is fast, a firewall may drop the requests.</source>
+        <source>The receiver must respond first and do slow work afterwards. If it already does, a firewall may be dropping the requests.</source>
         <translation>Le destinataire doit d’abord répondre, puis faire le travail long. S’il est rapide, un pare-feu rejette peut-être les requêtes.</translation>
     </message>
     <message>
-        <source>Check that the receiver runs, that the host and the port in its address are right, and that no firewall is between it and the nodes.</source>
+        <source>Check that the receiver is running, that the host and port in its address are correct, and that no firewall blocks the nodes from reaching it.</source>
         <translation>Vérifiez que le destinataire fonctionne, que l’hôte et le port de son adresse sont corrects et qu’aucun pare-feu ne le sépare des nœuds.</translation>
     </message>
     <message>
-        <source>The receiver needs a certificate for its host name that the systems of the nodes trust.</source>
-        <translation>Le destinataire a besoin, pour son nom d’hôte, d’un certificat auquel les systèmes des nœuds font confiance.</translation>
+        <source>The receiver needs a certificate for its host name, issued by a CA that the nodes trust.</source>
+        <translation>Le destinataire a besoin d’un certificat pour son nom d’hôte, émis par une autorité de certification à laquelle les nœuds font confiance.</translation>
     </message>
     <message>
-        <source>Choose another receiver, or allow this one with the option --hook-allow of the nodes.</source>
+        <source>Choose another receiver, or allow this one with the --hook-allow option of the nodes.</source>
         <translation>Choisissez un autre destinataire, ou autorisez celui-ci avec l’option --hook-allow des nœuds.</translation>
     </message>
     <message>
-        <source>Free space on the disk of the leading node. Its log says more.</source>
+        <source>Free up space on the leader&apos;s disk. See its log for details.</source>
         <translation>Libérez de l’espace sur le disque du nœud leader. Son journal en dit plus.</translation>
     </message>
 </context>
@@ -321,7 +321,7 @@
         <translation>Nouveau jeton</translation>
     </message>
     <message>
-        <source>Copy the token %1 now. It is never shown again.</source>
+        <source>Copy the token %1 now. It will not be shown again.</source>
         <extracomment>%1: name of a token.</extracomment>
         <translation>Copiez le jeton %1 maintenant. Il ne sera plus jamais affiché.</translation>
     </message>
@@ -339,7 +339,7 @@
     <message>
         <source>Connects to the cluster that these nodes belong to; one is enough.</source>
         <extracomment>Help text of the option --connect.</extracomment>
-        <translation>Se connecte à la grappe dont ces nœuds font partie&#xa0;; un seul suffit.</translation>
+        <translation>Se connecte au cluster dont ces nœuds font partie&#xa0;; un seul suffit.</translation>
     </message>
     <message>
         <source>ADDRESS[,ADDRESS…]</source>
@@ -347,37 +347,37 @@
         <translation>ADRESSE[,ADRESSE…]</translation>
     </message>
     <message>
-        <source>“%1” is not understood: see --help.</source>
+        <source>Unexpected argument “%1”. See --help.</source>
         <extracomment>%1 is an unexpected argument on the command line.</extracomment>
-        <translation>«&#xa0;%1&#xa0;» n’est pas compris&#xa0;: voir --help.</translation>
+        <translation>Argument inattendu «&#xa0;%1&#xa0;». Voir --help.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::AccessCheck</name>
     <message>
-        <source>Write a path, such as /app/shop.</source>
+        <source>Enter a path, such as /app/shop.</source>
         <translation>Saisissez un chemin, par exemple /app/shop.</translation>
     </message>
     <message>
-        <source>The token may read and change it.</source>
-        <translation>Le jeton permet de le lire et de le modifier.</translation>
+        <source>The token has read and write permission on this path.</source>
+        <translation>Le jeton a l’autorisation de lire et d’écrire sur ce chemin.</translation>
     </message>
     <message>
-        <source>The token may read it, but not change it.</source>
-        <translation>Le jeton permet de le lire, mais pas de le modifier.</translation>
+        <source>The token has read permission on this path, but no write permission.</source>
+        <translation>Le jeton a l’autorisation de lire ce chemin, mais pas d’y écrire.</translation>
     </message>
     <message>
-        <source>The token sees only a part of what is below.</source>
-        <translation>Le jeton ne voit qu’une partie de ce qui se trouve en dessous.</translation>
+        <source>The token can read only some of the resources below this path.</source>
+        <translation>Le jeton ne permet de lire que certaines ressources sous ce chemin.</translation>
     </message>
     <message>
-        <source>The token may not even read it.</source>
-        <translation>Le jeton ne permet même pas de le lire.</translation>
+        <source>The token has no permission on this path.</source>
+        <translation>Le jeton n’a aucune autorisation sur ce chemin.</translation>
     </message>
     <message>
-        <source>&amp;What may this token do at</source>
+        <source>&amp;What can this token do at this path?</source>
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>&amp;Que permet ce jeton pour</translation>
+        <translation>&amp;Que permet le jeton sur ce chemin&#xa0;?</translation>
     </message>
 </context>
 <context>
@@ -436,7 +436,7 @@
 <context>
     <name>nesoi::ApiResponse</name>
     <message>
-        <source>The node answered %1 (%2).</source>
+        <source>The node responded with %1 (%2).</source>
         <extracomment>%1 is an HTTP status code, such as 503. %2 is its name in English, such as &quot;Service Unavailable&quot;.</extracomment>
         <translation>Le nœud a répondu %1 (%2).</translation>
     </message>
@@ -471,7 +471,7 @@
         <translation>Une application a un nom et une configuration que ses programmes lisent et observent.</translation>
     </message>
     <message>
-        <source>Only names are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only names. A name must contain all the words.</source>
         <translation>La recherche ne porte que sur les noms&#xa0;; chacun doit contenir tous les mots.</translation>
     </message>
     <message>
@@ -479,7 +479,7 @@
         <translation>Lecture des applications…</translation>
     </message>
     <message>
-        <source>Applications are shown as soon as a node answers.</source>
+        <source>Applications appear as soon as a node can be reached.</source>
         <translation>Les applications s’affichent dès qu’un nœud répond.</translation>
     </message>
 </context>
@@ -625,8 +625,8 @@
 <context>
     <name>nesoi::ChangeSet</name>
     <message>
-        <source>Order of the members</source>
-        <translation>Ordre des membres</translation>
+        <source>Order of the keys</source>
+        <translation>Ordre des clés</translation>
     </message>
     <message>
         <source>Order in %1</source>
@@ -658,11 +658,11 @@
         <translation>Fichier</translation>
     </message>
     <message>
-        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <source>A file and its values must match. Choose either all of their changes or none.</source>
         <translation>Un fichier et ses valeurs doivent concorder. Choisissez toutes leurs modifications, ou aucune.</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>Avec ce choix, la ligne %L1 du fichier n’est pas valide. Choisissez ensemble les modifications qui l’entourent.</translation>
     </message>
     <message>
@@ -674,7 +674,7 @@
         <translation>Ligne %L1</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
         <translation>Avec ce choix, la ligne %L1 du fichier passe dans une autre section. Choisissez ensemble les modifications qui l’entourent.</translation>
     </message>
 </context>
@@ -739,7 +739,7 @@
         <translation>&amp;Comparer à maintenant…</translation>
     </message>
     <message>
-        <source>Lists what was different at this time, and can bring it back</source>
+        <source>Lists what was different at that time, and lets you restore it</source>
         <translation>Liste ce qui était différent à ce moment et peut le rétablir</translation>
     </message>
     <message>
@@ -790,8 +790,8 @@
         </translation>
     </message>
     <message>
-        <source>The list does not follow changes at the moment.</source>
-        <translation>Pour l’instant, les nouvelles modifications n’apparaissent pas dans la liste.</translation>
+        <source>The list is paused and does not show new changes.</source>
+        <translation>La liste est en pause et n’affiche pas les nouvelles modifications.</translation>
     </message>
     <message>
         <source>Who changed what. Select two versions of a resource to compare them, or several changes to undo them.</source>
@@ -807,7 +807,7 @@
         <translation>&amp;Pause</translation>
     </message>
     <message>
-        <source>Brings this version back. Shows the difference before anything is sent.</source>
+        <source>Restores this version. Shows the difference before anything is sent.</source>
         <translation>Rétablit cette version. Montre la différence avant tout envoi.</translation>
     </message>
     <message>
@@ -832,11 +832,11 @@
         <translation>La différence est inconnue. %1</translation>
     </message>
     <message>
-        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>Certaines modifications sélectionnées ne sont pas annulées, car des modifications ultérieures de la même ressource ne sont pas sélectionnées.</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file, also the older ones</source>
+        <source>Writes the listed changes to a file, including older ones</source>
         <translation>Écrit les modifications de la liste dans un fichier, y compris les plus anciennes</translation>
     </message>
     <message>
@@ -853,30 +853,30 @@
         <translation>Afficher les hô&amp;tes</translation>
     </message>
     <message>
-        <source>Each instance changes its host when it gets a new configuration</source>
+        <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>Chaque instance modifie son hôte quand elle reçoit une nouvelle configuration</translation>
     </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
     <message>
-        <source>No node of the cluster can be reached.</source>
-        <translation>Aucun nœud de la grappe n’est joignable.</translation>
+        <source>Cannot reach any node of the cluster.</source>
+        <translation>Aucun nœud du cluster n’est joignable.</translation>
     </message>
     <message>
-        <source>%1 answers, but it is not a Nesoi node.</source>
+        <source>%1 responds, but it is not a Nesoi node.</source>
         <translation>%1 répond, mais ce n’est pas un nœud Nesoi.</translation>
     </message>
     <message>
         <source>%1 belongs to another cluster, “%2”.</source>
-        <translation>%1 appartient à une autre grappe, «&#xa0;%2&#xa0;».</translation>
+        <translation>%1 appartient à un autre cluster, «&#xa0;%2&#xa0;».</translation>
     </message>
     <message>
         <source>No address of a node is known.</source>
         <translation>Aucune adresse de nœud n’est connue.</translation>
     </message>
     <message>
-        <source>The connection to the node was lost before it answered.</source>
+        <source>The connection to the node was lost before it responded.</source>
         <translation>La connexion au nœud a été perdue avant sa réponse.</translation>
     </message>
     <message>
@@ -886,14 +886,14 @@
     <message>
         <source>%1 is cut off from the majority of its cluster.</source>
         <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
-        <translation>%1 est isolé de la majorité de sa grappe.</translation>
+        <translation>%1 est isolé de la majorité de son cluster.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
     <message>
         <source>Map of the cluster</source>
-        <translation>Carte de la grappe</translation>
+        <translation>Carte du cluster</translation>
     </message>
     <message>
         <source>Zoom in (+)</source>
@@ -912,18 +912,18 @@
     </message>
     <message>
         <source>No cluster is known yet.</source>
-        <translation>Aucune grappe n’est encore connue.</translation>
+        <translation>Aucun cluster n’est encore connu.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s): %1.</source>
+        <source>%Ln node(s): %1.</source>
         <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
         <translation>
-            <numerusform>%Ln membre&#xa0;: %1.</numerusform>
-            <numerusform>%Ln membres&#xa0;: %1.</numerusform>
+            <numerusform>%Ln nœud&#xa0;: %1.</numerusform>
+            <numerusform>%Ln nœuds&#xa0;: %1.</numerusform>
         </translation>
     </message>
     <message>
-        <source>No leader is agreed on.</source>
+        <source>The nodes have not agreed on a leader.</source>
         <translation>Il n’y a pas d’accord sur un leader.</translation>
     </message>
     <message>
@@ -932,14 +932,14 @@
     </message>
     <message>
         <source>No cluster yet</source>
-        <translation>Pas encore de grappe</translation>
+        <translation>Pas encore de cluster</translation>
     </message>
     <message>
-        <source>Connect to any of its nodes, and all members appear here.</source>
-        <translation>Connectez-vous à l’un de ses nœuds, et tous les membres apparaîtront ici.</translation>
+        <source>Connect to any node, and all nodes of its cluster appear here.</source>
+        <translation>Connectez-vous à n’importe quel nœud, et tous les nœuds de son cluster apparaîtront ici.</translation>
     </message>
     <message>
-        <source>Offline. This is how it was %1 ago.</source>
+        <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Hors ligne. Voici l’état d’il y a %1.</translation>
     </message>
@@ -959,7 +959,7 @@
         <translation>Chercher</translation>
     </message>
     <message>
-        <source>What was found</source>
+        <source>Results</source>
         <translation>Résultats</translation>
     </message>
     <message>
@@ -1022,7 +1022,7 @@
     </message>
     <message>
         <source>The hosts of two clusters always differ</source>
-        <translation>Les hôtes de deux grappes diffèrent toujours</translation>
+        <translation>Les hôtes de deux clusters diffèrent toujours</translation>
     </message>
     <message>
         <source>Resource</source>
@@ -1053,11 +1053,11 @@
         <translation>&amp;Fermer</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>Le fichier est incomplet&#xa0;: son membre «&#xa0;gaps&#xa0;» indique ce qui manque.</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>Le fichier est incomplet&#xa0;: son champ «&#xa0;gaps&#xa0;» indique ce qui manque.</translation>
     </message>
     <message>
-        <source>A comparison needs a token that may read everything.</source>
+        <source>A comparison needs a token with read permission on everything.</source>
         <translation>Une comparaison nécessite un jeton qui permet de tout lire.</translation>
     </message>
     <message>
@@ -1066,7 +1066,7 @@
         <translation>Impossible de lire %1. %2</translation>
     </message>
     <message>
-        <source>Restore in %1 the State of %2</source>
+        <source>Restore %1 to Its State at %2</source>
         <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
         <translation>Restaurer dans %1 l’état du %2</translation>
     </message>
@@ -1086,7 +1086,7 @@
         </translation>
     </message>
     <message>
-        <source>%1. The button “Undo” is in the main window.</source>
+        <source>%1. The “Undo” button is in the main window.</source>
         <extracomment>%1: what was done.</extracomment>
         <translation>%1. Le bouton « Annuler » se trouve dans la fenêtre principale.</translation>
     </message>
@@ -1145,11 +1145,11 @@
 <context>
     <name>nesoi::ConfigEditor</name>
     <message>
-        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <source>The stored file does not match these values, which are what programs receive. To change them, first choose a format below. Doing so replaces the file.</source>
         <translation>Le fichier enregistré ne concorde pas avec ces valeurs, que reçoivent les programmes. Pour les modifier, choisissez d’abord un format ci-dessous. Cela remplace le fichier.</translation>
     </message>
     <message>
-        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <source>The configuration cannot be shown. Fix the error on the “Document” tab first.</source>
         <translation>La configuration ne peut pas être affichée. Corrigez d’abord l’onglet «&#xa0;Document&#xa0;».</translation>
     </message>
     <message>
@@ -1178,7 +1178,7 @@
         <translation>Le port dans «&#xa0;%1&#xa0;» doit être compris entre 1 et 65535.</translation>
     </message>
     <message>
-        <source>Give the address of at least one node.</source>
+        <source>Enter the address of at least one node.</source>
         <translation>Indiquez l’adresse d’au moins un nœud.</translation>
     </message>
 </context>
@@ -1224,7 +1224,7 @@
 <context>
     <name>nesoi::ConnectionControl</name>
     <message>
-        <source>Now connected to %1, because %2 doesn’t answer any more.</source>
+        <source>Now connected to %1, because %2 no longer responds.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
         <translation>Connecté maintenant à %1, car %2 ne répond plus.</translation>
     </message>
@@ -1234,12 +1234,12 @@
         <translation>Connecté maintenant à %1 au lieu de %2.</translation>
     </message>
     <message>
-        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
-        <translation>Ses données sont peut-être périmées, et vos modifications n’atteindront les autres nœuds que plus tard.</translation>
+        <source>This node&apos;s data may be out of date, and your changes will reach the other nodes only later.</source>
+        <translation>Les données de ce nœud sont peut-être périmées, et vos modifications n’atteindront les autres nœuds que plus tard.</translation>
     </message>
     <message>
         <source>The cluster doesn’t accept your token any more.</source>
-        <translation>La grappe n’accepte plus votre jeton.</translation>
+        <translation>Le cluster n’accepte plus votre jeton.</translation>
     </message>
     <message>
         <source>Sign in to see its data.</source>
@@ -1334,7 +1334,7 @@
     </message>
     <message>
         <source>Read-on&amp;ly: the console changes nothing in this cluster</source>
-        <translation>&amp;Lecture seule : la console ne modifie rien dans cette grappe</translation>
+        <translation>&amp;Lecture seule&#xa0;: la console ne modifie rien dans ce cluster</translation>
     </message>
     <message>
         <source>Also deletes the saved token of the connection.</source>
@@ -1349,8 +1349,8 @@
         <translation>Fermer la sess&amp;ion</translation>
     </message>
     <message>
-        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
-        <translation>Une seule suffit&#xa0;: la console enregistre les adresses des autres membres et les utilise tant que celui-ci est en panne.</translation>
+        <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
+        <translation>Une seule suffit&#xa0;: la console enregistre les adresses des autres nœuds et les utilise tant que celui-ci est en panne.</translation>
     </message>
 </context>
 <context>
@@ -1366,18 +1366,18 @@
     <message>
         <source>%1
 
-Accept it only if its SHA-256 fingerprint is the same on the node:
+Accept the certificate only if it has the same SHA-256 fingerprint on the node:
 %2
 
-There, this command shows it:
+To see the fingerprint, run this command on the node:
 openssl x509 -noout -fingerprint -sha256 -in FILE</source>
         <extracomment>%1: the reason. %2: 32 numbers. The command stays as it is.</extracomment>
         <translation>%1
 
-Ne l’acceptez que si son empreinte SHA-256 est la même sur le nœud :
+N’acceptez le certificat que si son empreinte SHA-256 est la même sur le nœud&#xa0;:
 %2
 
-Là, cette commande l’affiche :
+Là, cette commande l’affiche&#xa0;:
 openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
@@ -1393,11 +1393,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rechercher « %1 » dans les contenus</translation>
     </message>
     <message>
-        <source>Unsent changes will be lost if the console ends</source>
+        <source>Unsent changes will be lost if the console exits</source>
         <translation>Les modifications non envoyées seront perdues si la console s’arrête</translation>
     </message>
     <message>
-        <source>Unsent changes from an earlier start are back</source>
+        <source>Unsent changes from an earlier session were restored</source>
         <translation>Des modifications non envoyées d’un lancement précédent ont été récupérées</translation>
     </message>
     <message>
@@ -1406,11 +1406,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Afficher</translation>
     </message>
     <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <source>Reading the cluster&apos;s data: %Ln resource(s) so far…</source>
         <extracomment>The total number of resources is not known.</extracomment>
         <translation>
-            <numerusform>Lecture du contenu de la grappe&#xa0;: %Ln ressource jusqu’ici…</numerusform>
-            <numerusform>Lecture du contenu de la grappe&#xa0;: %Ln ressources jusqu’ici…</numerusform>
+            <numerusform>Lecture du contenu du cluster&#xa0;: %Ln ressource jusqu’ici…</numerusform>
+            <numerusform>Lecture du contenu du cluster&#xa0;: %Ln ressources jusqu’ici…</numerusform>
         </translation>
     </message>
 </context>
@@ -1487,7 +1487,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Durée&#xa0;: %1.</translation>
     </message>
     <message>
-        <source>The answer: “%1”</source>
+        <source>Response: “%1”</source>
         <extracomment>%1: the beginning of the response to a web-hook.</extracomment>
         <translation>La réponse&#xa0;: «&#xa0;%1&#xa0;»</translation>
     </message>
@@ -1514,11 +1514,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Lecture des dernières livraisons…</translation>
     </message>
     <message>
-        <source>Nothing was sent lately. Send a test to see whether the receiver answers.</source>
+        <source>Nothing was sent recently. Send a test to see whether the receiver responds.</source>
         <translation>Rien n’a été envoyé récemment. Envoyez un test pour voir si le destinataire répond.</translation>
     </message>
     <message>
-        <source>There is no answer to be shown.</source>
+        <source>There is no response to show.</source>
         <extracomment>The response to a web-hook has no content.</extracomment>
         <translation>Il n’y a pas de réponse à afficher.</translation>
     </message>
@@ -1531,15 +1531,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dernières livraisons</translation>
     </message>
     <message>
-        <source>The receiver&apos;s answer</source>
+        <source>The receiver&apos;s response</source>
         <translation>Réponse du destinataire</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
+        <source>The node&apos;s response is not a list of deliveries.</source>
         <translation>La réponse du nœud n’est pas une liste de livraisons.</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
+        <source>The node&apos;s response does not describe a delivery.</source>
         <translation>La réponse du nœud n’est pas une livraison.</translation>
     </message>
     <message numerus="yes">
@@ -1577,7 +1577,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Statut</translation>
     </message>
     <message>
-        <source>Took</source>
+        <source>Duration</source>
         <extracomment>Title of a column: how long a delivery took.</extracomment>
         <translation>Durée</translation>
     </message>
@@ -1724,8 +1724,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Other members of the document</source>
-        <translation>Autres membres du document</translation>
+        <source>Other fields of the document</source>
+        <translation>Autres champs du document</translation>
     </message>
 </context>
 <context>
@@ -1804,7 +1804,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Fermer</translation>
     </message>
     <message>
-        <source>When you began</source>
+        <source>When you started editing</source>
         <extracomment>Title of the version that the user began to edit.</extracomment>
         <translation>Quand vous avez commencé</translation>
     </message>
@@ -1830,12 +1830,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::EditorHints</name>
     <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <source>Your text is kept. When you save, you can merge the two versions.</source>
         <translation>Votre texte est conservé. L’enregistrement affichera les deux, à fusionner.</translation>
     </message>
     <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>Modifiée ailleurs pendant que vous l’éditiez</translation>
+        <source>This resource was changed elsewhere while you were editing it</source>
+        <translation>Cette ressource a été modifiée ailleurs pendant que vous l’éditiez</translation>
     </message>
     <message>
         <source>Changed by %1.</source>
@@ -1862,12 +1862,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Cette application n’a pas encore de schéma</translation>
     </message>
     <message>
-        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <source>This schema is a proposal, based on the current configuration. After you save it, nodes refuse configurations that violate it.</source>
         <translation>Voici une proposition tirée de sa configuration actuelle. Une fois que vous l’aurez enregistrée, les nœuds refuseront les configurations non conformes.</translation>
     </message>
     <message>
-        <source>It was deleted elsewhere</source>
-        <translation>Supprimée ailleurs</translation>
+        <source>This resource was deleted elsewhere</source>
+        <translation>Cette ressource a été supprimée ailleurs</translation>
     </message>
     <message>
         <source>What you see here is all that is left of it.</source>
@@ -1878,29 +1878,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Créer de nouveau…</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>Vous pouvez le lire, mais pas le modifier</translation>
+        <source>You can read this resource, but not change it</source>
+        <translation>Vous pouvez lire cette ressource, mais pas la modifier</translation>
     </message>
     <message>
         <source>This connection is read-only. To change that, open File → Connections.</source>
         <translation>Cette connexion est en lecture seule. Pour changer cela, ouvrez Fichier → Connexions.</translation>
     </message>
     <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <source>Your token “%1” has no write permission on %2. Ask an administrator to grant it.</source>
         <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Votre jeton « %1 » n’a pas le droit d’écrire %2. Demandez-le à un administrateur.</translation>
+        <translation>Votre jeton «&#xa0;%1&#xa0;» n’a pas l’autorisation d’écrire sur %2. Demandez-la à un administrateur.</translation>
     </message>
     <message>
-        <source>It could not be read</source>
-        <translation>La lecture a échoué</translation>
+        <source>This resource could not be read</source>
+        <translation>Impossible de lire cette ressource</translation>
     </message>
     <message>
-        <source>It is not known whether it was saved</source>
-        <translation>On ne sait pas si l’enregistrement a eu lieu</translation>
+        <source>It is not known whether your changes were saved</source>
+        <translation>On ne sait pas si vos modifications ont été enregistrées</translation>
     </message>
     <message>
-        <source>It was not saved</source>
-        <translation>L’enregistrement n’a pas eu lieu</translation>
+        <source>Your changes were not saved</source>
+        <translation>Vos modifications n’ont pas été enregistrées</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -1914,7 +1914,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ce fichier n’a pas été exporté par Nesoi.</translation>
     </message>
     <message>
-        <source>The file is of version %1 of the format, which this console does not know.</source>
+        <source>The file has format version %1, which this console does not support.</source>
         <translation>Le fichier est à la version %1 du format, que cette console ne connaît pas.</translation>
     </message>
 </context>
@@ -1981,7 +1981,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Impossible de lire %1</translation>
     </message>
     <message>
-        <source>It is too large to be an export of Nesoi.</source>
+        <source>The file is too large to be a Nesoi export.</source>
         <translation>Le fichier est trop volumineux pour être une exportation de Nesoi.</translation>
     </message>
     <message>
@@ -1990,7 +1990,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Importer %1</translation>
     </message>
     <message>
-        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <source>%1 omits resources that were deleted during the export, or that your token does not have permission to read: %2</source>
         <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
         <translation>Il manque dans %1 ce qui a été supprimé entre-temps ou ce que votre jeton ne permet pas de lire&#xa0;: %2</translation>
     </message>
@@ -2035,21 +2035,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Respecter la &amp;casse</translation>
     </message>
     <message>
-        <source>Previous place (Shift+F3)</source>
+        <source>Previous match (Shift+F3)</source>
         <extracomment>Tooltip of a button that goes to the previous match of a search.</extracomment>
         <translation>Occurrence précédente (Maj+F3)</translation>
     </message>
     <message>
-        <source>Previous place</source>
+        <source>Previous match</source>
         <translation>Occurrence précédente</translation>
     </message>
     <message>
-        <source>Next place (F3)</source>
+        <source>Next match (F3)</source>
         <extracomment>Tooltip of a button that goes to the next match of a search.</extracomment>
         <translation>Occurrence suivante (F3)</translation>
     </message>
     <message>
-        <source>Next place</source>
+        <source>Next match</source>
         <translation>Occurrence suivante</translation>
     </message>
     <message>
@@ -2103,11 +2103,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Il n’y a encore rien ici</translation>
     </message>
     <message>
-        <source>Whatever is created at one node is soon on all of them, and shown here at once. Begin with one of these, here or with the command.</source>
+        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
         <translation>Ce qui est créé sur un nœud se retrouve bientôt sur tous, et s’affiche ici aussitôt. Commencez par l’une de ces possibilités, ici ou avec la commande.</translation>
     </message>
     <message>
-        <source>An application holds a configuration, which programs read, and are told of when it changes.</source>
+        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
         <translation>Une application contient une configuration, que des programmes lisent et dont ils apprennent les modifications.</translation>
     </message>
     <message>
@@ -2115,8 +2115,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Créer une application…</translation>
     </message>
     <message>
-        <source>A service lists the hosts that offer something, and where. Hosts register themselves.</source>
-        <translation>Un service recense les hôtes qui proposent quelque chose, et où. Les hôtes s’inscrivent eux-mêmes.</translation>
+        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
+        <translation>Un service recense les hôtes qui le fournissent, avec leurs adresses. Les hôtes s’inscrivent eux-mêmes.</translation>
     </message>
     <message>
         <source>Register a Host…</source>
@@ -2128,7 +2128,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Copier</translation>
     </message>
     <message>
-        <source>The same as a command for a shell</source>
+        <source>The equivalent shell command</source>
         <translation>La même chose sous forme de commande shell</translation>
     </message>
 </context>
@@ -2139,11 +2139,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Tout va bien.</translation>
     </message>
     <message>
-        <source>No node answers. The console goes on trying.</source>
-        <translation>Aucun nœud ne répond. La console continue d’essayer.</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>Aucun nœud n’est joignable. La console continue d’essayer.</translation>
     </message>
     <message>
-        <source>No leader is agreed on. Until there is one, web-hooks are not called.</source>
+        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
         <translation>Il n’y a pas d’accord sur un leader. D’ici là, les web-hooks ne sont pas appelés.</translation>
     </message>
     <message>
@@ -2152,11 +2152,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 est mort.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are dead: %1</source>
+        <source>%Ln node(s) are dead: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln membre est mort&#xa0;: %1</numerusform>
-            <numerusform>%Ln membres sont morts&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœud est mort&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœuds sont morts&#xa0;: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2165,11 +2165,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 est suspect&#xa0;: il se tait depuis plus longtemps que d’habitude.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are suspect, silent for longer than usual: %1</source>
+        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln membre est suspect, silencieux depuis plus longtemps que d’habitude&#xa0;: %1</numerusform>
-            <numerusform>%Ln membres sont suspects, silencieux depuis plus longtemps que d’habitude&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœud est suspect, silencieux depuis plus longtemps que d’habitude&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœuds sont suspects, silencieux depuis plus longtemps que d’habitude&#xa0;: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2181,11 +2181,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>L’horloge de %1 retarde de %2 s.</translation>
     </message>
     <message numerus="yes">
-        <source>The clocks of %Ln member(s) are off by more than a second: %1</source>
+        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>L’horloge de %Ln membre est décalée de plus d’une seconde&#xa0;: %1</numerusform>
-            <numerusform>Les horloges de %Ln membres sont décalées de plus d’une seconde&#xa0;: %1</numerusform>
+            <numerusform>L’horloge de %Ln nœud est décalée de plus d’une seconde&#xa0;: %1</numerusform>
+            <numerusform>Les horloges de %Ln nœuds sont décalées de plus d’une seconde&#xa0;: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2194,45 +2194,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ne peut pas écrire sur son disque. Consultez son journal.</translation>
     </message>
     <message numerus="yes">
-        <source>%n member(s) cannot write to their disks: %1</source>
+        <source>%n node(s) cannot write to their disks: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%n membre ne peut pas écrire sur son disque&#xa0;: %1</numerusform>
-            <numerusform>%n membres ne peuvent pas écrire sur leurs disques&#xa0;: %1</numerusform>
+            <numerusform>%n nœud ne peut pas écrire sur son disque&#xa0;: %1</numerusform>
+            <numerusform>%n nœuds ne peuvent pas écrire sur leurs disques&#xa0;: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 lags: its last comparison with another member began %2 s ago.</source>
+        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
         <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 est en retard&#xa0;: sa dernière comparaison avec un autre membre a commencé il y a %2 s.</translation>
+        <translation>%1 est en retard&#xa0;: sa dernière comparaison avec un autre nœud a commencé il y a %2 s.</translation>
     </message>
     <message>
-        <source>It is unknown whether %1 is up to date: since its start it has not finished a comparison with another member.</source>
+        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
         <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>On ne sait pas si %1 est à jour&#xa0;: depuis son démarrage, il n’a terminé aucune comparaison avec un autre membre.</translation>
+        <translation>On ne sait pas si %1 est à jour&#xa0;: depuis son démarrage, il n’a terminé aucune comparaison avec un autre nœud.</translation>
     </message>
     <message numerus="yes">
-        <source>It is unknown whether %Ln member(s) are up to date: %1</source>
+        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>On ne sait pas si %Ln membre est à jour&#xa0;: %1</numerusform>
-            <numerusform>On ne sait pas si %Ln membres sont à jour&#xa0;: %1</numerusform>
+            <numerusform>On ne sait pas si %Ln nœud est à jour&#xa0;: %1</numerusform>
+            <numerusform>On ne sait pas si %Ln nœuds sont à jour&#xa0;: %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) lag, last compared more than a minute ago: %1</source>
+        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln membre est en retard, comparé pour la dernière fois il y a plus d’une minute&#xa0;: %1</numerusform>
-            <numerusform>%Ln membres sont en retard, comparés pour la dernière fois il y a plus d’une minute&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœud est en retard, comparé pour la dernière fois il y a plus d’une minute&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœuds sont en retard, comparés pour la dernière fois il y a plus d’une minute&#xa0;: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The cluster is open: everybody who reaches a node may read and change everything.</source>
-        <translation>La grappe est ouverte : quiconque atteint un nœud peut tout lire et tout modifier.</translation>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
+        <translation>Le cluster est ouvert&#xa0;: quiconque atteint un nœud peut tout lire et tout modifier.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln web-hook(s) fail: their receivers do not accept notifications.</source>
+        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
         <translation>
             <numerusform>%Ln web-hook est en échec&#xa0;: son destinataire n’accepte pas les notifications.</numerusform>
             <numerusform>%Ln web-hooks sont en échec&#xa0;: leurs destinataires n’acceptent pas les notifications.</numerusform>
@@ -2241,21 +2241,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message numerus="yes">
         <source>%Ln host(s) expired: they missed their heartbeats.</source>
         <translation>
-            <numerusform>%Ln hôte a expiré : il n’a plus envoyé de battements.</numerusform>
-            <numerusform>%Ln hôtes ont expiré : ils n’ont plus envoyé de battements.</numerusform>
+            <numerusform>%Ln hôte a expiré&#xa0;: il n’a plus envoyé de heartbeats.</numerusform>
+            <numerusform>%Ln hôtes ont expiré&#xa0;: ils n’ont plus envoyé de heartbeats.</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
         <comment>a member</comment>
-        <translation>%1 est isolé de la majorité des membres. Ses données sont peut-être périmées.</translation>
+        <translation>%1 est isolé de la majorité des nœuds. Ses données sont peut-être périmées.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <source>%Ln node(s) are cut off from the majority: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln membre est isolé de la majorité&#xa0;: %1</numerusform>
-            <numerusform>%Ln membres sont isolés de la majorité&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœud est isolé de la majorité&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœuds sont isolés de la majorité&#xa0;: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2268,30 +2268,30 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>La dernière sauvegarde de %1 est ancienne (%2). Consultez son journal.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) have no recent backup: %1</source>
+        <source>%Ln node(s) have no recent backup: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln membre n’a pas de sauvegarde récente&#xa0;: %1</numerusform>
-            <numerusform>%Ln membres n’ont pas de sauvegarde récente&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœud n’a pas de sauvegarde récente&#xa0;: %1</numerusform>
+            <numerusform>%Ln nœuds n’ont pas de sauvegarde récente&#xa0;: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <source>The nodes run different releases: %1. Finish the upgrade.</source>
         <extracomment>%1 is a list of software versions</extracomment>
-        <translation>Les membres exécutent des versions différentes&#xa0;: %1. Terminez la mise à niveau.</translation>
+        <translation>Les nœuds exécutent des versions différentes&#xa0;: %1. Terminez la mise à niveau.</translation>
     </message>
     <message>
-        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
         <translation>Votre jeton ne permet pas de tout lire, certains problèmes peuvent donc ne pas apparaître ici. Utilisez un autre jeton.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>%1 % de --max-storage sont utilisés. Les écritures qui le dépassent sont refusées.</translation>
     </message>
     <message>
         <source>The cluster needs a valid token. Sign in.</source>
-        <translation>La grappe exige un jeton valide. Ouvrez une session.</translation>
+        <translation>Le cluster exige un jeton valide. Ouvrez une session.</translation>
     </message>
 </context>
 <context>
@@ -2308,25 +2308,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Adresse du destinataire</translation>
     </message>
     <message>
-        <source>Nesoi sends a request to this web address after each change.</source>
-        <translation>Nesoi envoie une requête à cette adresse web après chaque modification.</translation>
+        <source>Nesoi sends a request to this URL after each change.</source>
+        <translation>Nesoi envoie une requête à cette URL après chaque modification.</translation>
     </message>
     <message>
         <source>Secret</source>
         <translation>Secret</translation>
     </message>
     <message>
-        <source>The receiver checks with it that a notification comes from Nesoi. Copy a new secret before you save: it is not shown again.</source>
+        <source>The receiver uses the secret to verify that a notification comes from Nesoi. Copy a new secret before you save: it will not be shown again.</source>
         <translation>Il permet au destinataire de vérifier qu’une notification vient de Nesoi. Copiez un nouveau secret avant d’enregistrer : il ne sera plus affiché.</translation>
     </message>
     <message>
-        <source>Also notify it of heartbeats</source>
+        <source>Also notify on heartbeats</source>
         <extracomment>Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.</extracomment>
-        <translation>Avertir aussi des battements</translation>
+        <translation>Avertir aussi des heartbeats</translation>
     </message>
     <message>
         <source>Hosts that send heartbeats cause a notification every few seconds.</source>
-        <translation>Les hôtes qui envoient des battements déclenchent une notification toutes les quelques secondes.</translation>
+        <translation>Les hôtes qui envoient des heartbeats déclenchent une notification toutes les quelques secondes.</translation>
     </message>
     <message>
         <source>A program</source>
@@ -2338,7 +2338,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Destinataire</translation>
     </message>
     <message>
-        <source>A chat gets messages for people. Its address is a secret, so only its beginning is shown again.</source>
+        <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>Une messagerie reçoit des messages pour des personnes. Son adresse est un secret, donc seul son début est réaffiché.</translation>
     </message>
 </context>
@@ -2349,7 +2349,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-hooks</translation>
     </message>
     <message>
-        <source>Filter by what is watched, name or endpoint</source>
+        <source>Filter by watched resource, name or endpoint</source>
         <translation>Filtrer par objet observé, nom ou point d’accès</translation>
     </message>
     <message>
@@ -2368,11 +2368,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Pas encore de web-hooks</translation>
     </message>
     <message>
-        <source>A web-hook watches an application or a service: at every change of it, Nesoi sends a request to a URL that you choose.</source>
+        <source>A web-hook watches an application or a service. Whenever that changes, Nesoi sends a request to a URL that you choose.</source>
         <translation>Un web-hook observe une application ou un service&#xa0;: à chaque modification, Nesoi envoie une requête à une URL de votre choix.</translation>
     </message>
     <message>
-        <source>What is watched, names and endpoints are searched; in each, all the words have to be found.</source>
+        <source>The filter searches watched resources, names and endpoints. A web-hook must contain all the words.</source>
         <translation>La recherche porte sur ce qui est observé, les noms et les points d’accès&#xa0;; chaque web-hook doit contenir tous les mots.</translation>
     </message>
     <message>
@@ -2380,7 +2380,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Lecture des web-hooks…</translation>
     </message>
     <message>
-        <source>Web-hooks are shown as soon as a node answers.</source>
+        <source>Web-hooks appear as soon as a node can be reached.</source>
         <translation>Les web-hooks s’affichent dès qu’un nœud répond.</translation>
     </message>
     <message>
@@ -2388,7 +2388,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Aucun web-hook n’observe %1</translation>
     </message>
     <message>
-        <source>Create one, and Nesoi sends a request to a URL that you choose at every change.</source>
+        <source>Create one, and Nesoi sends a request to a URL of your choice after every change.</source>
         <translation>Créez-en un, et Nesoi enverra une requête à une URL de votre choix à chaque modification.</translation>
     </message>
     <message>
@@ -2401,9 +2401,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Afficher les web-hooks de toutes les applications et de tous les services</translation>
     </message>
     <message>
-        <source>Only of %1</source>
+        <source>Only for %1</source>
         <extracomment>Filter: only web-hooks that watch %1 (&quot;/app/shop&quot;).</extracomment>
-        <translation>Seulement de %1</translation>
+        <translation>Seulement pour %1</translation>
     </message>
     <message>
         <source>Failing</source>
@@ -2450,12 +2450,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>en échec</translation>
     </message>
     <message>
-        <source>Last answer: %1.</source>
+        <source>Last response: %1.</source>
         <extracomment>Result of the last delivery to a web-hook: %1 is an HTTP status code, such as 503, or a word such as &quot;timeout&quot;.</extracomment>
         <translation>Dernière réponse&#xa0;: %1.</translation>
     </message>
     <message>
-        <source>Next try: %1.</source>
+        <source>Next attempt: %1.</source>
         <extracomment>When a delivery to a web-hook will be repeated: %1 is a date and time.</extracomment>
         <translation>Prochaine tentative&#xa0;: %1.</translation>
     </message>
@@ -2506,15 +2506,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Nouveau web-hook…</translation>
     </message>
     <message>
-        <source>Show What It &amp;Watches</source>
-        <translation>Afficher ce qu’il &amp;observe</translation>
+        <source>Show &amp;Watched Resource</source>
+        <translation>Afficher la ressource &amp;observée</translation>
     </message>
     <message>
         <source>No web-hook selected</source>
         <translation>Aucun web-hook sélectionné</translation>
     </message>
     <message>
-        <source>Choose one in the list to see and edit it, and what was sent to it lately.</source>
+        <source>Choose one in the list to edit it and to see its recent deliveries.</source>
         <translation>Choisissez-en un dans la liste pour le voir et le modifier, et voir ce qui lui a été envoyé récemment.</translation>
     </message>
     <message numerus="yes">
@@ -2569,16 +2569,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>jours</translation>
     </message>
     <message>
-        <source>Expires without a heartbeat for</source>
+        <source>Expire after no heartbeat for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
-        <translation>Expire sans battement pendant</translation>
+        <translation>Expire sans heartbeat pendant</translation>
     </message>
     <message>
         <source>The host must register again within this time. Otherwise, it counts as expired.</source>
         <translation>L’hôte doit s’inscrire de nouveau dans ce délai. Sinon, il est considéré comme expiré.</translation>
     </message>
     <message>
-        <source>Is deleted when expired for</source>
+        <source>Delete after being expired for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>Est supprimé s’il a expiré depuis</translation>
     </message>
@@ -2623,7 +2623,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 n’a pas d’hôtes</translation>
     </message>
     <message>
-        <source>The service is back as soon as a host registers itself for it, or you create one.</source>
+        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
         <translation>Le service sera de retour dès qu’un hôte s’y inscrira ou que vous en créerez un.</translation>
     </message>
     <message>
@@ -2631,7 +2631,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Lecture des hôtes…</translation>
     </message>
     <message>
-        <source>Hosts are shown as soon as a node answers.</source>
+        <source>Hosts appear as soon as a node can be reached.</source>
         <translation>Les hôtes s’affichent dès qu’un nœud répond.</translation>
     </message>
     <message>
@@ -2646,19 +2646,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No host is expired</source>
+        <source>No host has expired</source>
         <translation>Aucun hôte n’a expiré</translation>
     </message>
     <message>
         <source>No host has missed its heartbeats.</source>
-        <translation>Tous les hôtes envoient leurs battements.</translation>
+        <translation>Tous les hôtes envoient leurs heartbeats.</translation>
     </message>
     <message>
         <source>Filter by name, label or endpoint</source>
         <translation>Filtrer par nom, étiquette ou point d’accès</translation>
     </message>
     <message>
-        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches names, labels and endpoints. A host must contain all the words.</source>
         <translation>La recherche porte sur les noms, les étiquettes et les points d’accès&#xa0;; chaque hôte doit contenir tous les mots.</translation>
     </message>
     <message>
@@ -2666,7 +2666,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Filtrer par service, nom, étiquette ou point d’accès</translation>
     </message>
     <message>
-        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches services, names, labels and endpoints. A host must contain all the words.</source>
         <translation>La recherche porte sur les services, les noms, les étiquettes et les points d’accès&#xa0;; chaque hôte doit contenir tous les mots.</translation>
     </message>
     <message>
@@ -2713,7 +2713,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>dépassé</translation>
     </message>
     <message>
-        <source>It says that it is the master, but another host said so later: clients trust that one.</source>
+        <source>This host claims to be the master, but another host made that claim later. Clients use the other host.</source>
         <translation>Il se dit maître, mais un autre hôte l’a dit après lui&#xa0;: les clients se fient à cet autre.</translation>
     </message>
     <message>
@@ -2737,9 +2737,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Maître</translation>
     </message>
     <message>
-        <source>Lifetime</source>
+        <source>TTL</source>
         <extracomment>Title of a column: how long a host stays alive without a heartbeat (time to live).</extracomment>
-        <translation>Durée de vie</translation>
+        <translation>TTL</translation>
     </message>
     <message>
         <source>Updated</source>
@@ -2757,12 +2757,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Service</translation>
     </message>
     <message>
-        <source>It uses %1 of %2.</source>
+        <source>It uses the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>Il utilise %1 dans sa version du %2.</translation>
     </message>
     <message>
-        <source>It has refused %1 of %2.</source>
+        <source>It has refused the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>Il a refusé %1 dans sa version du %2.</translation>
     </message>
@@ -2795,11 +2795,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>à l’essai</translation>
     </message>
     <message>
-        <source>Its --verify command has not accepted the change.</source>
+        <source>Its --verify command did not accept the change.</source>
         <translation>Sa commande --verify n’a pas accepté la modification.</translation>
     </message>
     <message>
-        <source>Its --verify command refuses the change with exit code %1.</source>
+        <source>Its --verify command refused the change with exit code %1.</source>
         <translation>Sa commande --verify refuse la modification avec le code de sortie %1.</translation>
     </message>
     <message>
@@ -2807,11 +2807,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Son programme ne peut pas démarrer avec la modification.</translation>
     </message>
     <message>
-        <source>Its program has ended with exit code %1 since the change.</source>
+        <source>Its program exited with code %1 after the change.</source>
         <translation>Son programme s’est terminé avec le code de sortie %1 depuis la modification.</translation>
     </message>
     <message>
-        <source>Its check fails since the change.</source>
+        <source>Its health check has been failing since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
         <translation>Son contrôle de santé échoue depuis la modification.</translation>
     </message>
@@ -2820,19 +2820,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Il ne peut pas écrire le nouveau fichier.</translation>
     </message>
     <message>
-        <source>It has expired since the change.</source>
+        <source>It expired after the change.</source>
         <translation>Il a expiré depuis la modification.</translation>
     </message>
     <message>
-        <source>It has restarted again and again since the change.</source>
+        <source>It has restarted repeatedly since the change.</source>
         <translation>Il a redémarré en boucle depuis la modification.</translation>
     </message>
     <message>
-        <source>It has ended, and has not registered again in time.</source>
+        <source>It exited and did not register again in time.</source>
         <translation>Il s’est arrêté et ne s’est pas réinscrit à temps.</translation>
     </message>
     <message>
-        <source>It has not become healthy with the change in time.</source>
+        <source>It did not become healthy in time after the change.</source>
         <translation>Il n’a pas été en bonne santé à temps avec la modification.</translation>
     </message>
     <message>
@@ -2848,23 +2848,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rien ne répond à %1.</translation>
     </message>
     <message>
-        <source>The name in %1 is not known.</source>
-        <translation>Le nom dans %1 est inconnu.</translation>
+        <source>Cannot resolve the host name in %1.</source>
+        <translation>Impossible de résoudre le nom d’hôte dans %1.</translation>
     </message>
     <message>
         <source>%1 cannot be reached.</source>
         <translation>%1 est injoignable.</translation>
     </message>
     <message>
-        <source>%1 did not answer in time.</source>
+        <source>%1 did not respond in time.</source>
         <translation>%1 n’a pas répondu à temps.</translation>
     </message>
     <message>
-        <source>The connection to %1 was lost before it answered.</source>
+        <source>The connection to %1 was lost before it responded.</source>
         <translation>La connexion à %1 a été perdue avant la réponse.</translation>
     </message>
     <message>
-        <source>The answer of %1 is too large to be taken.</source>
+        <source>The response from %1 is too large.</source>
         <translation>La réponse de %1 est trop grande.</translation>
     </message>
     <message>
@@ -2875,16 +2875,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ImportPlan</name>
     <message>
-        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <source>Skipped, because they are not applications, schemas, hosts or web-hooks: %1</source>
         <extracomment>%1: a list of paths.</extracomment>
         <translation>Omis, car ce ne sont ni des applications, ni des schémas, ni des hôtes, ni des web-hooks&#xa0;: %1</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>Le fichier est incomplet&#xa0;: son membre «&#xa0;gaps&#xa0;» indique ce qui manque.</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>Le fichier est incomplet&#xa0;: son champ «&#xa0;gaps&#xa0;» indique ce qui manque.</translation>
     </message>
     <message>
-        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <source>“config” does not match the file, so programs will not get the file. In an export, edit the file&apos;s “text” and remove “config”.</source>
         <extracomment>Do not translate the words in quotes.</extracomment>
         <translation>« config » ne correspond pas au fichier, les programmes ne recevront donc pas le fichier. Dans un export, modifiez son « text » et supprimez « config ».</translation>
     </message>
@@ -2963,11 +2963,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Taille normale</translation>
     </message>
     <message>
-        <source>What is wrong with the text</source>
-        <translation>Ce qui ne va pas dans le texte</translation>
+        <source>Errors in the text</source>
+        <translation>Erreurs dans le texte</translation>
     </message>
     <message>
-        <source>Place of the caret</source>
+        <source>Cursor position</source>
         <translation>Position du curseur</translation>
     </message>
     <message>
@@ -3038,8 +3038,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 est injoignable</translation>
     </message>
     <message>
-        <source>It is tried again by itself.</source>
-        <translation>De nouvelles tentatives ont lieu d’elles-mêmes.</translation>
+        <source>The console keeps trying to connect.</source>
+        <translation>La console continue d’essayer de se connecter.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3051,13 +3051,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>À propos de Nesoi</translation>
     </message>
     <message>
-        <source>Version %1, with Qt %2</source>
+        <source>Release %1, with Qt %2</source>
         <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
         <translation>Version %1, avec Qt %2</translation>
     </message>
     <message>
         <source>Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their hosts, web-hooks. Nesoi is Greek for islands.</source>
-        <translation>Affiche et modifie ce que contient une grappe Nesoi&#xa0;: les applications et leur configuration, les services et leurs hôtes, les web-hooks. Nesoi signifie «&#xa0;îles&#xa0;» en grec.</translation>
+        <translation>Affiche et modifie ce que contient un cluster Nesoi&#xa0;: les applications et leur configuration, les services et leurs hôtes, les web-hooks. Nesoi signifie «&#xa0;îles&#xa0;» en grec.</translation>
     </message>
     <message>
         <source>Free software under the Apache License 2.0.</source>
@@ -3085,9 +3085,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>0, calm</source>
+        <source>0, normal</source>
         <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, calme</translation>
+        <translation>0, normal</translation>
     </message>
     <message>
         <source>8, alarm</source>
@@ -3117,8 +3117,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Génération</translation>
     </message>
     <message>
-        <source>Heartbeat</source>
-        <translation>Battement</translation>
+        <source>Gossip heartbeat</source>
+        <translation>Heartbeat gossip</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -3126,7 +3126,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Priorité</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <translation>Version</translation>
     </message>
     <message>
@@ -3143,7 +3143,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>phi %1</translation>
     </message>
     <message>
-        <source>Version %1</source>
+        <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
         <translation>Version %1</translation>
     </message>
@@ -3166,9 +3166,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>id %1</translation>
     </message>
     <message>
-        <source>No member selected</source>
+        <source>No node selected</source>
         <extracomment>Shown instead of the description of a cluster member.</extracomment>
-        <translation>Aucun membre sélectionné</translation>
+        <translation>Aucun nœud sélectionné</translation>
     </message>
     <message>
         <source>Choose one on the map or in the table.</source>
@@ -3198,11 +3198,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious its silence is: 8 is as good as certainly dead.</source>
+        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
         <translation>À quel point son silence est suspect&#xa0;: à 8, il est presque sûrement mort.</translation>
     </message>
     <message>
-        <source>How far its clock is ahead of that of the node that the console talks to.</source>
+        <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>De combien son horloge avance sur celle du nœud auquel la console parle.</translation>
     </message>
     <message>
@@ -3231,7 +3231,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Horloge</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <extracomment>Title of a column: the version of a member&apos;s software.</extracomment>
         <translation>Version</translation>
     </message>
@@ -3271,8 +3271,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>il y a %1 s</translation>
     </message>
     <message>
-        <source>When its last finished comparison with another member began. If that was more than a minute ago, it lags.</source>
-        <translation>Quand a commencé sa dernière comparaison terminée avec un autre membre. Si c’était il y a plus d’une minute, il est en retard.</translation>
+        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
+        <translation>Quand a commencé sa dernière comparaison terminée avec un autre nœud. Si c’était il y a plus d’une minute, il est en retard.</translation>
     </message>
     <message>
         <source>Compared</source>
@@ -3411,12 +3411,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 copié.</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Membres</translation>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
     </message>
     <message>
         <source>Cluster “%1”, as %2 sees it</source>
-        <translation>Grappe «&#xa0;%1&#xa0;», vue par %2</translation>
+        <translation>Cluster «&#xa0;%1&#xa0;», vu par %2</translation>
     </message>
     <message>
         <source>Connect to this &amp;Node</source>
@@ -3428,17 +3428,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Copier l’a&amp;dresse</translation>
     </message>
     <message>
-        <source>How the members have been doing</source>
-        <translation>Comment se portent les membres au fil du temps</translation>
+        <source>Recent measurements of the nodes</source>
+        <translation>Comment se portent les nœuds au fil du temps</translation>
     </message>
     <message>
-        <source>Choose a member on the map or in the table.</source>
-        <translation>Choisissez un membre sur la carte ou dans le tableau.</translation>
+        <source>Choose a node on the map or in the table.</source>
+        <translation>Choisissez un nœud sur la carte ou dans le tableau.</translation>
     </message>
     <message>
         <source>Cluster</source>
         <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Grappe</translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>Selected node</source>
@@ -3511,7 +3511,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Résultat</translation>
     </message>
     <message>
-        <source>Conflict %1: take mine, theirs or both, or write here what should stand.</source>
+        <source>Conflict %1: take mine, theirs or both, or write the result here.</source>
         <translation>Conflit %1&#xa0;: prenez la vôtre, l’autre ou les deux, ou écrivez ici ce qui doit rester.</translation>
     </message>
     <message numerus="yes">
@@ -3553,7 +3553,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>«&#xa0;%1&#xa0;» existe déjà. Choisissez un autre nom.</translation>
     </message>
     <message>
-        <source>A name has 128 characters at most.</source>
+        <source>A name can have at most 128 characters.</source>
         <translation>Un nom compte au plus 128 caractères.</translation>
     </message>
     <message>
@@ -3562,33 +3562,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>«&#xa0;%1&#xa0;» est un nom réservé. Choisissez-en un autre.</translation>
     </message>
     <message>
-        <source>A name is made of the letters A to Z and a to z, digits, “.”, “_” and “-”, and is neither “.” nor “..”.</source>
+        <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>Un nom se compose des lettres A à Z et a à z, de chiffres, de «&#xa0;.&#xa0;», «&#xa0;_&#xa0;» et «&#xa0;-&#xa0;», et n’est ni «&#xa0;.&#xa0;» ni «&#xa0;..&#xa0;».</translation>
     </message>
 </context>
 <context>
     <name>nesoi::NodeHints</name>
     <message>
-        <source>The disk does not accept writes: see the log of the node.</source>
+        <source>The node cannot write to its disk. See its log.</source>
         <translation>Le disque n’accepte pas les écritures : consultez le journal du nœud.</translation>
     </message>
     <message>
-        <source>The disk is nearly full: %1 are free.</source>
+        <source>The disk is nearly full: only %1 is free.</source>
         <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
         <translation>Le disque est presque plein : il reste %1.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used.</source>
+        <source>%1 % of --max-storage is used.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>%1 % de --max-storage sont utilisés.</translation>
     </message>
     <message>
-        <source>The memory grows steadily: from %1 to %2 in the last minutes.</source>
+        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
         <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
         <translation>La mémoire augmente sans cesse : de %1 à %2 ces dernières minutes.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx): see the log of the node.</source>
+        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
         <translation>
             <numerusform>%Ln requête a échoué dans la dernière minute (5xx) : consultez le journal du nœud.</numerusform>
             <numerusform>%Ln requêtes ont échoué dans la dernière minute (5xx) : consultez le journal du nœud.</numerusform>
@@ -3685,7 +3685,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Cluster “%1”, through %2</source>
-        <translation>Grappe «&#xa0;%1&#xa0;», via %2</translation>
+        <translation>Cluster «&#xa0;%1&#xa0;», via %2</translation>
     </message>
     <message>
         <source>Health</source>
@@ -3697,7 +3697,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Modifications récentes</translation>
     </message>
     <message>
-        <source>Nothing has changed since you connected. What changes, at whichever node, appears here.</source>
+        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
         <translation>Rien n’a changé depuis votre connexion. Tout changement, sur quelque nœud que ce soit, apparaîtra ici.</translation>
     </message>
     <message>
@@ -3722,8 +3722,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Services</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Membres</translation>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
     </message>
     <message numerus="yes">
         <source>%Ln dead</source>
@@ -3781,12 +3781,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>aucun en échec</translation>
     </message>
     <message>
-        <source>no right</source>
+        <source>no permission</source>
         <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
         <translation>non autorisé</translation>
     </message>
     <message>
-        <source>only a part</source>
+        <source>partial count</source>
         <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
         <translation>en partie seulement</translation>
     </message>
@@ -3877,7 +3877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This has not worked.</source>
+        <source>The operation failed.</source>
         <translation>L’opération a échoué.</translation>
     </message>
     <message numerus="yes">
@@ -3944,7 +3944,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
         <translation>Votre jeton ne permet pas de lire tous les hôtes, les instances concernées sont donc inconnues.</translation>
     </message>
     <message>
@@ -4000,18 +4000,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Aucune instance active n’a le nom ou l’étiquette «&#xa0;%1&#xa0;».</translation>
     </message>
     <message>
-        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <source>The current secret of the web-hook will be lost. Undo cannot restore it.</source>
         <translation>Le secret actuel du web-hook sera perdu. L’annulation ne peut pas le rétablir.</translation>
     </message>
     <message>
         <source>“nesoi run” writes this host, so its next heartbeat reverts the change.</source>
         <extracomment>Do not translate “nesoi run”.</extracomment>
-        <translation>«&#xa0;nesoi run&#xa0;» écrit cet hôte, son prochain battement annulera donc la modification.</translation>
+        <translation>«&#xa0;nesoi run&#xa0;» écrit cet hôte, son prochain heartbeat annulera donc la modification.</translation>
     </message>
     <message>
         <source>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</source>
         <extracomment>Do not translate “nesoi run”.</extracomment>
-        <translation>Si «&#xa0;nesoi run&#xa0;» ou un autre programme écrit cet hôte, son prochain battement annulera la modification.</translation>
+        <translation>Si «&#xa0;nesoi run&#xa0;» ou un autre programme écrit cet hôte, son prochain heartbeat annulera la modification.</translation>
     </message>
 </context>
 <context>
@@ -4048,16 +4048,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Cette connexion est en lecture seule.</translation>
     </message>
     <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Votre jeton n’a pas le droit de la modifier.</translation>
+        <source>Your token has no write permission on this resource.</source>
+        <translation>Votre jeton n’a pas l’autorisation d’écrire sur cette ressource.</translation>
     </message>
     <message>
-        <source>Another user has just changed it.</source>
-        <translation>Quelqu’un vient de la modifier.</translation>
+        <source>Another user has just changed this resource.</source>
+        <translation>Quelqu’un vient de modifier cette ressource.</translation>
     </message>
     <message>
-        <source>It is not known whether it was changed: review it again.</source>
-        <translation>On ne sait pas si elle a été modifiée&#xa0;: vérifiez-la de nouveau.</translation>
+        <source>It is not known whether this resource was changed. Review it again.</source>
+        <translation>On ne sait pas si cette ressource a été modifiée&#xa0;: vérifiez-la de nouveau.</translation>
     </message>
     <message>
         <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
@@ -4075,12 +4075,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Le jeton reçoit un nouveau secret, qui n’est affiché qu’une fois.</translation>
     </message>
     <message>
-        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <source>If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards.</source>
         <translation>Si le web-hook avait un secret, il revient sans celui-ci. Saisissez-le de nouveau ensuite.</translation>
     </message>
     <message>
-        <source>It has been changed since.</source>
-        <translation>Elle a été modifiée depuis.</translation>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>Cette ressource a été modifiée entre-temps.</translation>
     </message>
     <message>
         <source>Its earlier content is not known.</source>
@@ -4129,12 +4129,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <source>The service %1 has no other hosts, so it will disappear as well.</source>
         <extracomment>%1: name of a service.</extracomment>
         <translation>Le service %1 n’a pas d’autre hôte et disparaîtra donc aussi.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <source>%Ln service(s) have no other hosts, so they will disappear as well.</source>
         <translation>
             <numerusform>%Ln service n’a pas d’autres hôtes et disparaît donc aussi.</numerusform>
             <numerusform>%Ln services n’ont pas d’autres hôtes et disparaissent donc aussi.</numerusform>
@@ -4160,7 +4160,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <source>Its users lose access at once. A new token with the same name gets a different secret.</source>
         <translation>Quiconque l’utilise perd l’accès immédiatement. Un nouveau jeton de ce nom aura un autre secret.</translation>
     </message>
     <message>
@@ -4172,15 +4172,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Elle a été supprimée.</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <source>This web-hook has a secret, which nodes never show. Create the new web-hook yourself, and enter the secret there.</source>
         <translation>Ce web-hook a un secret, que les nœuds ne montrent pas&#xa0;: créez le nouveau avec son secret.</translation>
     </message>
     <message>
-        <source>It was changed after it was copied, so both exist now.</source>
-        <translation>Elle a été modifiée après sa copie, les deux existent donc maintenant.</translation>
+        <source>The resource was changed after it was copied, so both the original and the copy exist.</source>
+        <translation>La ressource a été modifiée après sa copie, les deux existent donc maintenant.</translation>
     </message>
     <message>
-        <source>%1 exists already.</source>
+        <source>%1 already exists.</source>
         <translation>%1 existe déjà.</translation>
     </message>
     <message numerus="yes">
@@ -4235,7 +4235,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>It has come back, and is kept.</source>
+        <source>The host has come back, so it is kept.</source>
         <translation>Il est de retour et est conservé.</translation>
     </message>
     <message>
@@ -4249,7 +4249,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Renommer</translation>
     </message>
     <message>
-        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <source>Web-hooks, token rules and the history stay with the old name.</source>
         <translation>Les web-hooks, les règles des jetons et l’historique restent liés à l’ancien nom.</translation>
     </message>
     <message>
@@ -4272,8 +4272,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Clients no longer find such a host, even if it sends heartbeats or restarts.</source>
-        <translation>Les clients ne trouvent plus un tel hôte, même s’il envoie des battements ou redémarre.</translation>
+        <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
+        <translation>Les clients ne trouvent plus un tel hôte, même s’il envoie des heartbeats ou redémarre.</translation>
     </message>
 </context>
 <context>
@@ -4303,7 +4303,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ResourceBrowser</name>
     <message>
-        <source>Select a single one to see what it holds.</source>
+        <source>Select a single one to see its content.</source>
         <translation>Sélectionnez un seul élément pour voir son contenu.</translation>
     </message>
     <message>
@@ -4339,7 +4339,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Cop&amp;y to Another Cluster…</source>
         <extracomment>Copies a resource, after the user has chosen the cluster and seen the difference.</extracomment>
-        <translation>Copier &amp;vers une autre grappe…</translation>
+        <translation>Copier &amp;vers un autre cluster…</translation>
     </message>
 </context>
 <context>
@@ -4363,8 +4363,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web-hook de %1</translation>
     </message>
     <message>
-        <source>Member</source>
-        <translation>Membre</translation>
+        <source>Node</source>
+        <translation>Nœud</translation>
     </message>
 </context>
 <context>
@@ -4390,7 +4390,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Réessayer</translation>
     </message>
     <message>
-        <source>%1 is not there</source>
+        <source>%1 does not exist</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 n’existe pas</translation>
     </message>
@@ -4468,7 +4468,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Abandonner</translation>
     </message>
     <message>
-        <source>Goes back to what stands on the node; can be undone</source>
+        <source>Reverts to the version stored on the node. You can undo this.</source>
         <translation>Revient à ce qui est sur le nœud&#xa0;; peut être annulé</translation>
     </message>
     <message>
@@ -4536,7 +4536,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Accès refusé</translation>
     </message>
     <message>
-        <source>None that you may read</source>
+        <source>None that you have permission to read</source>
         <translation>Rien que vous puissiez lire</translation>
     </message>
 </context>
@@ -4596,44 +4596,44 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RightsNotice</name>
     <message>
-        <source>Your token may read only some applications.</source>
+        <source>Your token has permission to read only some applications.</source>
         <translation>Votre jeton ne permet de lire que certaines applications.</translation>
     </message>
     <message>
-        <source>Your token may not read applications.</source>
+        <source>Your token does not have permission to read applications.</source>
         <translation>Votre jeton ne permet pas de lire les applications.</translation>
     </message>
     <message>
-        <source>Your token may read only some services.</source>
+        <source>Your token has permission to read only some services.</source>
         <translation>Votre jeton ne permet de lire que certains services.</translation>
     </message>
     <message>
-        <source>Your token may not read services.</source>
+        <source>Your token does not have permission to read services.</source>
         <translation>Votre jeton ne permet pas de lire les services.</translation>
     </message>
     <message>
-        <source>Your token may read only some web-hooks.</source>
+        <source>Your token has permission to read only some web-hooks.</source>
         <translation>Votre jeton ne permet de lire que certains web-hooks.</translation>
     </message>
     <message>
-        <source>Your token may not read web-hooks.</source>
+        <source>Your token does not have permission to read web-hooks.</source>
         <translation>Votre jeton ne permet pas de lire les web-hooks.</translation>
     </message>
     <message>
-        <source>Your token may read only some resources.</source>
+        <source>Your token has permission to read only some resources.</source>
         <translation>Votre jeton ne permet de lire que certaines ressources.</translation>
     </message>
     <message>
-        <source>Your token may not read any resource.</source>
+        <source>Your token does not have permission to read any resource.</source>
         <translation>Votre jeton ne permet de lire aucune ressource.</translation>
     </message>
     <message>
-        <source>Your token may read only a part of %1.</source>
+        <source>Your token has permission to read only a part of %1.</source>
         <extracomment>%1 is a path such as /srv/shop.</extracomment>
         <translation>Votre jeton ne permet de lire qu’une partie de %1.</translation>
     </message>
     <message>
-        <source>Your token may not read %1.</source>
+        <source>Your token does not have permission to read %1.</source>
         <translation>Votre jeton ne permet pas de lire %1.</translation>
     </message>
     <message>
@@ -4657,12 +4657,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Étapes</translation>
     </message>
     <message>
-        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
         <translation>Combien d’instances ont la modification après chaque étape&#xa0;: nombres ou pourcentages croissants.</translation>
     </message>
     <message>
-        <source>First label</source>
-        <translation>Première étiquette</translation>
+        <source>Canary label</source>
+        <translation>Étiquette canari</translation>
     </message>
     <message>
         <source>The instances with this label get the change first.</source>
@@ -4694,11 +4694,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Lancer le déploiement</translation>
     </message>
     <message>
-        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
-        <translation>Quelques instances reçoivent d’abord la modification. Si l’une d’elles échoue, la grappe retire la modification.</translation>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Les instances canari reçoivent la modification en premier. Si une instance échoue, le cluster effectue un retour arrière.</translation>
     </message>
     <message>
-        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
         <translation>Un déploiement transporte un fichier, la configuration sera donc enregistrée comme fichier JSON.</translation>
     </message>
     <message>
@@ -4706,12 +4706,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>L’application a été modifiée ailleurs. Fusionnez d’abord cette modification dans l’éditeur.</translation>
     </message>
     <message>
-        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
         <extracomment>%1: names of members of a JSON document.</extracomment>
         <translation>Un déploiement ne transporte que la configuration. Annulez vos modifications de %1 ou enregistrez sans déploiement.</translation>
     </message>
     <message>
-        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <source>No running instance can try the change. Start one, or save without a rollout.</source>
         <translation>Aucune instance active ne pourrait essayer la modification. Démarrez-en une ou enregistrez sans déploiement.</translation>
     </message>
     <message>
@@ -4724,8 +4724,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Promouvoir</translation>
     </message>
     <message>
-        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
-        <translation>Toutes les instances reçoivent la modification en même temps. Elle n’est plus retirée si l’une d’elles échoue.</translation>
+        <source>All instances get the change at once. It will no longer be rolled back if one of them fails.</source>
+        <translation>Toutes les instances reçoivent la modification en même temps. Il n’y aura plus de retour arrière si l’une d’elles échoue.</translation>
     </message>
     <message>
         <source>Abort the rollout of %1</source>
@@ -4736,8 +4736,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Interrompre le déploiement</translation>
     </message>
     <message>
-        <source>Only instances that try the change go back. The application stays as it is.</source>
-        <translation>Seules les instances qui essaient la modification reviennent en arrière. L’application reste telle quelle.</translation>
+        <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
+        <translation>Seules les instances qui essaient la modification font un retour arrière. L’application reste telle quelle.</translation>
     </message>
 </context>
 <context>
@@ -4792,9 +4792,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>La modification a été enregistrée.</translation>
     </message>
     <message>
-        <source>Taken back in step %1 of %2</source>
+        <source>Rolled back in step %1 of %2</source>
         <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
-        <translation>Retiré à l’étape %1 sur %2</translation>
+        <translation>Retour arrière à l’étape %1 sur %2</translation>
     </message>
     <message>
         <source>Aborted in step %1 of %2</source>
@@ -4805,7 +4805,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Remplacé à l’étape %1 sur %2</translation>
     </message>
     <message>
-        <source>Another change of the application has ended the rollout.</source>
+        <source>Another change to the application has ended the rollout.</source>
         <translation>Une autre modification de l’application a mis fin au déploiement.</translation>
     </message>
     <message>
@@ -4817,15 +4817,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ce nœud est trop ancien pour les déploiements et les schémas</translation>
     </message>
     <message>
-        <source>Upgrade all members to use them.</source>
-        <translation>Mettez à niveau tous les membres pour les utiliser.</translation>
+        <source>Upgrade all nodes to use them.</source>
+        <translation>Mettez à niveau tous les nœuds pour les utiliser.</translation>
     </message>
     <message>
         <source>The rollout cannot be read</source>
         <translation>Impossible de lire le déploiement</translation>
     </message>
     <message>
-        <source>Your token may not read it.</source>
+        <source>Your token does not have permission to read it.</source>
         <translation>Votre jeton ne permet pas de le lire.</translation>
     </message>
     <message>
@@ -4877,7 +4877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Éditer cette modification</translation>
     </message>
     <message>
-        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <source>Some instances are trying another configuration. Saving a change ends the rollout.</source>
         <translation>Certaines instances essaient une autre configuration. Enregistrer une modification met fin au déploiement.</translation>
     </message>
     <message>
@@ -4912,7 +4912,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
-        <source>It needs a newer console.</source>
+        <source>Showing this rollout requires a newer release of the console.</source>
         <translation>Il nécessite une console plus récente.</translation>
     </message>
 </context>
@@ -4932,12 +4932,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rem&amp;placer…</translation>
     </message>
     <message>
-        <source>Searching after %1…</source>
+        <source>Searched up to %1…</source>
         <extracomment>Progress of a search. %1: path of a resource.</extracomment>
         <translation>Recherche à partir de %1…</translation>
     </message>
     <message>
-        <source>There may be more: the search has ended at %1.</source>
+        <source>There may be more results: the search stopped at %1.</source>
         <translation>Il y en a peut-être d’autres : la recherche s’est arrêtée à %1.</translation>
     </message>
     <message>
@@ -4953,7 +4953,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Quelles ressources contiennent un texte ?</translation>
     </message>
     <message>
-        <source>Such as a host name. You can replace it everywhere, and undo that.</source>
+        <source>Search for a host name, for example. You can replace the text everywhere, and undo the replacement.</source>
         <translation>Par exemple un nom d’hôte. Vous pouvez le remplacer partout, et annuler ce remplacement.</translation>
     </message>
     <message>
@@ -5065,7 +5065,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>La recherche a été arrêtée</translation>
     </message>
     <message>
-        <source>Nothing that you may read contains “%1”</source>
+        <source>No resource that you have permission to read contains “%1”</source>
         <translation>Rien de ce que vous pouvez lire ne contient «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
@@ -5166,7 +5166,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>They missed their heartbeats. Clients no longer find them.</source>
-        <translation>Ils n’ont plus envoyé de battements. Les clients ne les trouvent plus.</translation>
+        <translation>Ils n’ont plus envoyé de heartbeats. Les clients ne les trouvent plus.</translation>
     </message>
 </context>
 <context>
@@ -5195,11 +5195,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Pas encore de services</translation>
     </message>
     <message>
-        <source>A service is there as soon as a host registers itself for it, or you create its first host.</source>
+        <source>A service appears as soon as a host registers for it, or you create its first host.</source>
         <translation>Un service existe dès qu’un hôte s’y inscrit ou que vous créez son premier hôte.</translation>
     </message>
     <message>
-        <source>Only names of services are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only service names. A name must contain all the words.</source>
         <translation>La recherche ne porte que sur les noms des services&#xa0;; chacun doit contenir tous les mots.</translation>
     </message>
     <message>
@@ -5207,7 +5207,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Lecture des services…</translation>
     </message>
     <message>
-        <source>Services are shown as soon as a node answers.</source>
+        <source>Services appear as soon as a node can be reached.</source>
         <translation>Les services s’affichent dès qu’un nœud répond.</translation>
     </message>
 </context>
@@ -5251,7 +5251,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>All hosts are expired</source>
+        <source>All hosts have expired</source>
         <translation>Tous les hôtes ont expiré</translation>
     </message>
     <message numerus="yes">
@@ -5397,7 +5397,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Open cluster</source>
         <extracomment>The cluster needs no tokens.</extracomment>
-        <translation>Grappe ouverte</translation>
+        <translation>Cluster ouvert</translation>
     </message>
     <message>
         <source>Token not checked</source>
@@ -5413,7 +5413,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Anonyme</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything.</source>
+        <source>Anyone who can reach a node can read and change everything.</source>
         <translation>Quiconque peut joindre un nœud peut tout lire et tout modifier.</translation>
     </message>
 </context>
@@ -5443,11 +5443,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>The cluster doesn’t accept your token any more. Enter another one.</source>
-        <translation>La grappe n’accepte plus votre jeton. Saisissez-en un autre.</translation>
+        <translation>Le cluster n’accepte plus votre jeton. Saisissez-en un autre.</translation>
     </message>
     <message>
         <source>Enter a token. The cluster’s administrator can create one for you.</source>
-        <translation>Saisissez un jeton. L’administrateur de la grappe peut vous en créer un.</translation>
+        <translation>Saisissez un jeton. L’administrateur du cluster peut vous en créer un.</translation>
     </message>
     <message>
         <source>On a node, this command prints the administrator’s token:
@@ -5457,7 +5457,7 @@ nesoid --cluster-key-file FILE --admin-token</source>
 nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
-        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <source>The token is stored in your keyring or, if there is none, as plain text in %1.</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>Il est alors enregistré dans votre trousseau ou, à défaut, en clair dans %1.</translation>
     </message>
@@ -5476,7 +5476,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>The cluster doesn’t accept this token. It may be mistyped, expired, or meant for another cluster.</source>
-        <translation>La grappe n’accepte pas ce jeton. Il est peut-être mal saisi, expiré ou destiné à une autre grappe.</translation>
+        <translation>Le cluster n’accepte pas ce jeton. Il est peut-être mal saisi, expiré ou destiné à un autre cluster.</translation>
     </message>
     <message>
         <source>Sign In</source>
@@ -5486,7 +5486,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Write /app/NAME for an application, or /srv/NAME for a service.</source>
+        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
         <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
         <translation>Écrivez /app/NOM pour une application, ou /srv/NOM pour un service.</translation>
     </message>
@@ -5554,7 +5554,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>%1: as good as dead</source>
+        <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1&#xa0;: presque sûrement mort</translation>
     </message>
@@ -5564,7 +5564,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Écritures par seconde</translation>
     </message>
     <message>
-        <source>over %1: lags</source>
+        <source>over %1: lagging</source>
         <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
         <translation>plus de %1&#xa0;: en retard</translation>
     </message>
@@ -5581,8 +5581,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Chemin</translation>
     </message>
     <message>
-        <source>Right</source>
-        <translation>Droit</translation>
+        <source>Permission</source>
+        <translation>Autorisation</translation>
     </message>
     <message>
         <source>Add Rule</source>
@@ -5598,22 +5598,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>lire</translation>
     </message>
     <message>
-        <source>read and change</source>
+        <source>read and write</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>lire et modifier</translation>
+        <translation>lire et écrire</translation>
     </message>
     <message>
-        <source>nothing</source>
+        <source>none</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>rien</translation>
+        <translation>aucune</translation>
     </message>
     <message>
-        <source>What the token may do</source>
+        <source>Permissions</source>
         <extracomment>Heading of a list of rules.</extracomment>
-        <translation>Ce que permet le jeton</translation>
+        <translation>Autorisations</translation>
     </message>
     <message>
-        <source>A rule also holds for everything below its path. If several rules fit, the longest path decides.</source>
+        <source>A rule also applies to everything below its path. If several rules match, the one with the longest path wins.</source>
         <translation>Une règle vaut aussi pour tout ce qui se trouve sous son chemin. Si plusieurs règles conviennent, le chemin le plus long décide.</translation>
     </message>
     <message>
@@ -5637,12 +5637,12 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Vous utilisez le jeton « %1 ».</translation>
     </message>
     <message>
-        <source>This cluster is open to everybody</source>
-        <translation>Cette grappe est ouverte à tous</translation>
+        <source>This cluster is open to everyone</source>
+        <translation>Ce cluster est ouvert à tous</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything, without a token. To protect the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes one.</source>
-        <translation>Quiconque atteint un nœud peut tout lire et tout modifier, sans jeton. Pour protéger la grappe, démarrez ses nœuds avec une clé de grappe : nesoid --new-cluster-key FILE en crée une.</translation>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
+        <translation>Quiconque atteint un nœud peut tout lire et tout modifier, sans jeton. Pour protéger le cluster, démarrez ses nœuds avec une clé de cluster&#xa0;: nesoid --new-cluster-key FILE en crée une.</translation>
     </message>
     <message>
         <source>The tokens cannot be shown</source>
@@ -5653,7 +5653,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Il n’y a pas encore de jeton</translation>
     </message>
     <message>
-        <source>Create one for each application or person. It says what its owner may read and change.</source>
+        <source>Create one for each application or person. A token defines what its owner has permission to read and change.</source>
         <translation>Créez-en un pour chaque application ou personne. Il définit ce que son détenteur peut lire et modifier.</translation>
     </message>
     <message>
@@ -5714,7 +5714,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>La console ne connaît aucune application de ce nom. Vérifiez l’orthographe.</translation>
     </message>
     <message>
-        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
         <translation>Le jeton permettra de lire cette application avec son historique, son schéma, son déploiement et ses web-hooks, sans rien modifier. Laissez ce champ vide pour choisir d’autres règles.</translation>
     </message>
     <message>
@@ -5722,7 +5722,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Accès refusé</translation>
     </message>
     <message>
-        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
         <translation>Votre jeton ne permet pas de lire les jetons. Celui d’un administrateur le permet.</translation>
     </message>
     <message>
@@ -5812,10 +5812,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) do not respond, and may have more.</source>
+        <source>%Ln node(s) cannot be reached, and may have more changes.</source>
         <translation>
-            <numerusform>%Ln membre ne répond pas et peut avoir d’autres modifications.</numerusform>
-            <numerusform>%Ln membres ne répondent pas et peuvent avoir d’autres modifications.</numerusform>
+            <numerusform>%Ln nœud est injoignable et peut avoir d’autres modifications.</numerusform>
+            <numerusform>%Ln nœuds sont injoignables et peuvent avoir d’autres modifications.</numerusform>
         </translation>
     </message>
 </context>
@@ -5865,8 +5865,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Bienvenue dans Nesoi</translation>
     </message>
     <message>
-        <source>Connect to any node of your cluster: the console learns of the others from it.</source>
-        <translation>Connectez-vous à n’importe quel nœud de votre grappe&#xa0;: il fait connaître les autres à la console.</translation>
+        <source>Connect to any node of your cluster. The console discovers the other nodes automatically.</source>
+        <translation>Connectez-vous à n’importe quel nœud de votre cluster. La console découvre les autres nœuds automatiquement.</translation>
     </message>
     <message>
         <source>A&amp;ddress of a node</source>
@@ -5888,15 +5888,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>No cluster yet?</source>
-        <translation>Pas encore de grappe&#xa0;?</translation>
+        <translation>Pas encore de cluster&#xa0;?</translation>
     </message>
     <message>
-        <source>Start three nodes on this machine with this command, in the folder of Nesoi&apos;s sources. Then connect to the address above.</source>
+        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
         <translation>Démarrez trois nœuds sur cette machine avec cette commande, dans le dossier des sources de Nesoi. Connectez-vous ensuite à l’adresse ci-dessus.</translation>
     </message>
     <message>
         <source>Command that starts a cluster</source>
-        <translation>Commande qui démarre une grappe</translation>
+        <translation>Commande qui démarre un cluster</translation>
     </message>
     <message>
         <source>C&amp;opy</source>

@@ -12,64 +12,64 @@
 <context>
     <name>ErrorText</name>
     <message>
-        <source>There is nothing yet. Begin with { and }.</source>
+        <source>The text is empty. Start with { and }.</source>
         <translation>まだ何もありません。{ と } で始めてください。</translation>
     </message>
     <message>
-        <source>A value belongs here: a text in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
+        <source>Expected a value: a string in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
         <translation>ここには値が必要です: &quot;引用符&quot; で囲んだ文字列、数値、true、false、null、{ }、[ ] のいずれか。</translation>
     </message>
     <message>
-        <source>A name in &quot;quotes&quot; belongs here.</source>
+        <source>Expected a key in &quot;quotes&quot;.</source>
         <extracomment>The name of a member of a JSON object.</extracomment>
-        <translation>ここには &quot;引用符&quot; で囲んだ名前が必要です。</translation>
+        <translation>ここには &quot;引用符&quot; で囲んだキーが必要です。</translation>
     </message>
     <message>
-        <source>A colon belongs between a name and its value.</source>
-        <translation>名前と値の間にはコロンが必要です。</translation>
+        <source>Expected a colon between the key and its value.</source>
+        <translation>キーと値の間にはコロンが必要です。</translation>
     </message>
     <message>
         <source>A comma or a closing bracket is missing before this.</source>
         <translation>この前にコンマか閉じ括弧がありません。</translation>
     </message>
     <message>
-        <source>Leave this comma out: nothing follows before the closing bracket.</source>
+        <source>Remove this comma: nothing follows before the closing bracket.</source>
         <translation>このコンマは不要です: 閉じ括弧の前に何も続きません。</translation>
     </message>
     <message>
-        <source>This bracket does not close what was opened last.</source>
-        <translation>この括弧は最後に開いたものを閉じていません。</translation>
+        <source>This bracket does not match the last opening bracket.</source>
+        <translation>この括弧は直前の開き括弧と対応していません。</translation>
     </message>
     <message>
         <source>This bracket is never closed.</source>
         <translation>この括弧は閉じられていません。</translation>
     </message>
     <message>
-        <source>This text has no closing quote.</source>
+        <source>This string has no closing quote.</source>
         <translation>この文字列には閉じる引用符がありません。</translation>
     </message>
     <message>
-        <source>Write this character as an escape, such as \t for a tab.</source>
+        <source>Write this character as an escape sequence, such as \t for a tab.</source>
         <translation>この文字はエスケープで書いてください。タブなら \t です。</translation>
     </message>
     <message>
-        <source>After a backslash, JSON knows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
+        <source>After a backslash, JSON allows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
         <translation>JSON でバックスラッシュの後に置けるのは &quot; \ / b f n r t と、16 進 4 桁を伴う u だけです。バックスラッシュ自体は \\ と書いてください。</translation>
     </message>
     <message>
-        <source>This is not a valid JSON number. Put it into &quot;quotes&quot; if it is a text.</source>
+        <source>This is not a valid JSON number. If it is a string, put it in &quot;quotes&quot;.</source>
         <translation>JSON の有効な数値ではありません。文字列なら &quot;引用符&quot; で囲んでください。</translation>
     </message>
     <message>
-        <source>JSON knows the words true, false and null. Put any other text into &quot;quotes&quot;.</source>
-        <translation>JSON の単語は true、false、null だけです。ほかの文字列は &quot;引用符&quot; で囲んでください。</translation>
+        <source>Only the words true, false and null are valid without quotes. Put any other text in &quot;quotes&quot;.</source>
+        <translation>引用符なしで使える単語は true、false、null だけです。ほかの文字列は &quot;引用符&quot; で囲んでください。</translation>
     </message>
     <message>
-        <source>Nothing may follow here: the JSON has ended before this.</source>
+        <source>Unexpected text after the end of the JSON value.</source>
         <translation>ここには何も続けられません: JSON はこの前で終わっています。</translation>
     </message>
     <message>
-        <source>An object belongs here, in braces: { }.</source>
+        <source>Expected an object in braces: { }.</source>
         <translation>ここには波括弧 { } で囲んだオブジェクトが必要です。</translation>
     </message>
     <message>
@@ -77,56 +77,56 @@
         <translation>入れ子が深すぎます。</translation>
     </message>
     <message>
-        <source>This number would come back different, as it has more digits than can be kept. Put it into &quot;quotes&quot;.</source>
-        <translation>この数値は保持できる桁数を超えているため、変わって返ってきます。&quot;引用符&quot; で囲んでください。</translation>
+        <source>This number has too many digits to be stored exactly. Put it in &quot;quotes&quot;.</source>
+        <translation>この数値は桁数が多すぎるため、正確に保存できません。&quot;引用符&quot; で囲んでください。</translation>
     </message>
     <message>
-        <source>This name is used twice here. Choose another one.</source>
-        <translation>この名前はここで 2 回使われています。別の名前を選んでください。</translation>
+        <source>This key is used twice here. Choose another one.</source>
+        <translation>このキーはここで 2 回使われています。別のキーを選んでください。</translation>
     </message>
     <message>
-        <source>This time must be longer than 0 seconds, and at most 10 years.</source>
+        <source>This duration must be longer than 0 seconds, and at most 10 years.</source>
         <translation>時間は 0 秒より長く、10 年以内にしてください。</translation>
     </message>
     <message>
-        <source>A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.</source>
-        <translation>ここには https://10.0.0.7:4322/nesoi のような Web アドレスが必要です。空白と「#」は使えません。</translation>
+        <source>Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.</source>
+        <translation>ここには https://10.0.0.7:4322/nesoi のような URL が必要です。空白と「#」は使えません。</translation>
     </message>
     <message>
         <source>A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.</source>
         <translation>シークレットは 16 文字から 256 文字までです。ほかの Web フックのシークレットはコピーできません。</translation>
     </message>
     <message>
-        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
-        <translation>ルールには、/app/shop のようなアプリケーションやサービスのパス、/srv のようなコレクション全体、または /app/shop* のような先頭部分が必要です。</translation>
+        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a prefix such as /app/shop*.</source>
+        <translation>ルールには、/app/shop のようなアプリケーションやサービスのパス、/srv のようなコレクション全体、または /app/shop* のようなプレフィックスが必要です。</translation>
     </message>
     <message>
-        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <source>The field “config” is missing. It must hold the configuration.</source>
         <extracomment>Do not translate the word in quotes.</extracomment>
-        <translation>設定はメンバー「config」に書きますが、ここにはありません。</translation>
+        <translation>フィールド「config」がありません。設定はこのフィールドに書きます。</translation>
     </message>
     <message>
-        <source>Add the member “%1”.</source>
-        <translation>メンバー「%1」を追加してください。</translation>
+        <source>Add the field “%1”.</source>
+        <translation>フィールド「%1」を追加してください。</translation>
     </message>
     <message>
         <source>This must be the name of the resource. To change it, use More → Rename.</source>
         <translation>ここはリソースの名前でなければなりません。変更するには「その他」→「名前を変更」を使ってください。</translation>
     </message>
     <message>
-        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <source>Endpoints must map names to strings, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
         <translation>エンドポイントは {&quot;http&quot;: &quot;http://10.0.0.7/&quot;} のような名前と文字列の組です。</translation>
     </message>
     <message>
-        <source>Only true or false belongs here.</source>
+        <source>Expected true or false.</source>
         <translation>ここには true か false が必要です。</translation>
     </message>
     <message>
-        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
-        <translation>ここには &quot;2027-01-31 12:00:00&quot; のような UTC の日時が必要です。</translation>
+        <source>Expected a timestamp in UTC, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>ここには &quot;2027-01-31 12:00:00&quot; のような UTC のタイムスタンプが必要です。</translation>
     </message>
     <message>
-        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <source>“config” must match the values in the application&apos;s file. Edit the file on the “Configuration” tab.</source>
         <extracomment>Do not translate &quot;config&quot;.</extracomment>
         <translation>「config」の値はアプリケーションのファイルと同じでなければなりません。「設定」タブでファイルを編集してください。</translation>
     </message>
@@ -136,7 +136,7 @@
         <translation>「for」のパッチは JSON でのみ使えます。パッチを削除するか、JSON 形式を選んでください。</translation>
     </message>
     <message>
-        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
         <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
         <translation>ファイルの文字コード Latin-1 にない文字が含まれています。その文字を削除するか、「ドキュメント」タブで「encoding」を utf-8 にしてください。</translation>
     </message>
@@ -187,33 +187,33 @@
 <context>
     <name>HookTexts</name>
     <message>
-        <source>The last time, no answer came in time.</source>
+        <source>The last attempt timed out.</source>
         <translation>前回は時間内に応答がありませんでした。</translation>
     </message>
     <message>
-        <source>The last time, the receiver could not be reached.</source>
+        <source>The last attempt could not reach the receiver.</source>
         <translation>前回は受信側に接続できませんでした。</translation>
     </message>
     <message>
-        <source>The last time, the TLS connection failed or was not trusted.</source>
+        <source>In the last attempt, the TLS connection failed or was not trusted.</source>
         <translation>前回は TLS 接続に失敗したか、接続が信頼できませんでした。</translation>
     </message>
     <message>
-        <source>The last time, the node was not allowed to send there.</source>
+        <source>In the last attempt, the node was not allowed to send to this address.</source>
         <extracomment>The operators of a node decide where it may send notifications.</extracomment>
         <translation>前回はノードに送信先への送信が許可されていませんでした。</translation>
     </message>
     <message>
-        <source>The last answer had the status %1.</source>
+        <source>The last response had status %1.</source>
         <extracomment>%1: an HTTP status, such as 503.</extracomment>
         <translation>最後の応答のステータスは %1 でした。</translation>
     </message>
     <message>
-        <source>It is tried again any moment.</source>
+        <source>The next attempt is about to start.</source>
         <translation>まもなく再試行します。</translation>
     </message>
     <message>
-        <source>Next try in %1.</source>
+        <source>Next attempt in %1.</source>
         <extracomment>When a notification is sent again. %1: a duration, such as &quot;8 s&quot;.</extracomment>
         <translation>%1後に再試行します。</translation>
     </message>
@@ -255,25 +255,25 @@
         </translation>
     </message>
     <message>
-        <source>Nothing has been sent to it yet.</source>
+        <source>Nothing has been sent to this web-hook yet.</source>
         <translation>まだ何も送信されていません。</translation>
     </message>
     <message>
-        <source>The last notification was received, %1.</source>
+        <source>The last notification was received %1.</source>
         <comment>%1 is how long ago</comment>
         <translation>最後の通知は受信されました (%1)。</translation>
     </message>
     <message>
-        <source>Nothing waits to be sent.</source>
+        <source>No notification is pending.</source>
         <translation>送信待ちのものはありません。</translation>
     </message>
     <message>
-        <source>It was given up until %1 changes or a test is received.</source>
+        <source>Deliveries have stopped until %1 changes or a test succeeds.</source>
         <extracomment>%1: the resource that a web-hook watches, such as &quot;/app/shop&quot;.</extracomment>
         <translation>%1 が変更されるか、テストが受信されるまで送信を中止しています。</translation>
     </message>
     <message>
-        <source>The last time, nothing was sent, because the leading node could not write to its disk.</source>
+        <source>The last attempt sent nothing, because the leader could not write to its disk.</source>
         <translation>前回は、リーダーのノードがディスクに書き込めなかったため、何も送信されませんでした。</translation>
     </message>
     <message>
@@ -281,35 +281,35 @@
         <translation>リダイレクトには対応していません。受信側の新しいアドレスを入力してください。</translation>
     </message>
     <message>
-        <source>The receiver demands a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
+        <source>The receiver requires a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
         <translation>受信側が署名またはパスワードを求めています。シークレットが受信側のものと同じか確認するか、アドレスにユーザー名とパスワードを加えてください。</translation>
     </message>
     <message>
-        <source>The receiver answers, but not at this address. Correct the path in the address.</source>
+        <source>The receiver responds, but not at this address. Correct the path in the address.</source>
         <translation>受信側は応答しますが、このアドレスでは受け付けていません。アドレスのパスを修正してください。</translation>
     </message>
     <message>
-        <source>The receiver was reached, but had a problem. Look at its answer below, and at its log.</source>
+        <source>The receiver was reached, but reported an error. Check its response below, and its log.</source>
         <translation>受信側に接続できましたが、問題が起きました。下の応答と受信側のログを確認してください。</translation>
     </message>
     <message>
-        <source>The receiver must answer first and do slow work afterwards. If it is fast, a firewall may drop the requests.</source>
+        <source>The receiver must respond first and do slow work afterwards. If it already does, a firewall may be dropping the requests.</source>
         <translation>受信側は先に応答し、時間のかかる処理はその後に行う必要があります。受信側が速い場合は、ファイアウォールがリクエストを破棄しているかもしれません。</translation>
     </message>
     <message>
-        <source>Check that the receiver runs, that the host and the port in its address are right, and that no firewall is between it and the nodes.</source>
+        <source>Check that the receiver is running, that the host and port in its address are correct, and that no firewall blocks the nodes from reaching it.</source>
         <translation>受信側が動作していること、アドレスのホストとポートが正しいこと、受信側とノードの間にファイアウォールがないことを確認してください。</translation>
     </message>
     <message>
-        <source>The receiver needs a certificate for its host name that the systems of the nodes trust.</source>
-        <translation>受信側には、ノードのシステムが信頼する、そのホスト名の証明書が必要です。</translation>
+        <source>The receiver needs a certificate for its host name, issued by a CA that the nodes trust.</source>
+        <translation>受信側には、ノードが信頼する認証局が発行した、そのホスト名の証明書が必要です。</translation>
     </message>
     <message>
-        <source>Choose another receiver, or allow this one with the option --hook-allow of the nodes.</source>
+        <source>Choose another receiver, or allow this one with the --hook-allow option of the nodes.</source>
         <translation>別の受信側を選ぶか、ノードのオプション --hook-allow でこの受信側を許可してください。</translation>
     </message>
     <message>
-        <source>Free space on the disk of the leading node. Its log says more.</source>
+        <source>Free up space on the leader&apos;s disk. See its log for details.</source>
         <translation>リーダーのノードのディスクに空きを作ってください。詳しくはそのログを見てください。</translation>
     </message>
 </context>
@@ -320,7 +320,7 @@
         <translation>新しいトークン</translation>
     </message>
     <message>
-        <source>Copy the token %1 now. It is never shown again.</source>
+        <source>Copy the token %1 now. It will not be shown again.</source>
         <extracomment>%1: name of a token.</extracomment>
         <translation>今すぐトークン %1 をコピーしてください。二度と表示されません。</translation>
     </message>
@@ -346,37 +346,37 @@
         <translation>アドレス[,アドレス…]</translation>
     </message>
     <message>
-        <source>“%1” is not understood: see --help.</source>
+        <source>Unexpected argument “%1”. See --help.</source>
         <extracomment>%1 is an unexpected argument on the command line.</extracomment>
-        <translation>「%1」は解釈できません: --help を見てください。</translation>
+        <translation>予期しない引数「%1」です。--help を参照してください。</translation>
     </message>
 </context>
 <context>
     <name>nesoi::AccessCheck</name>
     <message>
-        <source>Write a path, such as /app/shop.</source>
+        <source>Enter a path, such as /app/shop.</source>
         <translation>/app/shop のようなパスを入力してください。</translation>
     </message>
     <message>
-        <source>The token may read and change it.</source>
-        <translation>このトークンは読み取りと変更ができます。</translation>
+        <source>The token has read and write permission on this path.</source>
+        <translation>このトークンには、このパスの読み取り権限と書き込み権限があります。</translation>
     </message>
     <message>
-        <source>The token may read it, but not change it.</source>
-        <translation>このトークンは読み取れますが、変更はできません。</translation>
+        <source>The token has read permission on this path, but no write permission.</source>
+        <translation>このトークンには、このパスの読み取り権限はありますが、書き込み権限はありません。</translation>
     </message>
     <message>
-        <source>The token sees only a part of what is below.</source>
-        <translation>このトークンには、その下の一部だけが見えます。</translation>
+        <source>The token can read only some of the resources below this path.</source>
+        <translation>このトークンでは、このパスの下の一部のリソースしか読み取れません。</translation>
     </message>
     <message>
-        <source>The token may not even read it.</source>
-        <translation>このトークンは読み取ることもできません。</translation>
+        <source>The token has no permission on this path.</source>
+        <translation>このトークンには、このパスの権限がありません。</translation>
     </message>
     <message>
-        <source>&amp;What may this token do at</source>
+        <source>&amp;What can this token do at this path?</source>
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>このトークンにできること(&amp;W)、パス</translation>
+        <translation>このパスでトークンにできること(&amp;W)</translation>
     </message>
 </context>
 <context>
@@ -431,7 +431,7 @@
 <context>
     <name>nesoi::ApiResponse</name>
     <message>
-        <source>The node answered %1 (%2).</source>
+        <source>The node responded with %1 (%2).</source>
         <extracomment>%1 is an HTTP status code, such as 503. %2 is its name in English, such as &quot;Service Unavailable&quot;.</extracomment>
         <translation>ノードが %1 (%2) を返しました。</translation>
     </message>
@@ -465,7 +465,7 @@
         <translation>アプリケーションには名前と設定があり、設定はそのプログラムが読み取り、監視します。</translation>
     </message>
     <message>
-        <source>Only names are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only names. A name must contain all the words.</source>
         <translation>名前だけを検索します。すべての語を含む名前が見つかります。</translation>
     </message>
     <message>
@@ -473,7 +473,7 @@
         <translation>アプリケーションを読み込み中…</translation>
     </message>
     <message>
-        <source>Applications are shown as soon as a node answers.</source>
+        <source>Applications appear as soon as a node can be reached.</source>
         <translation>ノードが応答すると、アプリケーションが表示されます。</translation>
     </message>
 </context>
@@ -617,8 +617,8 @@
 <context>
     <name>nesoi::ChangeSet</name>
     <message>
-        <source>Order of the members</source>
-        <translation>メンバーの順序</translation>
+        <source>Order of the keys</source>
+        <translation>キーの順序</translation>
     </message>
     <message>
         <source>Order in %1</source>
@@ -650,11 +650,11 @@
         <translation>ファイル</translation>
     </message>
     <message>
-        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <source>A file and its values must match. Choose either all of their changes or none.</source>
         <translation>ファイルとその値は一致している必要があります。それらの変更をすべて選ぶか、すべて外してください。</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>この選択では、ファイルの %L1 行目が無効になります。前後の変更をまとめて選んでください。</translation>
     </message>
     <message>
@@ -666,7 +666,7 @@
         <translation>%L1 行目</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
         <translation>この選択では、ファイルの %L1 行目が別のセクションに入ります。前後の変更をまとめて選んでください。</translation>
     </message>
 </context>
@@ -731,7 +731,7 @@
         <translation>現在と比較(&amp;C)…</translation>
     </message>
     <message>
-        <source>Lists what was different at this time, and can bring it back</source>
+        <source>Lists what was different at that time, and lets you restore it</source>
         <translation>その時点での違いを一覧表示し、元に戻せます</translation>
     </message>
     <message>
@@ -781,8 +781,8 @@
         </translation>
     </message>
     <message>
-        <source>The list does not follow changes at the moment.</source>
-        <translation>現在、新しい変更はリストに表示されません。</translation>
+        <source>The list is paused and does not show new changes.</source>
+        <translation>リストは一時停止中で、新しい変更は表示されません。</translation>
     </message>
     <message>
         <source>Who changed what. Select two versions of a resource to compare them, or several changes to undo them.</source>
@@ -798,7 +798,7 @@
         <translation>一時停止(&amp;P)</translation>
     </message>
     <message>
-        <source>Brings this version back. Shows the difference before anything is sent.</source>
+        <source>Restores this version. Shows the difference before anything is sent.</source>
         <translation>このバージョンに戻します。送信前に差分を表示します。</translation>
     </message>
     <message>
@@ -823,11 +823,11 @@
         <translation>差分は不明です。%1</translation>
     </message>
     <message>
-        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>同じリソースのより新しい変更が選択されていないため、選択した変更の一部は元に戻されません。</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file, also the older ones</source>
+        <source>Writes the listed changes to a file, including older ones</source>
         <translation>一覧の変更を、古いものも含めてファイルに書き出します</translation>
     </message>
     <message>
@@ -844,18 +844,18 @@
         <translation>ホストを表示(&amp;O)</translation>
     </message>
     <message>
-        <source>Each instance changes its host when it gets a new configuration</source>
+        <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>各インスタンスは、新しい設定を受け取ると自身のホストを変更します</translation>
     </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
     <message>
-        <source>No node of the cluster can be reached.</source>
+        <source>Cannot reach any node of the cluster.</source>
         <translation>クラスターのどのノードにも接続できません。</translation>
     </message>
     <message>
-        <source>%1 answers, but it is not a Nesoi node.</source>
+        <source>%1 responds, but it is not a Nesoi node.</source>
         <translation>%1 は応答していますが、Nesoi のノードではありません。</translation>
     </message>
     <message>
@@ -867,7 +867,7 @@
         <translation>ノードのアドレスがわかりません。</translation>
     </message>
     <message>
-        <source>The connection to the node was lost before it answered.</source>
+        <source>The connection to the node was lost before it responded.</source>
         <translation>応答の前にノードとの接続が切れました。</translation>
     </message>
     <message>
@@ -906,14 +906,14 @@
         <translation>クラスターはまだわかりません。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s): %1.</source>
+        <source>%Ln node(s): %1.</source>
         <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
         <translation>
-            <numerusform>メンバー %Ln: %1。</numerusform>
+            <numerusform>ノード %Ln 台: %1。</numerusform>
         </translation>
     </message>
     <message>
-        <source>No leader is agreed on.</source>
+        <source>The nodes have not agreed on a leader.</source>
         <translation>リーダーが決まっていません。</translation>
     </message>
     <message>
@@ -925,11 +925,11 @@
         <translation>クラスターがまだありません</translation>
     </message>
     <message>
-        <source>Connect to any of its nodes, and all members appear here.</source>
-        <translation>どれかのノードに接続すると、すべてのメンバーがここに現れます。</translation>
+        <source>Connect to any node, and all nodes of its cluster appear here.</source>
+        <translation>どれかのノードに接続すると、そのクラスターのすべてのノードがここに表示されます。</translation>
     </message>
     <message>
-        <source>Offline. This is how it was %1 ago.</source>
+        <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>オフライン。%1 前の状態です。</translation>
     </message>
@@ -949,7 +949,7 @@
         <translation>検索</translation>
     </message>
     <message>
-        <source>What was found</source>
+        <source>Results</source>
         <translation>検索結果</translation>
     </message>
     <message>
@@ -1043,11 +1043,11 @@
         <translation>閉じる(&amp;C)</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>ファイルは不完全です: 欠けているものはメンバー「gaps」に記載されています。</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>ファイルは不完全です: 欠けているものはフィールド「gaps」に記載されています。</translation>
     </message>
     <message>
-        <source>A comparison needs a token that may read everything.</source>
+        <source>A comparison needs a token with read permission on everything.</source>
         <translation>比較には、すべてを読み取れるトークンが必要です。</translation>
     </message>
     <message>
@@ -1056,7 +1056,7 @@
         <translation>%1 を読み込めませんでした。%2</translation>
     </message>
     <message>
-        <source>Restore in %1 the State of %2</source>
+        <source>Restore %1 to Its State at %2</source>
         <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
         <translation>%1 を %2 の状態に復元</translation>
     </message>
@@ -1074,7 +1074,7 @@
         </translation>
     </message>
     <message>
-        <source>%1. The button “Undo” is in the main window.</source>
+        <source>%1. The “Undo” button is in the main window.</source>
         <extracomment>%1: what was done.</extracomment>
         <translation>%1。「元に戻す」ボタンはメインウィンドウにあります。</translation>
     </message>
@@ -1133,11 +1133,11 @@
 <context>
     <name>nesoi::ConfigEditor</name>
     <message>
-        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <source>The stored file does not match these values, which are what programs receive. To change them, first choose a format below. Doing so replaces the file.</source>
         <translation>保存されているファイルは、プログラムが受け取るこれらの値と一致しません。値を変更するには、まず下で形式を選んでください。ファイルは置き換えられます。</translation>
     </message>
     <message>
-        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <source>The configuration cannot be shown. Fix the error on the “Document” tab first.</source>
         <translation>設定を表示できません。先に「ドキュメント」タブを修正してください。</translation>
     </message>
     <message>
@@ -1166,7 +1166,7 @@
         <translation>「%1」のポートは 1 から 65535 までにしてください。</translation>
     </message>
     <message>
-        <source>Give the address of at least one node.</source>
+        <source>Enter the address of at least one node.</source>
         <translation>少なくとも 1 つのノードのアドレスを入力してください。</translation>
     </message>
 </context>
@@ -1212,7 +1212,7 @@
 <context>
     <name>nesoi::ConnectionControl</name>
     <message>
-        <source>Now connected to %1, because %2 doesn’t answer any more.</source>
+        <source>Now connected to %1, because %2 no longer responds.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
         <translation>%2 が応答しなくなったため、%1 に接続しました。</translation>
     </message>
@@ -1222,8 +1222,8 @@
         <translation>%2 の代わりに %1 に接続しました。</translation>
     </message>
     <message>
-        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
-        <translation>データが古い可能性があります。変更が他のノードに届くのは後になります。</translation>
+        <source>This node&apos;s data may be out of date, and your changes will reach the other nodes only later.</source>
+        <translation>このノードのデータは古い可能性があります。変更が他のノードに届くのは後になります。</translation>
     </message>
     <message>
         <source>The cluster doesn’t accept your token any more.</source>
@@ -1337,8 +1337,8 @@
         <translation>サインアウト(&amp;G)</translation>
     </message>
     <message>
-        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
-        <translation>1 つで十分です: コンソールはほかのメンバーのアドレスを保存し、このノードの停止中はそれらを使います。</translation>
+        <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
+        <translation>1 つで十分です: コンソールはほかのノードのアドレスを保存し、このノードの停止中はそれらを使います。</translation>
     </message>
 </context>
 <context>
@@ -1354,10 +1354,10 @@
     <message>
         <source>%1
 
-Accept it only if its SHA-256 fingerprint is the same on the node:
+Accept the certificate only if it has the same SHA-256 fingerprint on the node:
 %2
 
-There, this command shows it:
+To see the fingerprint, run this command on the node:
 openssl x509 -noout -fingerprint -sha256 -in FILE</source>
         <extracomment>%1: the reason. %2: 32 numbers. The command stays as it is.</extracomment>
         <translation>%1
@@ -1381,11 +1381,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>内容から「%1」を検索</translation>
     </message>
     <message>
-        <source>Unsent changes will be lost if the console ends</source>
+        <source>Unsent changes will be lost if the console exits</source>
         <translation>コンソールが終了すると、未送信の変更は失われます</translation>
     </message>
     <message>
-        <source>Unsent changes from an earlier start are back</source>
+        <source>Unsent changes from an earlier session were restored</source>
         <translation>以前の起動時の未送信の変更を復元しました</translation>
     </message>
     <message>
@@ -1394,7 +1394,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>表示</translation>
     </message>
     <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <source>Reading the cluster&apos;s data: %Ln resource(s) so far…</source>
         <extracomment>The total number of resources is not known.</extracomment>
         <translation>
             <numerusform>クラスターの内容を読み込み中: これまでにリソース %Ln 件…</numerusform>
@@ -1474,7 +1474,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>所要時間は %1 でした。</translation>
     </message>
     <message>
-        <source>The answer: “%1”</source>
+        <source>Response: “%1”</source>
         <extracomment>%1: the beginning of the response to a web-hook.</extracomment>
         <translation>応答: 「%1」</translation>
     </message>
@@ -1501,11 +1501,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>最近の配信を読み込み中…</translation>
     </message>
     <message>
-        <source>Nothing was sent lately. Send a test to see whether the receiver answers.</source>
+        <source>Nothing was sent recently. Send a test to see whether the receiver responds.</source>
         <translation>最近は何も送信されていません。テストを送信すると、受信側が応答するか確認できます。</translation>
     </message>
     <message>
-        <source>There is no answer to be shown.</source>
+        <source>There is no response to show.</source>
         <extracomment>The response to a web-hook has no content.</extracomment>
         <translation>表示できる応答がありません。</translation>
     </message>
@@ -1518,15 +1518,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>最近の配信</translation>
     </message>
     <message>
-        <source>The receiver&apos;s answer</source>
+        <source>The receiver&apos;s response</source>
         <translation>受信側の応答</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
+        <source>The node&apos;s response is not a list of deliveries.</source>
         <translation>ノードの応答は配信の一覧ではありません。</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
+        <source>The node&apos;s response does not describe a delivery.</source>
         <translation>ノードの応答は配信ではありません。</translation>
     </message>
     <message numerus="yes">
@@ -1563,7 +1563,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ステータス</translation>
     </message>
     <message>
-        <source>Took</source>
+        <source>Duration</source>
         <extracomment>Title of a column: how long a delivery took.</extracomment>
         <translation>所要時間</translation>
     </message>
@@ -1707,8 +1707,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Other members of the document</source>
-        <translation>ドキュメントのほかのメンバー</translation>
+        <source>Other fields of the document</source>
+        <translation>ドキュメントのほかのフィールド</translation>
     </message>
 </context>
 <context>
@@ -1787,7 +1787,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>閉じる(&amp;C)</translation>
     </message>
     <message>
-        <source>When you began</source>
+        <source>When you started editing</source>
         <extracomment>Title of the version that the user began to edit.</extracomment>
         <translation>編集開始時</translation>
     </message>
@@ -1813,12 +1813,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::EditorHints</name>
     <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <source>Your text is kept. When you save, you can merge the two versions.</source>
         <translation>入力したテキストは保持されています。保存すると両方が表示され、マージできます。</translation>
     </message>
     <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>編集中にほかで変更されました</translation>
+        <source>This resource was changed elsewhere while you were editing it</source>
+        <translation>編集中に、このリソースがほかで変更されました</translation>
     </message>
     <message>
         <source>Changed by %1.</source>
@@ -1845,12 +1845,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>このアプリケーションにはまだスキーマがありません</translation>
     </message>
     <message>
-        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <source>This schema is a proposal, based on the current configuration. After you save it, nodes refuse configurations that violate it.</source>
         <translation>これは現在の設定から作成した案です。保存すると、ノードはこれに違反する設定を拒否します。</translation>
     </message>
     <message>
-        <source>It was deleted elsewhere</source>
-        <translation>ほかで削除されました</translation>
+        <source>This resource was deleted elsewhere</source>
+        <translation>このリソースはほかで削除されました</translation>
     </message>
     <message>
         <source>What you see here is all that is left of it.</source>
@@ -1861,29 +1861,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>再作成…</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>読み取れますが、変更はできません</translation>
+        <source>You can read this resource, but not change it</source>
+        <translation>このリソースは読み取れますが、変更はできません</translation>
     </message>
     <message>
         <source>This connection is read-only. To change that, open File → Connections.</source>
         <translation>この接続は読み取り専用です。変更するには、ファイル → 接続 を開いてください。</translation>
     </message>
     <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <source>Your token “%1” has no write permission on %2. Ask an administrator to grant it.</source>
         <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
         <translation>トークン「%1」には %2 を書き込む権限がありません。管理者に依頼してください。</translation>
     </message>
     <message>
-        <source>It could not be read</source>
-        <translation>読み込めませんでした</translation>
+        <source>This resource could not be read</source>
+        <translation>このリソースを読み込めませんでした</translation>
     </message>
     <message>
-        <source>It is not known whether it was saved</source>
-        <translation>保存されたかどうかは不明です</translation>
+        <source>It is not known whether your changes were saved</source>
+        <translation>変更が保存されたかどうかは不明です</translation>
     </message>
     <message>
-        <source>It was not saved</source>
-        <translation>保存されませんでした</translation>
+        <source>Your changes were not saved</source>
+        <translation>変更は保存されませんでした</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -1897,7 +1897,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nesoi がエクスポートしたファイルではありません。</translation>
     </message>
     <message>
-        <source>The file is of version %1 of the format, which this console does not know.</source>
+        <source>The file has format version %1, which this console does not support.</source>
         <translation>このファイルの形式のバージョン %1 に、このコンソールは対応していません。</translation>
     </message>
 </context>
@@ -1963,7 +1963,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 を読み込めませんでした</translation>
     </message>
     <message>
-        <source>It is too large to be an export of Nesoi.</source>
+        <source>The file is too large to be a Nesoi export.</source>
         <translation>Nesoi のエクスポートにしては大きすぎます。</translation>
     </message>
     <message>
@@ -1972,7 +1972,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 のインポート</translation>
     </message>
     <message>
-        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <source>%1 omits resources that were deleted during the export, or that your token does not have permission to read: %2</source>
         <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
         <translation>%1 には、途中で削除されたものや、お使いのトークンで読み取れないものは含まれていません: %2</translation>
     </message>
@@ -2016,21 +2016,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>大文字と小文字を区別(&amp;C)</translation>
     </message>
     <message>
-        <source>Previous place (Shift+F3)</source>
+        <source>Previous match (Shift+F3)</source>
         <extracomment>Tooltip of a button that goes to the previous match of a search.</extracomment>
         <translation>前の箇所 (Shift+F3)</translation>
     </message>
     <message>
-        <source>Previous place</source>
+        <source>Previous match</source>
         <translation>前の箇所</translation>
     </message>
     <message>
-        <source>Next place (F3)</source>
+        <source>Next match (F3)</source>
         <extracomment>Tooltip of a button that goes to the next match of a search.</extracomment>
         <translation>次の箇所 (F3)</translation>
     </message>
     <message>
-        <source>Next place</source>
+        <source>Next match</source>
         <translation>次の箇所</translation>
     </message>
     <message>
@@ -2083,11 +2083,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ここにはまだ何もありません</translation>
     </message>
     <message>
-        <source>Whatever is created at one node is soon on all of them, and shown here at once. Begin with one of these, here or with the command.</source>
+        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
         <translation>1 つのノードで作成したものは、まもなくすべてのノードに行き渡り、ここにもすぐに表示されます。ここで、またはコマンドで、次のいずれかから始めてください。</translation>
     </message>
     <message>
-        <source>An application holds a configuration, which programs read, and are told of when it changes.</source>
+        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
         <translation>アプリケーションは設定を保持します。プログラムはそれを読み取り、変更されると通知を受けます。</translation>
     </message>
     <message>
@@ -2095,8 +2095,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>アプリケーションを作成…</translation>
     </message>
     <message>
-        <source>A service lists the hosts that offer something, and where. Hosts register themselves.</source>
-        <translation>サービスは、何かを提供するホストとその場所の一覧です。ホストは自分で登録します。</translation>
+        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
+        <translation>サービスは、それを提供するホストとそのアドレスの一覧です。ホストは自分で登録します。</translation>
     </message>
     <message>
         <source>Register a Host…</source>
@@ -2108,7 +2108,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>コピー</translation>
     </message>
     <message>
-        <source>The same as a command for a shell</source>
+        <source>The equivalent shell command</source>
         <translation>同じ操作をするシェルのコマンド</translation>
     </message>
 </context>
@@ -2119,11 +2119,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>すべて正常です。</translation>
     </message>
     <message>
-        <source>No node answers. The console goes on trying.</source>
-        <translation>どのノードも応答しません。コンソールは試し続けています。</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>どのノードにも接続できません。コンソールは試し続けています。</translation>
     </message>
     <message>
-        <source>No leader is agreed on. Until there is one, web-hooks are not called.</source>
+        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
         <translation>リーダーが決まっていません。決まるまで Web フックは呼び出されません。</translation>
     </message>
     <message>
@@ -2132,10 +2132,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 は停止しています。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are dead: %1</source>
+        <source>%Ln node(s) are dead: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln のメンバーが停止しています: %1</numerusform>
+            <numerusform>%Ln 台のノードが停止しています: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2144,10 +2144,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 は疑わしい状態です: いつもより長く沈黙しています。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are suspect, silent for longer than usual: %1</source>
+        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln のメンバーが疑わしい状態です (いつもより長い沈黙): %1</numerusform>
+            <numerusform>%Ln 台のノードが疑わしい状態です (いつもより長い沈黙): %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2159,10 +2159,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 の時計は %2 秒遅れています。</translation>
     </message>
     <message numerus="yes">
-        <source>The clocks of %Ln member(s) are off by more than a second: %1</source>
+        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln のメンバーの時計が 1 秒以上ずれています: %1</numerusform>
+            <numerusform>%Ln 台のノードの時計が 1 秒以上ずれています: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2171,42 +2171,42 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 はディスクに書き込めません。ログを確認してください。</translation>
     </message>
     <message numerus="yes">
-        <source>%n member(s) cannot write to their disks: %1</source>
+        <source>%n node(s) cannot write to their disks: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%n のメンバーのディスクに書き込めません: %1</numerusform>
+            <numerusform>%n 台のノードのディスクに書き込めません: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 lags: its last comparison with another member began %2 s ago.</source>
+        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
         <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 が遅れています: 他のメンバーとの最後の比較が始まったのは %2 秒前です。</translation>
+        <translation>%1 が遅れています: 他のノードとの最後の比較が始まったのは %2 秒前です。</translation>
     </message>
     <message>
-        <source>It is unknown whether %1 is up to date: since its start it has not finished a comparison with another member.</source>
+        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
         <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>%1 が最新かどうか不明です: 起動してから他のメンバーとの比較が一度も完了していません。</translation>
+        <translation>%1 が最新かどうか不明です: 起動してから他のノードとの比較が一度も完了していません。</translation>
     </message>
     <message numerus="yes">
-        <source>It is unknown whether %Ln member(s) are up to date: %1</source>
+        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln のメンバーが最新かどうか不明です: %1</numerusform>
+            <numerusform>%Ln 台のノードが最新かどうか不明です: %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) lag, last compared more than a minute ago: %1</source>
+        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln のメンバーが遅れています (最後の比較は 1 分以上前): %1</numerusform>
+            <numerusform>%Ln 台のノードが遅れています (最後の比較は 1 分以上前): %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The cluster is open: everybody who reaches a node may read and change everything.</source>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>このクラスターは公開されています。ノードに接続できる人は誰でも、すべてを読み取り変更できます。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln web-hook(s) fail: their receivers do not accept notifications.</source>
+        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
         <translation>
             <numerusform>%Ln の Web フックが失敗しています: 受信側が通知を受け取っていません。</numerusform>
         </translation>
@@ -2218,15 +2218,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
         <comment>a member</comment>
-        <translation>%1 はメンバーの過半数から切り離されています。データが古い可能性があります。</translation>
+        <translation>%1 はノードの過半数から切り離されています。データが古い可能性があります。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <source>%Ln node(s) are cut off from the majority: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln のメンバーが過半数から切り離されています: %1</numerusform>
+            <numerusform>%Ln 台のノードが過半数から切り離されています: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2239,23 +2239,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 の最後のバックアップが古くなっています (%2)。ログを確認してください。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) have no recent backup: %1</source>
+        <source>%Ln node(s) have no recent backup: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln のメンバーに最近のバックアップがありません: %1</numerusform>
+            <numerusform>%Ln 台のノードに最近のバックアップがありません: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <source>The nodes run different releases: %1. Finish the upgrade.</source>
         <extracomment>%1 is a list of software versions</extracomment>
-        <translation>メンバーのバージョンがそろっていません: %1。アップグレードを完了してください。</translation>
+        <translation>ノードのバージョンがそろっていません: %1。アップグレードを完了してください。</translation>
     </message>
     <message>
-        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
         <translation>お使いのトークンでは読み取れないものがあるため、表示されない問題があるかもしれません。別のトークンを使ってください。</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>--max-storage の %1 % を使用しています。上限を超える書き込みは拒否されます。</translation>
     </message>
@@ -2278,7 +2278,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>受信側のアドレス</translation>
     </message>
     <message>
-        <source>Nesoi sends a request to this web address after each change.</source>
+        <source>Nesoi sends a request to this URL after each change.</source>
         <translation>変更のたびに、Nesoi がこの Web アドレスにリクエストを送信します。</translation>
     </message>
     <message>
@@ -2286,11 +2286,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>シークレット</translation>
     </message>
     <message>
-        <source>The receiver checks with it that a notification comes from Nesoi. Copy a new secret before you save: it is not shown again.</source>
+        <source>The receiver uses the secret to verify that a notification comes from Nesoi. Copy a new secret before you save: it will not be shown again.</source>
         <translation>受信側は、通知が Nesoi からのものかをこれで確認します。新しいシークレットは保存する前にコピーしてください: 二度と表示されません。</translation>
     </message>
     <message>
-        <source>Also notify it of heartbeats</source>
+        <source>Also notify on heartbeats</source>
         <extracomment>Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.</extracomment>
         <translation>ハートビートも通知する</translation>
     </message>
@@ -2308,7 +2308,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>受信側</translation>
     </message>
     <message>
-        <source>A chat gets messages for people. Its address is a secret, so only its beginning is shown again.</source>
+        <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>チャットには人向けのメッセージが届きます。アドレスはシークレットなので、以後は先頭部分だけが表示されます。</translation>
     </message>
 </context>
@@ -2319,7 +2319,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web フック</translation>
     </message>
     <message>
-        <source>Filter by what is watched, name or endpoint</source>
+        <source>Filter by watched resource, name or endpoint</source>
         <translation>監視対象、名前、エンドポイントで絞り込み</translation>
     </message>
     <message>
@@ -2337,11 +2337,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web フックはまだありません</translation>
     </message>
     <message>
-        <source>A web-hook watches an application or a service: at every change of it, Nesoi sends a request to a URL that you choose.</source>
+        <source>A web-hook watches an application or a service. Whenever that changes, Nesoi sends a request to a URL that you choose.</source>
         <translation>Web フックはアプリケーションまたはサービスを監視します: 変更のたびに、Nesoi が指定の URL にリクエストを送信します。</translation>
     </message>
     <message>
-        <source>What is watched, names and endpoints are searched; in each, all the words have to be found.</source>
+        <source>The filter searches watched resources, names and endpoints. A web-hook must contain all the words.</source>
         <translation>監視対象、名前、エンドポイントを検索します。すべての語を含む Web フックが見つかります。</translation>
     </message>
     <message>
@@ -2349,7 +2349,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web フックを読み込み中…</translation>
     </message>
     <message>
-        <source>Web-hooks are shown as soon as a node answers.</source>
+        <source>Web-hooks appear as soon as a node can be reached.</source>
         <translation>ノードが応答すると、Web フックが表示されます。</translation>
     </message>
     <message>
@@ -2357,7 +2357,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 を監視する Web フックはありません</translation>
     </message>
     <message>
-        <source>Create one, and Nesoi sends a request to a URL that you choose at every change.</source>
+        <source>Create one, and Nesoi sends a request to a URL of your choice after every change.</source>
         <translation>作成すると、変更のたびに Nesoi が指定の URL にリクエストを送信します。</translation>
     </message>
     <message>
@@ -2370,7 +2370,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>すべてのアプリケーションとサービスの Web フックを表示</translation>
     </message>
     <message>
-        <source>Only of %1</source>
+        <source>Only for %1</source>
         <extracomment>Filter: only web-hooks that watch %1 (&quot;/app/shop&quot;).</extracomment>
         <translation>%1 のみ</translation>
     </message>
@@ -2419,12 +2419,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>失敗</translation>
     </message>
     <message>
-        <source>Last answer: %1.</source>
+        <source>Last response: %1.</source>
         <extracomment>Result of the last delivery to a web-hook: %1 is an HTTP status code, such as 503, or a word such as &quot;timeout&quot;.</extracomment>
         <translation>最後の応答: %1。</translation>
     </message>
     <message>
-        <source>Next try: %1.</source>
+        <source>Next attempt: %1.</source>
         <extracomment>When a delivery to a web-hook will be repeated: %1 is a date and time.</extracomment>
         <translation>次の試行: %1。</translation>
     </message>
@@ -2475,7 +2475,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>新しい Web フック(&amp;N)…</translation>
     </message>
     <message>
-        <source>Show What It &amp;Watches</source>
+        <source>Show &amp;Watched Resource</source>
         <translation>監視対象を表示(&amp;W)</translation>
     </message>
     <message>
@@ -2483,7 +2483,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Web フックが選択されていません</translation>
     </message>
     <message>
-        <source>Choose one in the list to see and edit it, and what was sent to it lately.</source>
+        <source>Choose one in the list to edit it and to see its recent deliveries.</source>
         <translation>リストから選ぶと、表示と編集ができ、最近送信されたものも確認できます。</translation>
     </message>
     <message numerus="yes">
@@ -2537,7 +2537,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>日</translation>
     </message>
     <message>
-        <source>Expires without a heartbeat for</source>
+        <source>Expire after no heartbeat for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>ハートビートなしで期限切れになるまで</translation>
     </message>
@@ -2546,7 +2546,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ホストはこの時間内に再び登録する必要があります。登録しないと、期限切れとみなされます。</translation>
     </message>
     <message>
-        <source>Is deleted when expired for</source>
+        <source>Delete after being expired for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>期限切れから削除されるまで</translation>
     </message>
@@ -2590,7 +2590,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 にはホストがありません</translation>
     </message>
     <message>
-        <source>The service is back as soon as a host registers itself for it, or you create one.</source>
+        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
         <translation>ホストが自分で登録するか、ホストを作成すると、サービスは復帰します。</translation>
     </message>
     <message>
@@ -2598,7 +2598,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ホストを読み込み中…</translation>
     </message>
     <message>
-        <source>Hosts are shown as soon as a node answers.</source>
+        <source>Hosts appear as soon as a node can be reached.</source>
         <translation>ノードが応答すると、ホストが表示されます。</translation>
     </message>
     <message>
@@ -2612,7 +2612,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No host is expired</source>
+        <source>No host has expired</source>
         <translation>期限切れのホストはありません</translation>
     </message>
     <message>
@@ -2624,7 +2624,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>名前、ラベル、エンドポイントで絞り込み</translation>
     </message>
     <message>
-        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches names, labels and endpoints. A host must contain all the words.</source>
         <translation>名前、ラベル、エンドポイントを検索します。すべての語を含むホストが見つかります。</translation>
     </message>
     <message>
@@ -2632,7 +2632,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>サービス、名前、ラベル、エンドポイントで絞り込み</translation>
     </message>
     <message>
-        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches services, names, labels and endpoints. A host must contain all the words.</source>
         <translation>サービス、名前、ラベル、エンドポイントを検索します。すべての語を含むホストが見つかります。</translation>
     </message>
     <message>
@@ -2678,7 +2678,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>過去のマスター</translation>
     </message>
     <message>
-        <source>It says that it is the master, but another host said so later: clients trust that one.</source>
+        <source>This host claims to be the master, but another host made that claim later. Clients use the other host.</source>
         <translation>マスターを名乗っていますが、別のホストが後から名乗りました: クライアントはそちらを信頼します。</translation>
     </message>
     <message>
@@ -2702,9 +2702,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>マスター</translation>
     </message>
     <message>
-        <source>Lifetime</source>
+        <source>TTL</source>
         <extracomment>Title of a column: how long a host stays alive without a heartbeat (time to live).</extracomment>
-        <translation>有効期間</translation>
+        <translation>TTL</translation>
     </message>
     <message>
         <source>Updated</source>
@@ -2722,12 +2722,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>サービス</translation>
     </message>
     <message>
-        <source>It uses %1 of %2.</source>
+        <source>It uses the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>%1 の %2 のバージョンを使用しています。</translation>
     </message>
     <message>
-        <source>It has refused %1 of %2.</source>
+        <source>It has refused the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>%1 の %2 のバージョンを拒否しました。</translation>
     </message>
@@ -2760,11 +2760,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>試用中</translation>
     </message>
     <message>
-        <source>Its --verify command has not accepted the change.</source>
+        <source>Its --verify command did not accept the change.</source>
         <translation>--verify コマンドが変更を受け入れませんでした。</translation>
     </message>
     <message>
-        <source>Its --verify command refuses the change with exit code %1.</source>
+        <source>Its --verify command refused the change with exit code %1.</source>
         <translation>--verify コマンドが終了コード %1 で変更を拒否しています。</translation>
     </message>
     <message>
@@ -2772,11 +2772,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>この変更ではプログラムを起動できません。</translation>
     </message>
     <message>
-        <source>Its program has ended with exit code %1 since the change.</source>
+        <source>Its program exited with code %1 after the change.</source>
         <translation>変更後、プログラムが終了コード %1 で終了しました。</translation>
     </message>
     <message>
-        <source>Its check fails since the change.</source>
+        <source>Its health check has been failing since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
         <translation>変更後、ヘルスチェックが失敗しています。</translation>
     </message>
@@ -2785,19 +2785,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>新しいファイルを書き込めません。</translation>
     </message>
     <message>
-        <source>It has expired since the change.</source>
+        <source>It expired after the change.</source>
         <translation>変更後、期限切れになりました。</translation>
     </message>
     <message>
-        <source>It has restarted again and again since the change.</source>
+        <source>It has restarted repeatedly since the change.</source>
         <translation>変更後、再起動を繰り返しています。</translation>
     </message>
     <message>
-        <source>It has ended, and has not registered again in time.</source>
+        <source>It exited and did not register again in time.</source>
         <translation>終了した後、時間内に再登録されませんでした。</translation>
     </message>
     <message>
-        <source>It has not become healthy with the change in time.</source>
+        <source>It did not become healthy in time after the change.</source>
         <translation>変更後、時間内に正常になりませんでした。</translation>
     </message>
     <message>
@@ -2813,23 +2813,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 では何も応答していません。</translation>
     </message>
     <message>
-        <source>The name in %1 is not known.</source>
-        <translation>%1 の名前がわかりません。</translation>
+        <source>Cannot resolve the host name in %1.</source>
+        <translation>%1 のホスト名を解決できません。</translation>
     </message>
     <message>
         <source>%1 cannot be reached.</source>
         <translation>%1 に接続できません。</translation>
     </message>
     <message>
-        <source>%1 did not answer in time.</source>
+        <source>%1 did not respond in time.</source>
         <translation>%1 は時間内に応答しませんでした。</translation>
     </message>
     <message>
-        <source>The connection to %1 was lost before it answered.</source>
+        <source>The connection to %1 was lost before it responded.</source>
         <translation>応答の前に %1 との接続が切れました。</translation>
     </message>
     <message>
-        <source>The answer of %1 is too large to be taken.</source>
+        <source>The response from %1 is too large.</source>
         <translation>%1 の応答が大きすぎます。</translation>
     </message>
     <message>
@@ -2840,16 +2840,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ImportPlan</name>
     <message>
-        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <source>Skipped, because they are not applications, schemas, hosts or web-hooks: %1</source>
         <extracomment>%1: a list of paths.</extracomment>
         <translation>アプリケーション、スキーマ、ホスト、Web フックのいずれでもないため除外しました: %1</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>ファイルは不完全です: 欠けているものはメンバー「gaps」に記載されています。</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>ファイルは不完全です: 欠けているものはフィールド「gaps」に記載されています。</translation>
     </message>
     <message>
-        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <source>“config” does not match the file, so programs will not get the file. In an export, edit the file&apos;s “text” and remove “config”.</source>
         <extracomment>Do not translate the words in quotes.</extracomment>
         <translation>「config」がファイルと一致しないため、プログラムはファイルを受け取れません。エクスポートでは「text」を編集し、「config」を削除してください。</translation>
     </message>
@@ -2928,11 +2928,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>標準のサイズ</translation>
     </message>
     <message>
-        <source>What is wrong with the text</source>
+        <source>Errors in the text</source>
         <translation>テキストの問題</translation>
     </message>
     <message>
-        <source>Place of the caret</source>
+        <source>Cursor position</source>
         <translation>カーソルの位置</translation>
     </message>
     <message>
@@ -3002,7 +3002,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 に接続できません</translation>
     </message>
     <message>
-        <source>It is tried again by itself.</source>
+        <source>The console keeps trying to connect.</source>
         <translation>自動で再試行します。</translation>
     </message>
     <message>
@@ -3015,7 +3015,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nesoi について</translation>
     </message>
     <message>
-        <source>Version %1, with Qt %2</source>
+        <source>Release %1, with Qt %2</source>
         <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
         <translation>バージョン %1、Qt %2</translation>
     </message>
@@ -3049,9 +3049,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>0, calm</source>
+        <source>0, normal</source>
         <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0、平穏</translation>
+        <translation>0、正常</translation>
     </message>
     <message>
         <source>8, alarm</source>
@@ -3081,8 +3081,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>世代</translation>
     </message>
     <message>
-        <source>Heartbeat</source>
-        <translation>ハートビート</translation>
+        <source>Gossip heartbeat</source>
+        <translation>ゴシップのハートビート</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -3090,7 +3090,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>優先度</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <translation>バージョン</translation>
     </message>
     <message>
@@ -3107,7 +3107,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>phi %1</translation>
     </message>
     <message>
-        <source>Version %1</source>
+        <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
         <translation>バージョン %1</translation>
     </message>
@@ -3129,9 +3129,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ID %1</translation>
     </message>
     <message>
-        <source>No member selected</source>
+        <source>No node selected</source>
         <extracomment>Shown instead of the description of a cluster member.</extracomment>
-        <translation>メンバーが選択されていません</translation>
+        <translation>ノードが選択されていません</translation>
     </message>
     <message>
         <source>Choose one on the map or in the table.</source>
@@ -3161,11 +3161,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ミリ秒</translation>
     </message>
     <message>
-        <source>How suspicious its silence is: 8 is as good as certainly dead.</source>
+        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
         <translation>沈黙がどれほど疑わしいか: 8 ならほぼ確実に停止しています。</translation>
     </message>
     <message>
-        <source>How far its clock is ahead of that of the node that the console talks to.</source>
+        <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>コンソールの接続先ノードの時計より、どれだけ進んでいるかです。</translation>
     </message>
     <message>
@@ -3194,7 +3194,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>時計</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <extracomment>Title of a column: the version of a member&apos;s software.</extracomment>
         <translation>バージョン</translation>
     </message>
@@ -3234,8 +3234,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 秒前</translation>
     </message>
     <message>
-        <source>When its last finished comparison with another member began. If that was more than a minute ago, it lags.</source>
-        <translation>他のメンバーとの最後に完了した比較が始まった時点です。1 分以上前なら遅れています。</translation>
+        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
+        <translation>他のノードとの最後に完了した比較が始まった時点です。1 分以上前なら遅れています。</translation>
     </message>
     <message>
         <source>Compared</source>
@@ -3366,8 +3366,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 をコピーしました。</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>メンバー</translation>
+        <source>Nodes</source>
+        <translation>ノード</translation>
     </message>
     <message>
         <source>Cluster “%1”, as %2 sees it</source>
@@ -3383,12 +3383,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>アドレスをコピー(&amp;D)</translation>
     </message>
     <message>
-        <source>How the members have been doing</source>
-        <translation>メンバーの状態の推移</translation>
+        <source>Recent measurements of the nodes</source>
+        <translation>ノードの状態の推移</translation>
     </message>
     <message>
-        <source>Choose a member on the map or in the table.</source>
-        <translation>地図か表からメンバーを選んでください。</translation>
+        <source>Choose a node on the map or in the table.</source>
+        <translation>地図か表からノードを選んでください。</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -3466,7 +3466,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>結果</translation>
     </message>
     <message>
-        <source>Conflict %1: take mine, theirs or both, or write here what should stand.</source>
+        <source>Conflict %1: take mine, theirs or both, or write the result here.</source>
         <translation>競合 %1: 自分、相手、両方のいずれかを採用するか、残す内容をここに書いてください。</translation>
     </message>
     <message numerus="yes">
@@ -3506,7 +3506,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>「%1」はすでにあります。別の名前を選んでください。</translation>
     </message>
     <message>
-        <source>A name has 128 characters at most.</source>
+        <source>A name can have at most 128 characters.</source>
         <translation>名前は 128 文字までです。</translation>
     </message>
     <message>
@@ -3515,33 +3515,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>「%1」は予約された名前です。別の名前を選んでください。</translation>
     </message>
     <message>
-        <source>A name is made of the letters A to Z and a to z, digits, “.”, “_” and “-”, and is neither “.” nor “..”.</source>
+        <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>名前に使えるのは英字 A から Z と a から z、数字、「.」、「_」、「-」です。「.」と「..」は名前にできません。</translation>
     </message>
 </context>
 <context>
     <name>nesoi::NodeHints</name>
     <message>
-        <source>The disk does not accept writes: see the log of the node.</source>
+        <source>The node cannot write to its disk. See its log.</source>
         <translation>ディスクに書き込めません: ノードのログを確認してください。</translation>
     </message>
     <message>
-        <source>The disk is nearly full: %1 are free.</source>
+        <source>The disk is nearly full: only %1 is free.</source>
         <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
         <translation>ディスクの空きがほとんどありません: 残り %1 です。</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used.</source>
+        <source>%1 % of --max-storage is used.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>--max-storage の %1 % を使用しています。</translation>
     </message>
     <message>
-        <source>The memory grows steadily: from %1 to %2 in the last minutes.</source>
+        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
         <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
         <translation>メモリーの使用量が増え続けています: この数分で %1 から %2 になりました。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx): see the log of the node.</source>
+        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
         <translation>
             <numerusform>直近 1 分間に %Ln 件のリクエストが失敗しました (5xx): ノードのログを確認してください。</numerusform>
         </translation>
@@ -3645,7 +3645,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>最近の変更</translation>
     </message>
     <message>
-        <source>Nothing has changed since you connected. What changes, at whichever node, appears here.</source>
+        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
         <translation>接続してから変更はありません。どのノードでの変更も、ここに表示されます。</translation>
     </message>
     <message>
@@ -3670,8 +3670,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>サービス</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>メンバー</translation>
+        <source>Nodes</source>
+        <translation>ノード</translation>
     </message>
     <message numerus="yes">
         <source>%Ln dead</source>
@@ -3725,12 +3725,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>失敗なし</translation>
     </message>
     <message>
-        <source>no right</source>
+        <source>no permission</source>
         <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
         <translation>権限なし</translation>
     </message>
     <message>
-        <source>only a part</source>
+        <source>partial count</source>
         <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
         <translation>一部のみ</translation>
     </message>
@@ -3815,7 +3815,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This has not worked.</source>
+        <source>The operation failed.</source>
         <translation>処理に失敗しました。</translation>
     </message>
     <message numerus="yes">
@@ -3877,7 +3877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
         <translation>お使いのトークンでは読み取れないホストがあるため、影響を受けるインスタンスは不明です。</translation>
     </message>
     <message>
@@ -3931,7 +3931,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>名前またはラベルが「%1」の実行中のインスタンスはありません。</translation>
     </message>
     <message>
-        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <source>The current secret of the web-hook will be lost. Undo cannot restore it.</source>
         <translation>Web フックの現在のシークレットは失われます。元に戻しても復元できません。</translation>
     </message>
     <message>
@@ -3979,15 +3979,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>この接続は読み取り専用です。</translation>
     </message>
     <message>
-        <source>Your token has no right to change it.</source>
-        <translation>トークンに変更する権限がありません。</translation>
+        <source>Your token has no write permission on this resource.</source>
+        <translation>トークンには、このリソースの書き込み権限がありません。</translation>
     </message>
     <message>
-        <source>Another user has just changed it.</source>
+        <source>Another user has just changed this resource.</source>
         <translation>たった今ほかの人が変更しました。</translation>
     </message>
     <message>
-        <source>It is not known whether it was changed: review it again.</source>
+        <source>It is not known whether this resource was changed. Review it again.</source>
         <translation>変更されたかどうか不明です: 再確認してください。</translation>
     </message>
     <message>
@@ -4006,11 +4006,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>トークンには新しいシークレットが発行され、一度だけ表示されます。</translation>
     </message>
     <message>
-        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <source>If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards.</source>
         <translation>Web フックにシークレットがあった場合、シークレットなしで復元されます。後で入力し直してください。</translation>
     </message>
     <message>
-        <source>It has been changed since.</source>
+        <source>This resource has been changed in the meantime.</source>
         <translation>その後に変更されました。</translation>
     </message>
     <message>
@@ -4057,12 +4057,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <source>The service %1 has no other hosts, so it will disappear as well.</source>
         <extracomment>%1: name of a service.</extracomment>
         <translation>サービス %1 にはほかのホストがないため、サービスもなくなります。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <source>%Ln service(s) have no other hosts, so they will disappear as well.</source>
         <translation>
             <numerusform>サービス %Ln 件にはほかのホストがないため、一緒になくなります。</numerusform>
         </translation>
@@ -4086,7 +4086,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <source>Its users lose access at once. A new token with the same name gets a different secret.</source>
         <translation>使用者はすぐにアクセスできなくなります。同じ名前の新しいトークンは別のシークレットになります。</translation>
     </message>
     <message>
@@ -4098,15 +4098,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>削除されました。</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <source>This web-hook has a secret, which nodes never show. Create the new web-hook yourself, and enter the secret there.</source>
         <translation>この Web フックにはシークレットがありますが、ノードはそれを表示しません: 新しい Web フックはシークレットを付けて作成してください。</translation>
     </message>
     <message>
-        <source>It was changed after it was copied, so both exist now.</source>
+        <source>The resource was changed after it was copied, so both the original and the copy exist.</source>
         <translation>コピーの後に変更されたため、現在は両方が存在します。</translation>
     </message>
     <message>
-        <source>%1 exists already.</source>
+        <source>%1 already exists.</source>
         <translation>%1 はすでに存在します。</translation>
     </message>
     <message numerus="yes">
@@ -4158,7 +4158,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>It has come back, and is kept.</source>
+        <source>The host has come back, so it is kept.</source>
         <translation>復帰したため、削除しません。</translation>
     </message>
     <message>
@@ -4172,7 +4172,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>名前を変更(&amp;R)</translation>
     </message>
     <message>
-        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <source>Web-hooks, token rules and the history stay with the old name.</source>
         <translation>Web フック、トークンのルール、履歴は古い名前のまま残ります。</translation>
     </message>
     <message>
@@ -4193,7 +4193,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Clients no longer find such a host, even if it sends heartbeats or restarts.</source>
+        <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>ハートビートを送信しても再起動しても、このホストはクライアントから見つからなくなります。</translation>
     </message>
 </context>
@@ -4224,7 +4224,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ResourceBrowser</name>
     <message>
-        <source>Select a single one to see what it holds.</source>
+        <source>Select a single one to see its content.</source>
         <translation>内容を見るには 1 つだけ選択してください。</translation>
     </message>
     <message>
@@ -4284,8 +4284,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 の Web フック</translation>
     </message>
     <message>
-        <source>Member</source>
-        <translation>メンバー</translation>
+        <source>Node</source>
+        <translation>ノード</translation>
     </message>
 </context>
 <context>
@@ -4311,7 +4311,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>再試行</translation>
     </message>
     <message>
-        <source>%1 is not there</source>
+        <source>%1 does not exist</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 はありません</translation>
     </message>
@@ -4389,7 +4389,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>破棄</translation>
     </message>
     <message>
-        <source>Goes back to what stands on the node; can be undone</source>
+        <source>Reverts to the version stored on the node. You can undo this.</source>
         <translation>ノード上の内容に戻します。元に戻すこともできます</translation>
     </message>
     <message>
@@ -4457,7 +4457,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>アクセス権なし</translation>
     </message>
     <message>
-        <source>None that you may read</source>
+        <source>None that you have permission to read</source>
         <translation>読み取れるものはありません</translation>
     </message>
 </context>
@@ -4517,44 +4517,44 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RightsNotice</name>
     <message>
-        <source>Your token may read only some applications.</source>
+        <source>Your token has permission to read only some applications.</source>
         <translation>お使いのトークンでは一部のアプリケーションしか読み取れません。</translation>
     </message>
     <message>
-        <source>Your token may not read applications.</source>
+        <source>Your token does not have permission to read applications.</source>
         <translation>お使いのトークンではアプリケーションを読み取れません。</translation>
     </message>
     <message>
-        <source>Your token may read only some services.</source>
+        <source>Your token has permission to read only some services.</source>
         <translation>お使いのトークンでは一部のサービスしか読み取れません。</translation>
     </message>
     <message>
-        <source>Your token may not read services.</source>
+        <source>Your token does not have permission to read services.</source>
         <translation>お使いのトークンではサービスを読み取れません。</translation>
     </message>
     <message>
-        <source>Your token may read only some web-hooks.</source>
+        <source>Your token has permission to read only some web-hooks.</source>
         <translation>お使いのトークンでは一部の Web フックしか読み取れません。</translation>
     </message>
     <message>
-        <source>Your token may not read web-hooks.</source>
+        <source>Your token does not have permission to read web-hooks.</source>
         <translation>お使いのトークンでは Web フックを読み取れません。</translation>
     </message>
     <message>
-        <source>Your token may read only some resources.</source>
+        <source>Your token has permission to read only some resources.</source>
         <translation>お使いのトークンでは一部のリソースしか読み取れません。</translation>
     </message>
     <message>
-        <source>Your token may not read any resource.</source>
+        <source>Your token does not have permission to read any resource.</source>
         <translation>お使いのトークンではどのリソースも読み取れません。</translation>
     </message>
     <message>
-        <source>Your token may read only a part of %1.</source>
+        <source>Your token has permission to read only a part of %1.</source>
         <extracomment>%1 is a path such as /srv/shop.</extracomment>
         <translation>お使いのトークンでは %1 の一部しか読み取れません。</translation>
     </message>
     <message>
-        <source>Your token may not read %1.</source>
+        <source>Your token does not have permission to read %1.</source>
         <translation>お使いのトークンでは %1 を読み取れません。</translation>
     </message>
     <message>
@@ -4578,12 +4578,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ステップ</translation>
     </message>
     <message>
-        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
         <translation>各ステップの後に変更が適用されているインスタンスの数です: 個数または割合を昇順で指定します。</translation>
     </message>
     <message>
-        <source>First label</source>
-        <translation>最初のラベル</translation>
+        <source>Canary label</source>
+        <translation>カナリアのラベル</translation>
     </message>
     <message>
         <source>The instances with this label get the change first.</source>
@@ -4615,11 +4615,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ロールアウトを開始</translation>
     </message>
     <message>
-        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
-        <translation>まず少数のインスタンスに変更を適用します。1 つでも失敗すると、クラスターが変更をロールバックします。</translation>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>まずカナリアインスタンスに変更を適用します。1 つでも失敗すると、クラスターが変更をロールバックします。</translation>
     </message>
     <message>
-        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
         <translation>ロールアウトはファイルを配布するため、設定は JSON ファイルとして保存されます。</translation>
     </message>
     <message>
@@ -4627,12 +4627,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>アプリケーションがほかで変更されました。先にエディターでその変更をマージしてください。</translation>
     </message>
     <message>
-        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
         <extracomment>%1: names of members of a JSON document.</extracomment>
         <translation>ロールアウトが配布するのは設定だけです。%1 の変更を元に戻すか、ロールアウトせずに保存してください。</translation>
     </message>
     <message>
-        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <source>No running instance can try the change. Start one, or save without a rollout.</source>
         <translation>変更を試せる実行中のインスタンスがありません。インスタンスを起動するか、ロールアウトせずに保存してください。</translation>
     </message>
     <message>
@@ -4645,7 +4645,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>昇格</translation>
     </message>
     <message>
-        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <source>All instances get the change at once. It will no longer be rolled back if one of them fails.</source>
         <translation>すべてのインスタンスに一斉に変更を適用します。失敗するインスタンスがあっても、ロールバックされなくなります。</translation>
     </message>
     <message>
@@ -4657,8 +4657,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ロールアウトを中止</translation>
     </message>
     <message>
-        <source>Only instances that try the change go back. The application stays as it is.</source>
-        <translation>変更を試用中のインスタンスだけが元に戻ります。アプリケーションは変わりません。</translation>
+        <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
+        <translation>変更を試用中のインスタンスだけがロールバックされます。アプリケーションは変わりません。</translation>
     </message>
 </context>
 <context>
@@ -4713,7 +4713,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>変更を保存しました。</translation>
     </message>
     <message>
-        <source>Taken back in step %1 of %2</source>
+        <source>Rolled back in step %1 of %2</source>
         <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
         <translation>ステップ %1 / %2 でロールバック</translation>
     </message>
@@ -4726,7 +4726,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ステップ %1 / %2 で別の変更により終了</translation>
     </message>
     <message>
-        <source>Another change of the application has ended the rollout.</source>
+        <source>Another change to the application has ended the rollout.</source>
         <translation>アプリケーションへの別の変更により、ロールアウトは終了しました。</translation>
     </message>
     <message>
@@ -4738,15 +4738,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>このノードは古いため、ロールアウトとスキーマに対応していません</translation>
     </message>
     <message>
-        <source>Upgrade all members to use them.</source>
-        <translation>使用するには、すべてのメンバーをアップグレードしてください。</translation>
+        <source>Upgrade all nodes to use them.</source>
+        <translation>使用するには、すべてのノードをアップグレードしてください。</translation>
     </message>
     <message>
         <source>The rollout cannot be read</source>
         <translation>ロールアウトを読み込めません</translation>
     </message>
     <message>
-        <source>Your token may not read it.</source>
+        <source>Your token does not have permission to read it.</source>
         <translation>お使いのトークンでは読み取れません。</translation>
     </message>
     <message>
@@ -4798,7 +4798,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>この変更を編集</translation>
     </message>
     <message>
-        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <source>Some instances are trying another configuration. Saving a change ends the rollout.</source>
         <translation>一部のインスタンスが別の設定を試用中です。変更を保存すると、ロールアウトは終了します。</translation>
     </message>
     <message>
@@ -4833,7 +4833,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
-        <source>It needs a newer console.</source>
+        <source>Showing this rollout requires a newer release of the console.</source>
         <translation>より新しいコンソールが必要です。</translation>
     </message>
 </context>
@@ -4853,12 +4853,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>置き換え(&amp;R)…</translation>
     </message>
     <message>
-        <source>Searching after %1…</source>
+        <source>Searched up to %1…</source>
         <extracomment>Progress of a search. %1: path of a resource.</extracomment>
         <translation>%1 より後を検索中…</translation>
     </message>
     <message>
-        <source>There may be more: the search has ended at %1.</source>
+        <source>There may be more results: the search stopped at %1.</source>
         <translation>ほかにもあるかもしれません: 検索は %1 で終わりました。</translation>
     </message>
     <message>
@@ -4874,7 +4874,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>どのリソースに文字列があるかを調べます</translation>
     </message>
     <message>
-        <source>Such as a host name. You can replace it everywhere, and undo that.</source>
+        <source>Search for a host name, for example. You can replace the text everywhere, and undo the replacement.</source>
         <translation>たとえばホスト名です。すべてまとめて置き換えることができ、それを元に戻すこともできます。</translation>
     </message>
     <message>
@@ -4983,7 +4983,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>検索を中止しました</translation>
     </message>
     <message>
-        <source>Nothing that you may read contains “%1”</source>
+        <source>No resource that you have permission to read contains “%1”</source>
         <translation>読み取れる範囲に「%1」を含むものはありません</translation>
     </message>
     <message>
@@ -5109,11 +5109,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>サービスはまだありません</translation>
     </message>
     <message>
-        <source>A service is there as soon as a host registers itself for it, or you create its first host.</source>
+        <source>A service appears as soon as a host registers for it, or you create its first host.</source>
         <translation>ホストが自分で登録するか、最初のホストを作成すると、サービスができます。</translation>
     </message>
     <message>
-        <source>Only names of services are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only service names. A name must contain all the words.</source>
         <translation>サービスの名前だけを検索します。すべての語を含む名前が見つかります。</translation>
     </message>
     <message>
@@ -5121,7 +5121,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>サービスを読み込み中…</translation>
     </message>
     <message>
-        <source>Services are shown as soon as a node answers.</source>
+        <source>Services appear as soon as a node can be reached.</source>
         <translation>ノードが応答すると、サービスが表示されます。</translation>
     </message>
 </context>
@@ -5164,7 +5164,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>All hosts are expired</source>
+        <source>All hosts have expired</source>
         <translation>すべてのホストが期限切れです</translation>
     </message>
     <message numerus="yes">
@@ -5323,7 +5323,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>匿名</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything.</source>
+        <source>Anyone who can reach a node can read and change everything.</source>
         <translation>ノードに接続できる人は誰でも、すべてを読み取り、変更できます。</translation>
     </message>
 </context>
@@ -5367,7 +5367,7 @@ nesoid --cluster-key-file FILE --admin-token</source>
 nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
-        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <source>The token is stored in your keyring or, if there is none, as plain text in %1.</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>保存先はキーリングです。キーリングがない場合は、平文で %1 に保存されます。</translation>
     </message>
@@ -5396,7 +5396,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Write /app/NAME for an application, or /srv/NAME for a service.</source>
+        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
         <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
         <translation>アプリケーションは /app/名前、サービスは /srv/名前 と入力してください。</translation>
     </message>
@@ -5463,7 +5463,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>%1: as good as dead</source>
+        <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1: ほぼ確実に停止</translation>
     </message>
@@ -5473,7 +5473,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>毎秒の書き込み</translation>
     </message>
     <message>
-        <source>over %1: lags</source>
+        <source>over %1: lagging</source>
         <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
         <translation>%1 超: 遅れ</translation>
     </message>
@@ -5490,7 +5490,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>パス</translation>
     </message>
     <message>
-        <source>Right</source>
+        <source>Permission</source>
         <translation>権限</translation>
     </message>
     <message>
@@ -5507,22 +5507,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>読み取り</translation>
     </message>
     <message>
-        <source>read and change</source>
+        <source>read and write</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>読み取りと変更</translation>
+        <translation>読み取りと書き込み</translation>
     </message>
     <message>
-        <source>nothing</source>
+        <source>none</source>
         <extracomment>What a token may do at a path.</extracomment>
         <translation>なし</translation>
     </message>
     <message>
-        <source>What the token may do</source>
+        <source>Permissions</source>
         <extracomment>Heading of a list of rules.</extracomment>
-        <translation>トークンにできること</translation>
+        <translation>権限</translation>
     </message>
     <message>
-        <source>A rule also holds for everything below its path. If several rules fit, the longest path decides.</source>
+        <source>A rule also applies to everything below its path. If several rules match, the one with the longest path wins.</source>
         <translation>ルールは、そのパスの下にあるすべてにも適用されます。複数のルールが当てはまる場合は、パスが最も長いルールが優先されます。</translation>
     </message>
     <message>
@@ -5546,11 +5546,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>トークン「%1」を使用しています。</translation>
     </message>
     <message>
-        <source>This cluster is open to everybody</source>
+        <source>This cluster is open to everyone</source>
         <translation>このクラスターは誰でも利用できます</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything, without a token. To protect the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes one.</source>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
         <translation>ノードに接続できる人は誰でも、トークンなしですべてを読み取り変更できます。クラスターを保護するには、クラスターキーを使ってノードを起動してください。nesoid --new-cluster-key FILE で作成できます。</translation>
     </message>
     <message>
@@ -5562,7 +5562,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>トークンはまだありません</translation>
     </message>
     <message>
-        <source>Create one for each application or person. It says what its owner may read and change.</source>
+        <source>Create one for each application or person. A token defines what its owner has permission to read and change.</source>
         <translation>アプリケーションまたは人ごとに作成してください。所有者が何を読み取り変更できるかを定めます。</translation>
     </message>
     <message>
@@ -5623,7 +5623,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>この名前のアプリケーションは見つかりません。つづりを確認してください。</translation>
     </message>
     <message>
-        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
         <translation>トークンは、このアプリケーションとその履歴、スキーマ、ロールアウト、Web フックを読み取れますが、変更はできません。ほかのルールを選ぶには空欄にしてください。</translation>
     </message>
     <message>
@@ -5631,7 +5631,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>アクセス権なし</translation>
     </message>
     <message>
-        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
         <translation>お使いのトークンではトークンを読み取れません。管理者のトークンなら読み取れます。</translation>
     </message>
     <message>
@@ -5714,9 +5714,9 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) do not respond, and may have more.</source>
+        <source>%Ln node(s) cannot be reached, and may have more changes.</source>
         <translation>
-            <numerusform>%Ln のメンバーが応答しません。そこにほかの変更がある可能性があります。</numerusform>
+            <numerusform>%Ln 台のノードに接続できません。そこにほかの変更がある可能性があります。</numerusform>
         </translation>
     </message>
 </context>
@@ -5766,8 +5766,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Nesoi へようこそ</translation>
     </message>
     <message>
-        <source>Connect to any node of your cluster: the console learns of the others from it.</source>
-        <translation>クラスターのどのノードにでも接続できます: コンソールはそこからほかのノードを知ります。</translation>
+        <source>Connect to any node of your cluster. The console discovers the other nodes automatically.</source>
+        <translation>クラスターのどのノードにでも接続できます。コンソールはほかのノードを自動的に検出します。</translation>
     </message>
     <message>
         <source>A&amp;ddress of a node</source>
@@ -5792,7 +5792,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>クラスターがまだありませんか?</translation>
     </message>
     <message>
-        <source>Start three nodes on this machine with this command, in the folder of Nesoi&apos;s sources. Then connect to the address above.</source>
+        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
         <translation>Nesoi のソースのフォルダーでこのコマンドを実行すると、このマシンで 3 つのノードが起動します。その後、上のアドレスに接続してください。</translation>
     </message>
     <message>

@@ -12,101 +12,101 @@
 <context>
     <name>ErrorText</name>
     <message>
-        <source>There is nothing yet. Begin with { and }.</source>
+        <source>The text is empty. Start with { and }.</source>
         <translation>Här står inget ännu. Börja med { och }.</translation>
     </message>
     <message>
-        <source>A value belongs here: a text in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
-        <translation>Här hör ett värde hemma: en text i &quot;citattecken&quot;, ett tal, true, false, null, { } eller [ ].</translation>
+        <source>Expected a value: a string in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
+        <translation>Här förväntas ett värde: en sträng inom &quot;citattecken&quot;, ett tal, true, false, null, { } eller [ ].</translation>
     </message>
     <message>
-        <source>A name in &quot;quotes&quot; belongs here.</source>
+        <source>Expected a key in &quot;quotes&quot;.</source>
         <extracomment>The name of a member of a JSON object.</extracomment>
-        <translation>Här hör ett namn i &quot;citattecken&quot; hemma.</translation>
+        <translation>Här förväntas en nyckel inom &quot;citattecken&quot;.</translation>
     </message>
     <message>
-        <source>A colon belongs between a name and its value.</source>
-        <translation>Mellan namnet och värdet hör ett kolon.</translation>
+        <source>Expected a colon between the key and its value.</source>
+        <translation>Det saknas ett kolon mellan nyckeln och värdet.</translation>
     </message>
     <message>
         <source>A comma or a closing bracket is missing before this.</source>
         <translation>Ett komma eller en avslutande parentes saknas före detta.</translation>
     </message>
     <message>
-        <source>Leave this comma out: nothing follows before the closing bracket.</source>
+        <source>Remove this comma: nothing follows before the closing bracket.</source>
         <translation>Ta bort kommat: inget följer före den avslutande parentesen.</translation>
     </message>
     <message>
-        <source>This bracket does not close what was opened last.</source>
-        <translation>Den här parentesen avslutar inte det som öppnades sist.</translation>
+        <source>This bracket does not match the last opening bracket.</source>
+        <translation>Den här parentesen matchar inte den senaste inledande parentesen.</translation>
     </message>
     <message>
         <source>This bracket is never closed.</source>
         <translation>Den här parentesen avslutas aldrig.</translation>
     </message>
     <message>
-        <source>This text has no closing quote.</source>
-        <translation>Texten saknar avslutande citattecken.</translation>
+        <source>This string has no closing quote.</source>
+        <translation>Strängen saknar avslutande citattecken.</translation>
     </message>
     <message>
-        <source>Write this character as an escape, such as \t for a tab.</source>
+        <source>Write this character as an escape sequence, such as \t for a tab.</source>
         <translation>Skriv tecknet som en escape-sekvens, till exempel \t för en tabb.</translation>
     </message>
     <message>
-        <source>After a backslash, JSON knows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
-        <translation>Efter ett omvänt snedstreck känner JSON bara till &quot; \ / b f n r t och u med fyra hexadecimala siffror. Skriv ett omvänt snedstreck som \\.</translation>
+        <source>After a backslash, JSON allows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
+        <translation>Efter ett omvänt snedstreck tillåter JSON bara &quot; \ / b f n r t och u med fyra hexadecimala siffror. Skriv ett omvänt snedstreck som \\.</translation>
     </message>
     <message>
-        <source>This is not a valid JSON number. Put it into &quot;quotes&quot; if it is a text.</source>
-        <translation>Det här är inget giltigt JSON-tal. Sätt det inom &quot;citattecken&quot; om det är en text.</translation>
+        <source>This is not a valid JSON number. If it is a string, put it in &quot;quotes&quot;.</source>
+        <translation>Det här är inget giltigt JSON-tal. Sätt det inom &quot;citattecken&quot; om det är en sträng.</translation>
     </message>
     <message>
-        <source>JSON knows the words true, false and null. Put any other text into &quot;quotes&quot;.</source>
-        <translation>JSON känner till orden true, false och null. Sätt annan text inom &quot;citattecken&quot;.</translation>
+        <source>Only the words true, false and null are valid without quotes. Put any other text in &quot;quotes&quot;.</source>
+        <translation>Bara orden true, false och null är giltiga utan citattecken. Sätt annan text inom &quot;citattecken&quot;.</translation>
     </message>
     <message>
-        <source>Nothing may follow here: the JSON has ended before this.</source>
+        <source>Unexpected text after the end of the JSON value.</source>
         <translation>Inget får följa här: JSON-texten är slut före detta.</translation>
     </message>
     <message>
-        <source>An object belongs here, in braces: { }.</source>
-        <translation>Här hör ett objekt hemma, inom klammerparenteser: { }.</translation>
+        <source>Expected an object in braces: { }.</source>
+        <translation>Här förväntas ett objekt inom klammerparenteser: { }.</translation>
     </message>
     <message>
         <source>This is nested too deeply.</source>
         <translation>Detta är nästlat för djupt.</translation>
     </message>
     <message>
-        <source>This number would come back different, as it has more digits than can be kept. Put it into &quot;quotes&quot;.</source>
-        <translation>Talet skulle komma tillbaka ändrat, eftersom det har fler siffror än som kan behållas. Sätt det inom &quot;citattecken&quot;.</translation>
+        <source>This number has too many digits to be stored exactly. Put it in &quot;quotes&quot;.</source>
+        <translation>Talet har för många siffror för att kunna sparas exakt. Sätt det inom &quot;citattecken&quot;.</translation>
     </message>
     <message>
-        <source>This name is used twice here. Choose another one.</source>
-        <translation>Namnet används två gånger här. Välj ett annat.</translation>
+        <source>This key is used twice here. Choose another one.</source>
+        <translation>Nyckeln används två gånger här. Välj en annan.</translation>
     </message>
     <message>
-        <source>This time must be longer than 0 seconds, and at most 10 years.</source>
+        <source>This duration must be longer than 0 seconds, and at most 10 years.</source>
         <translation>Tiden måste vara längre än 0 sekunder och högst 10 år.</translation>
     </message>
     <message>
-        <source>A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.</source>
-        <translation>Här hör en webbadress hemma, till exempel https://10.0.0.7:4322/nesoi, utan blanksteg och ”#”.</translation>
+        <source>Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.</source>
+        <translation>Här förväntas en URL, till exempel https://10.0.0.7:4322/nesoi, utan blanksteg och ”#”.</translation>
     </message>
     <message>
         <source>A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.</source>
         <translation>En hemlighet har 16 till 256 tecken. Hemligheten för en annan webbhook kan inte kopieras.</translation>
     </message>
     <message>
-        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
-        <translation>En regel behöver sökvägen till en applikation eller en tjänst, som /app/shop, en hel samling, som /srv, eller en början, som /app/shop*.</translation>
+        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a prefix such as /app/shop*.</source>
+        <translation>En regel behöver sökvägen till en applikation eller en tjänst, som /app/shop, en hel samling, som /srv, eller ett prefix, som /app/shop*.</translation>
     </message>
     <message>
-        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <source>The field “config” is missing. It must hold the configuration.</source>
         <extracomment>Do not translate the word in quotes.</extracomment>
         <translation>Konfigurationen ska stå i fältet ”config”, som saknas här.</translation>
     </message>
     <message>
-        <source>Add the member “%1”.</source>
+        <source>Add the field “%1”.</source>
         <translation>Lägg till fältet ”%1”.</translation>
     </message>
     <message>
@@ -114,19 +114,19 @@
         <translation>Här måste resursens namn stå. Använd Mer → Byt namn för att ändra det.</translation>
     </message>
     <message>
-        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
-        <translation>Slutpunkter är namn med texter, till exempel {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
+        <source>Endpoints must map names to strings, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>Slutpunkter måste koppla namn till strängar, till exempel {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</translation>
     </message>
     <message>
-        <source>Only true or false belongs here.</source>
+        <source>Expected true or false.</source>
         <translation>Här kan bara true eller false stå.</translation>
     </message>
     <message>
-        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
-        <translation>Här ska en tid i UTC stå, till exempel &quot;2027-01-31 12:00:00&quot;.</translation>
+        <source>Expected a timestamp in UTC, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>Här förväntas en tidsstämpel i UTC, till exempel &quot;2027-01-31 12:00:00&quot;.</translation>
     </message>
     <message>
-        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <source>“config” must match the values in the application&apos;s file. Edit the file on the “Configuration” tab.</source>
         <extracomment>Do not translate &quot;config&quot;.</extracomment>
         <translation>”config” måste ha samma värden som applikationens fil. Redigera filen på fliken ”Konfiguration”.</translation>
     </message>
@@ -136,7 +136,7 @@
         <translation>Patcharna i ”for” fungerar bara med JSON. Ta bort dem eller välj det formatet.</translation>
     </message>
     <message>
-        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
         <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
         <translation>Filen har ett tecken som saknas i dess teckenkodning, Latin-1. Ta bort det eller sätt ”encoding” till utf-8 på fliken ”Dokument”.</translation>
     </message>
@@ -187,33 +187,33 @@
 <context>
     <name>HookTexts</name>
     <message>
-        <source>The last time, no answer came in time.</source>
+        <source>The last attempt timed out.</source>
         <translation>Senaste gången kom inget svar i tid.</translation>
     </message>
     <message>
-        <source>The last time, the receiver could not be reached.</source>
+        <source>The last attempt could not reach the receiver.</source>
         <translation>Senaste gången kunde mottagaren inte nås.</translation>
     </message>
     <message>
-        <source>The last time, the TLS connection failed or was not trusted.</source>
+        <source>In the last attempt, the TLS connection failed or was not trusted.</source>
         <translation>Senaste gången misslyckades TLS-anslutningen eller var inte betrodd.</translation>
     </message>
     <message>
-        <source>The last time, the node was not allowed to send there.</source>
+        <source>In the last attempt, the node was not allowed to send to this address.</source>
         <extracomment>The operators of a node decide where it may send notifications.</extracomment>
         <translation>Senaste gången fick noden inte skicka dit.</translation>
     </message>
     <message>
-        <source>The last answer had the status %1.</source>
+        <source>The last response had status %1.</source>
         <extracomment>%1: an HTTP status, such as 503.</extracomment>
         <translation>Det senaste svaret hade status %1.</translation>
     </message>
     <message>
-        <source>It is tried again any moment.</source>
+        <source>The next attempt is about to start.</source>
         <translation>Ett nytt försök görs alldeles strax.</translation>
     </message>
     <message>
-        <source>Next try in %1.</source>
+        <source>Next attempt in %1.</source>
         <extracomment>When a notification is sent again. %1: a duration, such as &quot;8 s&quot;.</extracomment>
         <translation>Nästa försök om %1.</translation>
     </message>
@@ -256,25 +256,25 @@
         </translation>
     </message>
     <message>
-        <source>Nothing has been sent to it yet.</source>
+        <source>Nothing has been sent to this web-hook yet.</source>
         <translation>Inget har skickats till den ännu.</translation>
     </message>
     <message>
-        <source>The last notification was received, %1.</source>
+        <source>The last notification was received %1.</source>
         <comment>%1 is how long ago</comment>
         <translation>Det senaste meddelandet togs emot %1.</translation>
     </message>
     <message>
-        <source>Nothing waits to be sent.</source>
+        <source>No notification is pending.</source>
         <translation>Inget väntar på att skickas.</translation>
     </message>
     <message>
-        <source>It was given up until %1 changes or a test is received.</source>
+        <source>Deliveries have stopped until %1 changes or a test succeeds.</source>
         <extracomment>%1: the resource that a web-hook watches, such as &quot;/app/shop&quot;.</extracomment>
         <translation>Försöken är inställda tills %1 ändras eller ett test tas emot.</translation>
     </message>
     <message>
-        <source>The last time, nothing was sent, because the leading node could not write to its disk.</source>
+        <source>The last attempt sent nothing, because the leader could not write to its disk.</source>
         <translation>Senaste gången skickades inget, eftersom ledaren inte kunde skriva till sin disk.</translation>
     </message>
     <message>
@@ -282,35 +282,35 @@
         <translation>Omdirigeringar följs inte. Ange mottagarens nya adress.</translation>
     </message>
     <message>
-        <source>The receiver demands a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
+        <source>The receiver requires a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
         <translation>Mottagaren kräver en signatur eller ett lösenord. Jämför hemligheten med den som mottagaren använder, eller lägg till användare och lösenord i adressen.</translation>
     </message>
     <message>
-        <source>The receiver answers, but not at this address. Correct the path in the address.</source>
+        <source>The receiver responds, but not at this address. Correct the path in the address.</source>
         <translation>Mottagaren svarar, men inte på den här adressen. Rätta sökvägen i adressen.</translation>
     </message>
     <message>
-        <source>The receiver was reached, but had a problem. Look at its answer below, and at its log.</source>
+        <source>The receiver was reached, but reported an error. Check its response below, and its log.</source>
         <translation>Mottagaren nåddes, men hade ett problem. Se svaret nedan och mottagarens logg.</translation>
     </message>
     <message>
-        <source>The receiver must answer first and do slow work afterwards. If it is fast, a firewall may drop the requests.</source>
+        <source>The receiver must respond first and do slow work afterwards. If it already does, a firewall may be dropping the requests.</source>
         <translation>Mottagaren måste svara först och göra långsamt arbete efteråt. Om den är snabb kan det vara en brandvägg som stoppar begäran.</translation>
     </message>
     <message>
-        <source>Check that the receiver runs, that the host and the port in its address are right, and that no firewall is between it and the nodes.</source>
+        <source>Check that the receiver is running, that the host and port in its address are correct, and that no firewall blocks the nodes from reaching it.</source>
         <translation>Kontrollera att mottagaren körs, att värden och porten i dess adress stämmer och att ingen brandvägg finns mellan den och noderna.</translation>
     </message>
     <message>
-        <source>The receiver needs a certificate for its host name that the systems of the nodes trust.</source>
-        <translation>Mottagaren behöver ett certifikat för sitt värdnamn som nodernas system litar på.</translation>
+        <source>The receiver needs a certificate for its host name, issued by a CA that the nodes trust.</source>
+        <translation>Mottagaren behöver ett certifikat för sitt värdnamn, utfärdat av en certifikatutfärdare som noderna litar på.</translation>
     </message>
     <message>
-        <source>Choose another receiver, or allow this one with the option --hook-allow of the nodes.</source>
+        <source>Choose another receiver, or allow this one with the --hook-allow option of the nodes.</source>
         <translation>Välj en annan mottagare, eller tillåt den här med nodernas alternativ --hook-allow.</translation>
     </message>
     <message>
-        <source>Free space on the disk of the leading node. Its log says more.</source>
+        <source>Free up space on the leader&apos;s disk. See its log for details.</source>
         <translation>Frigör utrymme på ledarens disk. Dess logg säger mer.</translation>
     </message>
 </context>
@@ -321,7 +321,7 @@
         <translation>Ny token</translation>
     </message>
     <message>
-        <source>Copy the token %1 now. It is never shown again.</source>
+        <source>Copy the token %1 now. It will not be shown again.</source>
         <extracomment>%1: name of a token.</extracomment>
         <translation>Kopiera token %1 nu. Den visas aldrig igen.</translation>
     </message>
@@ -347,37 +347,37 @@
         <translation>ADRESS[,ADRESS…]</translation>
     </message>
     <message>
-        <source>“%1” is not understood: see --help.</source>
+        <source>Unexpected argument “%1”. See --help.</source>
         <extracomment>%1 is an unexpected argument on the command line.</extracomment>
-        <translation>”%1” förstås inte: se --help.</translation>
+        <translation>Oväntat argument ”%1”. Se --help.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::AccessCheck</name>
     <message>
-        <source>Write a path, such as /app/shop.</source>
+        <source>Enter a path, such as /app/shop.</source>
         <translation>Skriv en sökväg, till exempel /app/shop.</translation>
     </message>
     <message>
-        <source>The token may read and change it.</source>
-        <translation>Token får läsa och ändra det.</translation>
+        <source>The token has read and write permission on this path.</source>
+        <translation>Token har läs- och skrivbehörighet för den här sökvägen.</translation>
     </message>
     <message>
-        <source>The token may read it, but not change it.</source>
-        <translation>Token får läsa det, men inte ändra det.</translation>
+        <source>The token has read permission on this path, but no write permission.</source>
+        <translation>Token har läsbehörighet för den här sökvägen, men inte skrivbehörighet.</translation>
     </message>
     <message>
-        <source>The token sees only a part of what is below.</source>
-        <translation>Token ser bara en del av det som finns därunder.</translation>
+        <source>The token can read only some of the resources below this path.</source>
+        <translation>Token får bara läsa vissa av resurserna under den här sökvägen.</translation>
     </message>
     <message>
-        <source>The token may not even read it.</source>
-        <translation>Token får inte ens läsa det.</translation>
+        <source>The token has no permission on this path.</source>
+        <translation>Token har ingen behörighet för den här sökvägen.</translation>
     </message>
     <message>
-        <source>&amp;What may this token do at</source>
+        <source>&amp;What can this token do at this path?</source>
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>&amp;Vad får denna token göra på</translation>
+        <translation>&amp;Vad får token göra på denna sökväg?</translation>
     </message>
 </context>
 <context>
@@ -436,7 +436,7 @@
 <context>
     <name>nesoi::ApiResponse</name>
     <message>
-        <source>The node answered %1 (%2).</source>
+        <source>The node responded with %1 (%2).</source>
         <extracomment>%1 is an HTTP status code, such as 503. %2 is its name in English, such as &quot;Service Unavailable&quot;.</extracomment>
         <translation>Noden svarade %1 (%2).</translation>
     </message>
@@ -471,7 +471,7 @@
         <translation>En applikation har ett namn och en konfiguration som dess program läser och bevakar.</translation>
     </message>
     <message>
-        <source>Only names are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only names. A name must contain all the words.</source>
         <translation>Bara namnen genomsöks; varje namn måste innehålla alla orden.</translation>
     </message>
     <message>
@@ -479,7 +479,7 @@
         <translation>Läser applikationer…</translation>
     </message>
     <message>
-        <source>Applications are shown as soon as a node answers.</source>
+        <source>Applications appear as soon as a node can be reached.</source>
         <translation>Applikationer visas så snart en nod svarar.</translation>
     </message>
 </context>
@@ -625,8 +625,8 @@
 <context>
     <name>nesoi::ChangeSet</name>
     <message>
-        <source>Order of the members</source>
-        <translation>Fältens ordning</translation>
+        <source>Order of the keys</source>
+        <translation>Nycklarnas ordning</translation>
     </message>
     <message>
         <source>Order in %1</source>
@@ -658,11 +658,11 @@
         <translation>Fil</translation>
     </message>
     <message>
-        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <source>A file and its values must match. Choose either all of their changes or none.</source>
         <translation>En fil och dess värden måste stämma överens. Välj alla deras ändringar eller ingen.</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>Med det här valet blir rad %L1 i filen ogiltig. Välj ändringarna runt den tillsammans.</translation>
     </message>
     <message>
@@ -674,7 +674,7 @@
         <translation>Rad %L1</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
         <translation>Med det här valet hamnar rad %L1 i filen i ett annat avsnitt. Välj ändringarna runt den tillsammans.</translation>
     </message>
 </context>
@@ -739,7 +739,7 @@
         <translation>&amp;Jämför med nu…</translation>
     </message>
     <message>
-        <source>Lists what was different at this time, and can bring it back</source>
+        <source>Lists what was different at that time, and lets you restore it</source>
         <translation>Visar vad som var annorlunda då och kan återställa det</translation>
     </message>
     <message>
@@ -790,8 +790,8 @@
         </translation>
     </message>
     <message>
-        <source>The list does not follow changes at the moment.</source>
-        <translation>Nya ändringar visas inte i listan just nu.</translation>
+        <source>The list is paused and does not show new changes.</source>
+        <translation>Listan är pausad och visar inga nya ändringar.</translation>
     </message>
     <message>
         <source>Who changed what. Select two versions of a resource to compare them, or several changes to undo them.</source>
@@ -807,7 +807,7 @@
         <translation>&amp;Pausa</translation>
     </message>
     <message>
-        <source>Brings this version back. Shows the difference before anything is sent.</source>
+        <source>Restores this version. Shows the difference before anything is sent.</source>
         <translation>Återställer den här versionen. Visar skillnaden innan något skickas.</translation>
     </message>
     <message>
@@ -832,11 +832,11 @@
         <translation>Skillnaden är okänd. %1</translation>
     </message>
     <message>
-        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>Vissa valda ändringar ångras inte, eftersom senare ändringar av samma resurs inte är valda.</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file, also the older ones</source>
+        <source>Writes the listed changes to a file, including older ones</source>
         <translation>Skriver de listade ändringarna till en fil, även de äldre</translation>
     </message>
     <message>
@@ -853,18 +853,18 @@
         <translation>Visa vär&amp;dar</translation>
     </message>
     <message>
-        <source>Each instance changes its host when it gets a new configuration</source>
+        <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>Varje instans ändrar sin värd när den får en ny konfiguration</translation>
     </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
     <message>
-        <source>No node of the cluster can be reached.</source>
+        <source>Cannot reach any node of the cluster.</source>
         <translation>Ingen nod i klustret kan nås.</translation>
     </message>
     <message>
-        <source>%1 answers, but it is not a Nesoi node.</source>
+        <source>%1 responds, but it is not a Nesoi node.</source>
         <translation>%1 svarar, men är ingen Nesoi-nod.</translation>
     </message>
     <message>
@@ -876,7 +876,7 @@
         <translation>Ingen nods adress är känd.</translation>
     </message>
     <message>
-        <source>The connection to the node was lost before it answered.</source>
+        <source>The connection to the node was lost before it responded.</source>
         <translation>Anslutningen till noden bröts innan den svarade.</translation>
     </message>
     <message>
@@ -915,15 +915,15 @@
         <translation>Inget kluster är känt ännu.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s): %1.</source>
+        <source>%Ln node(s): %1.</source>
         <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
         <translation>
-            <numerusform>%Ln medlem: %1.</numerusform>
-            <numerusform>%Ln medlemmar: %1.</numerusform>
+            <numerusform>%Ln nod: %1.</numerusform>
+            <numerusform>%Ln noder: %1.</numerusform>
         </translation>
     </message>
     <message>
-        <source>No leader is agreed on.</source>
+        <source>The nodes have not agreed on a leader.</source>
         <translation>Ingen ledare har utsetts.</translation>
     </message>
     <message>
@@ -935,11 +935,11 @@
         <translation>Inget kluster ännu</translation>
     </message>
     <message>
-        <source>Connect to any of its nodes, and all members appear here.</source>
-        <translation>Anslut till någon av dess noder, så visas alla medlemmar här.</translation>
+        <source>Connect to any node, and all nodes of its cluster appear here.</source>
+        <translation>Anslut till valfri nod, så visas alla noder i dess kluster här.</translation>
     </message>
     <message>
-        <source>Offline. This is how it was %1 ago.</source>
+        <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Frånkopplad. Så här var det för %1 sedan.</translation>
     </message>
@@ -959,7 +959,7 @@
         <translation>Sök</translation>
     </message>
     <message>
-        <source>What was found</source>
+        <source>Results</source>
         <translation>Sökträffar</translation>
     </message>
     <message>
@@ -1053,11 +1053,11 @@
         <translation>&amp;Stäng</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
         <translation>Filen är ofullständig: fältet ”gaps” listar det som saknas.</translation>
     </message>
     <message>
-        <source>A comparison needs a token that may read everything.</source>
+        <source>A comparison needs a token with read permission on everything.</source>
         <translation>En jämförelse kräver en token som får läsa allt.</translation>
     </message>
     <message>
@@ -1066,7 +1066,7 @@
         <translation>%1 kunde inte läsas. %2</translation>
     </message>
     <message>
-        <source>Restore in %1 the State of %2</source>
+        <source>Restore %1 to Its State at %2</source>
         <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
         <translation>Återställ %1 till läget %2</translation>
     </message>
@@ -1086,7 +1086,7 @@
         </translation>
     </message>
     <message>
-        <source>%1. The button “Undo” is in the main window.</source>
+        <source>%1. The “Undo” button is in the main window.</source>
         <extracomment>%1: what was done.</extracomment>
         <translation>%1. Knappen ”Ångra” finns i huvudfönstret.</translation>
     </message>
@@ -1145,11 +1145,11 @@
 <context>
     <name>nesoi::ConfigEditor</name>
     <message>
-        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <source>The stored file does not match these values, which are what programs receive. To change them, first choose a format below. Doing so replaces the file.</source>
         <translation>Den sparade filen stämmer inte med de här värdena, som programmen får. Välj först ett format nedan för att ändra dem. Då ersätts filen.</translation>
     </message>
     <message>
-        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <source>The configuration cannot be shown. Fix the error on the “Document” tab first.</source>
         <translation>Konfigurationen kan inte visas. Rätta först texten på fliken ”Dokument”.</translation>
     </message>
     <message>
@@ -1178,7 +1178,7 @@
         <translation>Porten i ”%1” måste vara mellan 1 och 65535.</translation>
     </message>
     <message>
-        <source>Give the address of at least one node.</source>
+        <source>Enter the address of at least one node.</source>
         <translation>Ange minst en nods adress.</translation>
     </message>
 </context>
@@ -1224,7 +1224,7 @@
 <context>
     <name>nesoi::ConnectionControl</name>
     <message>
-        <source>Now connected to %1, because %2 doesn’t answer any more.</source>
+        <source>Now connected to %1, because %2 no longer responds.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
         <translation>Nu ansluten till %1, eftersom %2 inte längre svarar.</translation>
     </message>
@@ -1234,8 +1234,8 @@
         <translation>Nu ansluten till %1 i stället för %2.</translation>
     </message>
     <message>
-        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
-        <translation>Dess data kan vara inaktuella, och dina ändringar når de andra noderna först senare.</translation>
+        <source>This node&apos;s data may be out of date, and your changes will reach the other nodes only later.</source>
+        <translation>Nodens data kan vara inaktuella, och dina ändringar når de andra noderna först senare.</translation>
     </message>
     <message>
         <source>The cluster doesn’t accept your token any more.</source>
@@ -1349,8 +1349,8 @@
         <translation>Logga &amp;ut</translation>
     </message>
     <message>
-        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
-        <translation>En räcker: konsolen sparar de andra medlemmarnas adresser och använder dem när den här noden är nere.</translation>
+        <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
+        <translation>En räcker: konsolen sparar de andra nodernas adresser och använder dem när den här noden är nere.</translation>
     </message>
 </context>
 <context>
@@ -1366,15 +1366,15 @@
     <message>
         <source>%1
 
-Accept it only if its SHA-256 fingerprint is the same on the node:
+Accept the certificate only if it has the same SHA-256 fingerprint on the node:
 %2
 
-There, this command shows it:
+To see the fingerprint, run this command on the node:
 openssl x509 -noout -fingerprint -sha256 -in FILE</source>
         <extracomment>%1: the reason. %2: 32 numbers. The command stays as it is.</extracomment>
         <translation>%1
 
-Godkänn det bara om dess SHA-256-fingeravtryck är detsamma på noden:
+Godkänn certifikatet bara om dess SHA-256-fingeravtryck är detsamma på noden:
 %2
 
 Där visas det av detta kommando:
@@ -1393,11 +1393,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Sök efter ”%1” i innehåll</translation>
     </message>
     <message>
-        <source>Unsent changes will be lost if the console ends</source>
+        <source>Unsent changes will be lost if the console exits</source>
         <translation>Ändringar som inte har skickats går förlorade om konsolen avslutas</translation>
     </message>
     <message>
-        <source>Unsent changes from an earlier start are back</source>
+        <source>Unsent changes from an earlier session were restored</source>
         <translation>Oskickade ändringar från en tidigare session har återställts</translation>
     </message>
     <message>
@@ -1406,7 +1406,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Visa</translation>
     </message>
     <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <source>Reading the cluster&apos;s data: %Ln resource(s) so far…</source>
         <extracomment>The total number of resources is not known.</extracomment>
         <translation>
             <numerusform>Läser det som finns i klustret: %Ln resurs hittills…</numerusform>
@@ -1487,7 +1487,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Det tog %1.</translation>
     </message>
     <message>
-        <source>The answer: “%1”</source>
+        <source>Response: “%1”</source>
         <extracomment>%1: the beginning of the response to a web-hook.</extracomment>
         <translation>Svaret: ”%1”</translation>
     </message>
@@ -1514,11 +1514,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Läser de senaste leveranserna…</translation>
     </message>
     <message>
-        <source>Nothing was sent lately. Send a test to see whether the receiver answers.</source>
+        <source>Nothing was sent recently. Send a test to see whether the receiver responds.</source>
         <translation>Inget har skickats på sistone. Skicka ett test för att se om mottagaren svarar.</translation>
     </message>
     <message>
-        <source>There is no answer to be shown.</source>
+        <source>There is no response to show.</source>
         <extracomment>The response to a web-hook has no content.</extracomment>
         <translation>Det finns inget svar att visa.</translation>
     </message>
@@ -1531,15 +1531,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Senaste leveranser</translation>
     </message>
     <message>
-        <source>The receiver&apos;s answer</source>
+        <source>The receiver&apos;s response</source>
         <translation>Mottagarens svar</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
+        <source>The node&apos;s response is not a list of deliveries.</source>
         <translation>Nodens svar är ingen lista över leveranser.</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
+        <source>The node&apos;s response does not describe a delivery.</source>
         <translation>Nodens svar är ingen leverans.</translation>
     </message>
     <message numerus="yes">
@@ -1577,7 +1577,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Status</translation>
     </message>
     <message>
-        <source>Took</source>
+        <source>Duration</source>
         <extracomment>Title of a column: how long a delivery took.</extracomment>
         <translation>Tid</translation>
     </message>
@@ -1724,7 +1724,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Other members of the document</source>
+        <source>Other fields of the document</source>
         <translation>Andra fält i dokumentet</translation>
     </message>
 </context>
@@ -1804,7 +1804,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Stäng</translation>
     </message>
     <message>
-        <source>When you began</source>
+        <source>When you started editing</source>
         <extracomment>Title of the version that the user began to edit.</extracomment>
         <translation>När du började</translation>
     </message>
@@ -1830,12 +1830,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::EditorHints</name>
     <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <source>Your text is kept. When you save, you can merge the two versions.</source>
         <translation>Din text finns kvar. När du sparar visas båda för att sammanfogas.</translation>
     </message>
     <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>Den ändrades på annat håll medan du redigerade den</translation>
+        <source>This resource was changed elsewhere while you were editing it</source>
+        <translation>Resursen ändrades på annat håll medan du redigerade den</translation>
     </message>
     <message>
         <source>Changed by %1.</source>
@@ -1862,12 +1862,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Den här applikationen har inget schema ännu</translation>
     </message>
     <message>
-        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <source>This schema is a proposal, based on the current configuration. After you save it, nodes refuse configurations that violate it.</source>
         <translation>Det här är ett förslag utifrån den nuvarande konfigurationen. När du har sparat schemat avvisar noderna konfigurationer som bryter mot det.</translation>
     </message>
     <message>
-        <source>It was deleted elsewhere</source>
-        <translation>Den togs bort på annat håll</translation>
+        <source>This resource was deleted elsewhere</source>
+        <translation>Resursen togs bort på annat håll</translation>
     </message>
     <message>
         <source>What you see here is all that is left of it.</source>
@@ -1878,29 +1878,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Skapa igen…</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>Du kan läsa det, men inte ändra det</translation>
+        <source>You can read this resource, but not change it</source>
+        <translation>Du kan läsa resursen, men inte ändra den</translation>
     </message>
     <message>
         <source>This connection is read-only. To change that, open File → Connections.</source>
         <translation>Den här anslutningen är skrivskyddad. Öppna Arkiv → Anslutningar för att ändra det.</translation>
     </message>
     <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <source>Your token “%1” has no write permission on %2. Ask an administrator to grant it.</source>
         <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>Din token ”%1” saknar rätten att skriva %2. Be en administratör om den.</translation>
+        <translation>Din token ”%1” saknar skrivbehörighet för %2. Be en administratör om den.</translation>
     </message>
     <message>
-        <source>It could not be read</source>
-        <translation>Den kunde inte läsas</translation>
+        <source>This resource could not be read</source>
+        <translation>Resursen kunde inte läsas</translation>
     </message>
     <message>
-        <source>It is not known whether it was saved</source>
-        <translation>Det är okänt om den sparades</translation>
+        <source>It is not known whether your changes were saved</source>
+        <translation>Det är okänt om dina ändringar sparades</translation>
     </message>
     <message>
-        <source>It was not saved</source>
-        <translation>Den sparades inte</translation>
+        <source>Your changes were not saved</source>
+        <translation>Dina ändringar sparades inte</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -1914,7 +1914,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Det här är ingen fil som Nesoi har exporterat.</translation>
     </message>
     <message>
-        <source>The file is of version %1 of the format, which this console does not know.</source>
+        <source>The file has format version %1, which this console does not support.</source>
         <translation>Filen har formatversion %1, som den här konsolen inte känner till.</translation>
     </message>
 </context>
@@ -1981,7 +1981,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 kunde inte läsas</translation>
     </message>
     <message>
-        <source>It is too large to be an export of Nesoi.</source>
+        <source>The file is too large to be a Nesoi export.</source>
         <translation>Filen är för stor för att vara en export från Nesoi.</translation>
     </message>
     <message>
@@ -1990,7 +1990,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Importera %1</translation>
     </message>
     <message>
-        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <source>%1 omits resources that were deleted during the export, or that your token does not have permission to read: %2</source>
         <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
         <translation>I %1 saknas det som togs bort under tiden eller som din token inte får läsa: %2</translation>
     </message>
@@ -2035,22 +2035,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Skilj på &amp;versaler</translation>
     </message>
     <message>
-        <source>Previous place (Shift+F3)</source>
+        <source>Previous match (Shift+F3)</source>
         <extracomment>Tooltip of a button that goes to the previous match of a search.</extracomment>
-        <translation>Föregående ställe (Skift+F3)</translation>
+        <translation>Föregående träff (Skift+F3)</translation>
     </message>
     <message>
-        <source>Previous place</source>
-        <translation>Föregående ställe</translation>
+        <source>Previous match</source>
+        <translation>Föregående träff</translation>
     </message>
     <message>
-        <source>Next place (F3)</source>
+        <source>Next match (F3)</source>
         <extracomment>Tooltip of a button that goes to the next match of a search.</extracomment>
-        <translation>Nästa ställe (F3)</translation>
+        <translation>Nästa träff (F3)</translation>
     </message>
     <message>
-        <source>Next place</source>
-        <translation>Nästa ställe</translation>
+        <source>Next match</source>
+        <translation>Nästa träff</translation>
     </message>
     <message>
         <source>Close (Esc)</source>
@@ -2103,11 +2103,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Här finns inget ännu</translation>
     </message>
     <message>
-        <source>Whatever is created at one node is soon on all of them, and shown here at once. Begin with one of these, here or with the command.</source>
+        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
         <translation>Det som skapas på en nod finns snart på alla och visas här direkt. Börja med något av detta, här eller med kommandot.</translation>
     </message>
     <message>
-        <source>An application holds a configuration, which programs read, and are told of when it changes.</source>
+        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
         <translation>En applikation innehåller en konfiguration som program läser och får veta när den ändras.</translation>
     </message>
     <message>
@@ -2115,8 +2115,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Skapa en applikation…</translation>
     </message>
     <message>
-        <source>A service lists the hosts that offer something, and where. Hosts register themselves.</source>
-        <translation>En tjänst listar värdarna som erbjuder något, och var. Värdar registrerar sig själva.</translation>
+        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
+        <translation>En tjänst listar värdarna som tillhandahåller den, med deras adresser. Värdar registrerar sig själva.</translation>
     </message>
     <message>
         <source>Register a Host…</source>
@@ -2128,7 +2128,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Kopiera</translation>
     </message>
     <message>
-        <source>The same as a command for a shell</source>
+        <source>The equivalent shell command</source>
         <translation>Samma sak som ett skalkommando</translation>
     </message>
 </context>
@@ -2139,11 +2139,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Allt är väl.</translation>
     </message>
     <message>
-        <source>No node answers. The console goes on trying.</source>
-        <translation>Ingen nod svarar. Konsolen fortsätter att försöka.</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>Ingen nod kan nås. Konsolen fortsätter att försöka.</translation>
     </message>
     <message>
-        <source>No leader is agreed on. Until there is one, web-hooks are not called.</source>
+        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
         <translation>Ingen ledare har utsetts. Tills det finns en anropas inga webbhookar.</translation>
     </message>
     <message>
@@ -2152,11 +2152,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 är död.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are dead: %1</source>
+        <source>%Ln node(s) are dead: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln medlem är död: %1</numerusform>
-            <numerusform>%Ln medlemmar är döda: %1</numerusform>
+            <numerusform>%Ln nod är död: %1</numerusform>
+            <numerusform>%Ln noder är döda: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2165,11 +2165,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 är misstänkt: den har varit tyst längre än vanligt.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are suspect, silent for longer than usual: %1</source>
+        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln medlem är misstänkt, tyst längre än vanligt: %1</numerusform>
-            <numerusform>%Ln medlemmar är misstänkta, tysta längre än vanligt: %1</numerusform>
+            <numerusform>%Ln nod är misstänkt, tyst längre än vanligt: %1</numerusform>
+            <numerusform>%Ln noder är misstänkta, tysta längre än vanligt: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2181,11 +2181,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Klockan på %1 går %2 s efter.</translation>
     </message>
     <message numerus="yes">
-        <source>The clocks of %Ln member(s) are off by more than a second: %1</source>
+        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>Klockan på %Ln medlem går mer än en sekund fel: %1</numerusform>
-            <numerusform>Klockorna på %Ln medlemmar går mer än en sekund fel: %1</numerusform>
+            <numerusform>Klockan på %Ln nod går mer än en sekund fel: %1</numerusform>
+            <numerusform>Klockorna på %Ln noder går mer än en sekund fel: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2194,45 +2194,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 kan inte skriva till sin disk. Se dess logg.</translation>
     </message>
     <message numerus="yes">
-        <source>%n member(s) cannot write to their disks: %1</source>
+        <source>%n node(s) cannot write to their disks: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%n medlem kan inte skriva till sin disk: %1</numerusform>
-            <numerusform>%n medlemmar kan inte skriva till sina diskar: %1</numerusform>
+            <numerusform>%n nod kan inte skriva till sin disk: %1</numerusform>
+            <numerusform>%n noder kan inte skriva till sina diskar: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 lags: its last comparison with another member began %2 s ago.</source>
+        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
         <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 ligger efter: dess senaste jämförelse med en annan medlem började för %2 s sedan.</translation>
+        <translation>%1 ligger efter: dess senaste jämförelse med en annan nod började för %2 s sedan.</translation>
     </message>
     <message>
-        <source>It is unknown whether %1 is up to date: since its start it has not finished a comparison with another member.</source>
+        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
         <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>Det är okänt om %1 är aktuell: sedan starten har den inte slutfört någon jämförelse med en annan medlem.</translation>
+        <translation>Det är okänt om %1 är aktuell: sedan starten har den inte slutfört någon jämförelse med en annan nod.</translation>
     </message>
     <message numerus="yes">
-        <source>It is unknown whether %Ln member(s) are up to date: %1</source>
+        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>Det är okänt om %Ln medlem är aktuell: %1</numerusform>
-            <numerusform>Det är okänt om %Ln medlemmar är aktuella: %1</numerusform>
+            <numerusform>Det är okänt om %Ln nod är aktuell: %1</numerusform>
+            <numerusform>Det är okänt om %Ln noder är aktuella: %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) lag, last compared more than a minute ago: %1</source>
+        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln medlem ligger efter, senast jämförd för mer än en minut sedan: %1</numerusform>
-            <numerusform>%Ln medlemmar ligger efter, senast jämförda för mer än en minut sedan: %1</numerusform>
+            <numerusform>%Ln nod ligger efter, senast jämförd för mer än en minut sedan: %1</numerusform>
+            <numerusform>%Ln noder ligger efter, senast jämförda för mer än en minut sedan: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The cluster is open: everybody who reaches a node may read and change everything.</source>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>Klustret är öppet: alla som når en nod får läsa och ändra allt.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln web-hook(s) fail: their receivers do not accept notifications.</source>
+        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
         <translation>
             <numerusform>%Ln webbhook misslyckas: dess mottagare tar inte emot meddelanden.</numerusform>
             <numerusform>%Ln webbhookar misslyckas: deras mottagare tar inte emot meddelanden.</numerusform>
@@ -2246,16 +2246,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
         <comment>a member</comment>
-        <translation>%1 är avskuren från majoriteten av medlemmarna. Dess data kan vara inaktuella.</translation>
+        <translation>%1 är avskuren från majoriteten av noderna. Dess data kan vara inaktuella.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <source>%Ln node(s) are cut off from the majority: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln medlem är avskuren från majoriteten: %1</numerusform>
-            <numerusform>%Ln medlemmar är avskurna från majoriteten: %1</numerusform>
+            <numerusform>%Ln nod är avskuren från majoriteten: %1</numerusform>
+            <numerusform>%Ln noder är avskurna från majoriteten: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -2268,24 +2268,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Den senaste säkerhetskopian av %1 är gammal (%2). Se dess logg.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) have no recent backup: %1</source>
+        <source>%Ln node(s) have no recent backup: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln medlem saknar en aktuell säkerhetskopia: %1</numerusform>
-            <numerusform>%Ln medlemmar saknar en aktuell säkerhetskopia: %1</numerusform>
+            <numerusform>%Ln nod saknar en aktuell säkerhetskopia: %1</numerusform>
+            <numerusform>%Ln noder saknar en aktuell säkerhetskopia: %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <source>The nodes run different releases: %1. Finish the upgrade.</source>
         <extracomment>%1 is a list of software versions</extracomment>
-        <translation>Medlemmarna kör olika versioner: %1. Slutför uppgraderingen.</translation>
+        <translation>Noderna kör olika versioner: %1. Slutför uppgraderingen.</translation>
     </message>
     <message>
-        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
         <translation>Din token får inte läsa allt, så alla problem kanske inte visas här. Använd en annan token.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>%1 % av --max-storage används. Skrivningar över gränsen nekas.</translation>
     </message>
@@ -2308,7 +2308,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Mottagarens adress</translation>
     </message>
     <message>
-        <source>Nesoi sends a request to this web address after each change.</source>
+        <source>Nesoi sends a request to this URL after each change.</source>
         <translation>Nesoi skickar en begäran till den här webbadressen efter varje ändring.</translation>
     </message>
     <message>
@@ -2316,11 +2316,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Hemlighet</translation>
     </message>
     <message>
-        <source>The receiver checks with it that a notification comes from Nesoi. Copy a new secret before you save: it is not shown again.</source>
+        <source>The receiver uses the secret to verify that a notification comes from Nesoi. Copy a new secret before you save: it will not be shown again.</source>
         <translation>Med den kontrollerar mottagaren att ett meddelande kommer från Nesoi. Kopiera en ny hemlighet innan du sparar: den visas inte igen.</translation>
     </message>
     <message>
-        <source>Also notify it of heartbeats</source>
+        <source>Also notify on heartbeats</source>
         <extracomment>Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.</extracomment>
         <translation>Meddela även om hjärtslag</translation>
     </message>
@@ -2338,7 +2338,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Mottagare</translation>
     </message>
     <message>
-        <source>A chat gets messages for people. Its address is a secret, so only its beginning is shown again.</source>
+        <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>En chatt får meddelanden för människor. Dess adress är en hemlighet, så bara början visas igen.</translation>
     </message>
 </context>
@@ -2349,7 +2349,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Webbhookar</translation>
     </message>
     <message>
-        <source>Filter by what is watched, name or endpoint</source>
+        <source>Filter by watched resource, name or endpoint</source>
         <translation>Filtrera på det som bevakas, namn eller slutpunkt</translation>
     </message>
     <message>
@@ -2368,11 +2368,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Inga webbhookar ännu</translation>
     </message>
     <message>
-        <source>A web-hook watches an application or a service: at every change of it, Nesoi sends a request to a URL that you choose.</source>
+        <source>A web-hook watches an application or a service. Whenever that changes, Nesoi sends a request to a URL that you choose.</source>
         <translation>En webbhook bevakar en applikation eller en tjänst: vid varje ändring skickar Nesoi en begäran till en URL som du väljer.</translation>
     </message>
     <message>
-        <source>What is watched, names and endpoints are searched; in each, all the words have to be found.</source>
+        <source>The filter searches watched resources, names and endpoints. A web-hook must contain all the words.</source>
         <translation>Det som bevakas, namn och slutpunkter genomsöks; varje webbhook måste innehålla alla orden.</translation>
     </message>
     <message>
@@ -2380,7 +2380,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Läser webbhookar…</translation>
     </message>
     <message>
-        <source>Web-hooks are shown as soon as a node answers.</source>
+        <source>Web-hooks appear as soon as a node can be reached.</source>
         <translation>Webbhookar visas så snart en nod svarar.</translation>
     </message>
     <message>
@@ -2388,7 +2388,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ingen webbhook bevakar %1</translation>
     </message>
     <message>
-        <source>Create one, and Nesoi sends a request to a URL that you choose at every change.</source>
+        <source>Create one, and Nesoi sends a request to a URL of your choice after every change.</source>
         <translation>Skapa en, så skickar Nesoi en begäran till en URL som du väljer vid varje ändring.</translation>
     </message>
     <message>
@@ -2401,7 +2401,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Visa webbhookar för alla applikationer och tjänster</translation>
     </message>
     <message>
-        <source>Only of %1</source>
+        <source>Only for %1</source>
         <extracomment>Filter: only web-hooks that watch %1 (&quot;/app/shop&quot;).</extracomment>
         <translation>Bara för %1</translation>
     </message>
@@ -2450,12 +2450,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>misslyckas</translation>
     </message>
     <message>
-        <source>Last answer: %1.</source>
+        <source>Last response: %1.</source>
         <extracomment>Result of the last delivery to a web-hook: %1 is an HTTP status code, such as 503, or a word such as &quot;timeout&quot;.</extracomment>
         <translation>Senaste svar: %1.</translation>
     </message>
     <message>
-        <source>Next try: %1.</source>
+        <source>Next attempt: %1.</source>
         <extracomment>When a delivery to a web-hook will be repeated: %1 is a date and time.</extracomment>
         <translation>Nästa försök: %1.</translation>
     </message>
@@ -2506,15 +2506,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Ny webbhook…</translation>
     </message>
     <message>
-        <source>Show What It &amp;Watches</source>
-        <translation>Visa det som beva&amp;kas</translation>
+        <source>Show &amp;Watched Resource</source>
+        <translation>Visa beva&amp;kad resurs</translation>
     </message>
     <message>
         <source>No web-hook selected</source>
         <translation>Ingen webbhook vald</translation>
     </message>
     <message>
-        <source>Choose one in the list to see and edit it, and what was sent to it lately.</source>
+        <source>Choose one in the list to edit it and to see its recent deliveries.</source>
         <translation>Välj en i listan för att visa och redigera den, och se vad som nyligen skickats till den.</translation>
     </message>
     <message numerus="yes">
@@ -2569,7 +2569,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>dagar</translation>
     </message>
     <message>
-        <source>Expires without a heartbeat for</source>
+        <source>Expire after no heartbeat for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>Går ut utan hjärtslag i</translation>
     </message>
@@ -2578,7 +2578,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Värden måste registrera sig igen inom den här tiden. Annars räknas den som utgången.</translation>
     </message>
     <message>
-        <source>Is deleted when expired for</source>
+        <source>Delete after being expired for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>Tas bort efter att ha varit utgången i</translation>
     </message>
@@ -2623,7 +2623,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 har inga värdar</translation>
     </message>
     <message>
-        <source>The service is back as soon as a host registers itself for it, or you create one.</source>
+        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
         <translation>Tjänsten är tillbaka så snart en värd registrerar sig för den, eller du skapar en.</translation>
     </message>
     <message>
@@ -2631,7 +2631,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Läser värdar…</translation>
     </message>
     <message>
-        <source>Hosts are shown as soon as a node answers.</source>
+        <source>Hosts appear as soon as a node can be reached.</source>
         <translation>Värdar visas så snart en nod svarar.</translation>
     </message>
     <message>
@@ -2646,7 +2646,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No host is expired</source>
+        <source>No host has expired</source>
         <translation>Ingen värd har gått ut</translation>
     </message>
     <message>
@@ -2658,7 +2658,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Filtrera på namn, etikett eller slutpunkt</translation>
     </message>
     <message>
-        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches names, labels and endpoints. A host must contain all the words.</source>
         <translation>Namn, etiketter och slutpunkter genomsöks; varje värd måste innehålla alla orden.</translation>
     </message>
     <message>
@@ -2666,7 +2666,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Filtrera på tjänst, namn, etikett eller slutpunkt</translation>
     </message>
     <message>
-        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches services, names, labels and endpoints. A host must contain all the words.</source>
         <translation>Tjänster, namn, etiketter och slutpunkter genomsöks; varje värd måste innehålla alla orden.</translation>
     </message>
     <message>
@@ -2713,7 +2713,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>inaktuell</translation>
     </message>
     <message>
-        <source>It says that it is the master, but another host said so later: clients trust that one.</source>
+        <source>This host claims to be the master, but another host made that claim later. Clients use the other host.</source>
         <translation>Den säger sig vara master, men en annan värd sade det senare: klienter litar på den.</translation>
     </message>
     <message>
@@ -2737,9 +2737,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Master</translation>
     </message>
     <message>
-        <source>Lifetime</source>
+        <source>TTL</source>
         <extracomment>Title of a column: how long a host stays alive without a heartbeat (time to live).</extracomment>
-        <translation>Livstid</translation>
+        <translation>TTL</translation>
     </message>
     <message>
         <source>Updated</source>
@@ -2757,12 +2757,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Tjänst</translation>
     </message>
     <message>
-        <source>It uses %1 of %2.</source>
+        <source>It uses the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>Den använder %1 i versionen från %2.</translation>
     </message>
     <message>
-        <source>It has refused %1 of %2.</source>
+        <source>It has refused the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>Den har avvisat %1 i versionen från %2.</translation>
     </message>
@@ -2795,11 +2795,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>testar</translation>
     </message>
     <message>
-        <source>Its --verify command has not accepted the change.</source>
+        <source>Its --verify command did not accept the change.</source>
         <translation>Dess --verify-kommando har inte godkänt ändringen.</translation>
     </message>
     <message>
-        <source>Its --verify command refuses the change with exit code %1.</source>
+        <source>Its --verify command refused the change with exit code %1.</source>
         <translation>Dess --verify-kommando avvisar ändringen med slutkod %1.</translation>
     </message>
     <message>
@@ -2807,11 +2807,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dess program kan inte startas med ändringen.</translation>
     </message>
     <message>
-        <source>Its program has ended with exit code %1 since the change.</source>
+        <source>Its program exited with code %1 after the change.</source>
         <translation>Dess program har avslutats med slutkod %1 efter ändringen.</translation>
     </message>
     <message>
-        <source>Its check fails since the change.</source>
+        <source>Its health check has been failing since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
         <translation>Dess hälsokontroll misslyckas sedan ändringen.</translation>
     </message>
@@ -2820,19 +2820,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Den kan inte skriva den nya filen.</translation>
     </message>
     <message>
-        <source>It has expired since the change.</source>
+        <source>It expired after the change.</source>
         <translation>Den har gått ut efter ändringen.</translation>
     </message>
     <message>
-        <source>It has restarted again and again since the change.</source>
+        <source>It has restarted repeatedly since the change.</source>
         <translation>Den har startat om gång på gång sedan ändringen.</translation>
     </message>
     <message>
-        <source>It has ended, and has not registered again in time.</source>
+        <source>It exited and did not register again in time.</source>
         <translation>Den har avslutats och har inte registrerat sig igen i tid.</translation>
     </message>
     <message>
-        <source>It has not become healthy with the change in time.</source>
+        <source>It did not become healthy in time after the change.</source>
         <translation>Den blev inte frisk i tid med ändringen.</translation>
     </message>
     <message>
@@ -2848,23 +2848,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Inget svarar på %1.</translation>
     </message>
     <message>
-        <source>The name in %1 is not known.</source>
-        <translation>Namnet i %1 är okänt.</translation>
+        <source>Cannot resolve the host name in %1.</source>
+        <translation>Värdnamnet i %1 kan inte slås upp.</translation>
     </message>
     <message>
         <source>%1 cannot be reached.</source>
         <translation>%1 kan inte nås.</translation>
     </message>
     <message>
-        <source>%1 did not answer in time.</source>
+        <source>%1 did not respond in time.</source>
         <translation>%1 svarade inte i tid.</translation>
     </message>
     <message>
-        <source>The connection to %1 was lost before it answered.</source>
+        <source>The connection to %1 was lost before it responded.</source>
         <translation>Anslutningen till %1 bröts innan svaret kom.</translation>
     </message>
     <message>
-        <source>The answer of %1 is too large to be taken.</source>
+        <source>The response from %1 is too large.</source>
         <translation>Svaret från %1 är för stort.</translation>
     </message>
     <message>
@@ -2875,16 +2875,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ImportPlan</name>
     <message>
-        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <source>Skipped, because they are not applications, schemas, hosts or web-hooks: %1</source>
         <extracomment>%1: a list of paths.</extracomment>
         <translation>Utelämnade, eftersom de inte är applikationer, scheman, värdar eller webbhookar: %1</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
         <translation>Filen är ofullständig: fältet ”gaps” listar det som saknas.</translation>
     </message>
     <message>
-        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <source>“config” does not match the file, so programs will not get the file. In an export, edit the file&apos;s “text” and remove “config”.</source>
         <extracomment>Do not translate the words in quotes.</extracomment>
         <translation>”config” stämmer inte med filen, så programmen får inte filen. I en export: redigera dess ”text” och ta bort ”config”.</translation>
     </message>
@@ -2963,11 +2963,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Normal storlek</translation>
     </message>
     <message>
-        <source>What is wrong with the text</source>
-        <translation>Vad som är fel i texten</translation>
+        <source>Errors in the text</source>
+        <translation>Fel i texten</translation>
     </message>
     <message>
-        <source>Place of the caret</source>
+        <source>Cursor position</source>
         <translation>Markörens plats</translation>
     </message>
     <message>
@@ -3038,8 +3038,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 kan inte nås</translation>
     </message>
     <message>
-        <source>It is tried again by itself.</source>
-        <translation>Nya försök görs av sig självt.</translation>
+        <source>The console keeps trying to connect.</source>
+        <translation>Konsolen fortsätter att försöka ansluta.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3051,7 +3051,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Om Nesoi</translation>
     </message>
     <message>
-        <source>Version %1, with Qt %2</source>
+        <source>Release %1, with Qt %2</source>
         <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
         <translation>Version %1, med Qt %2</translation>
     </message>
@@ -3085,9 +3085,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>0, calm</source>
+        <source>0, normal</source>
         <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, lugnt</translation>
+        <translation>0, normalt</translation>
     </message>
     <message>
         <source>8, alarm</source>
@@ -3117,8 +3117,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Generation</translation>
     </message>
     <message>
-        <source>Heartbeat</source>
-        <translation>Hjärtslag</translation>
+        <source>Gossip heartbeat</source>
+        <translation>Gossip-hjärtslag</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -3126,7 +3126,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Prioritet</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <translation>Version</translation>
     </message>
     <message>
@@ -3143,7 +3143,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>phi %1</translation>
     </message>
     <message>
-        <source>Version %1</source>
+        <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
         <translation>Version %1</translation>
     </message>
@@ -3166,9 +3166,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>id %1</translation>
     </message>
     <message>
-        <source>No member selected</source>
+        <source>No node selected</source>
         <extracomment>Shown instead of the description of a cluster member.</extracomment>
-        <translation>Ingen medlem vald</translation>
+        <translation>Ingen nod vald</translation>
     </message>
     <message>
         <source>Choose one on the map or in the table.</source>
@@ -3198,11 +3198,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious its silence is: 8 is as good as certainly dead.</source>
+        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
         <translation>Hur misstänkt tystnaden är: 8 är så gott som säkert död.</translation>
     </message>
     <message>
-        <source>How far its clock is ahead of that of the node that the console talks to.</source>
+        <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>Hur långt dess klocka går före klockan på noden som konsolen talar med.</translation>
     </message>
     <message>
@@ -3231,7 +3231,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Klocka</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <extracomment>Title of a column: the version of a member&apos;s software.</extracomment>
         <translation>Version</translation>
     </message>
@@ -3271,8 +3271,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>för %1 s sedan</translation>
     </message>
     <message>
-        <source>When its last finished comparison with another member began. If that was more than a minute ago, it lags.</source>
-        <translation>När dess senaste slutförda jämförelse med en annan medlem började. Om det var för mer än en minut sedan ligger den efter.</translation>
+        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
+        <translation>När dess senaste slutförda jämförelse med en annan nod började. Om det var för mer än en minut sedan ligger den efter.</translation>
     </message>
     <message>
         <source>Compared</source>
@@ -3411,8 +3411,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 kopierades.</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Medlemmar</translation>
+        <source>Nodes</source>
+        <translation>Noder</translation>
     </message>
     <message>
         <source>Cluster “%1”, as %2 sees it</source>
@@ -3428,12 +3428,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Kopiera a&amp;dress</translation>
     </message>
     <message>
-        <source>How the members have been doing</source>
-        <translation>Hur det har gått för medlemmarna</translation>
+        <source>Recent measurements of the nodes</source>
+        <translation>Hur det har gått för noderna</translation>
     </message>
     <message>
-        <source>Choose a member on the map or in the table.</source>
-        <translation>Välj en medlem på kartan eller i tabellen.</translation>
+        <source>Choose a node on the map or in the table.</source>
+        <translation>Välj en nod på kartan eller i tabellen.</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -3511,7 +3511,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Resultat</translation>
     </message>
     <message>
-        <source>Conflict %1: take mine, theirs or both, or write here what should stand.</source>
+        <source>Conflict %1: take mine, theirs or both, or write the result here.</source>
         <translation>Konflikt %1: ta min, deras eller båda, eller skriv här vad som ska stå.</translation>
     </message>
     <message numerus="yes">
@@ -3553,7 +3553,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>”%1” finns redan. Välj ett annat namn.</translation>
     </message>
     <message>
-        <source>A name has 128 characters at most.</source>
+        <source>A name can have at most 128 characters.</source>
         <translation>Ett namn har högst 128 tecken.</translation>
     </message>
     <message>
@@ -3562,33 +3562,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>”%1” är ett reserverat namn. Välj ett annat.</translation>
     </message>
     <message>
-        <source>A name is made of the letters A to Z and a to z, digits, “.”, “_” and “-”, and is neither “.” nor “..”.</source>
+        <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>Ett namn består av bokstäverna A till Z och a till z, siffror, ”.”, ”_” och ”-”, och är varken ”.” eller ”..”.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::NodeHints</name>
     <message>
-        <source>The disk does not accept writes: see the log of the node.</source>
+        <source>The node cannot write to its disk. See its log.</source>
         <translation>Det går inte att skriva till disken: se nodens logg.</translation>
     </message>
     <message>
-        <source>The disk is nearly full: %1 are free.</source>
+        <source>The disk is nearly full: only %1 is free.</source>
         <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
         <translation>Disken är nästan full: %1 är ledigt.</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used.</source>
+        <source>%1 % of --max-storage is used.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>%1 % av --max-storage används.</translation>
     </message>
     <message>
-        <source>The memory grows steadily: from %1 to %2 in the last minutes.</source>
+        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
         <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
         <translation>Minnet växer stadigt: från %1 till %2 de senaste minuterna.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx): see the log of the node.</source>
+        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
         <translation>
             <numerusform>%Ln begäran misslyckades den senaste minuten (5xx): se nodens logg.</numerusform>
             <numerusform>%Ln begäranden misslyckades den senaste minuten (5xx): se nodens logg.</numerusform>
@@ -3697,7 +3697,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Senaste ändringar</translation>
     </message>
     <message>
-        <source>Nothing has changed since you connected. What changes, at whichever node, appears here.</source>
+        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
         <translation>Inget har ändrats sedan du anslöt. Det som ändras, oavsett nod, visas här.</translation>
     </message>
     <message>
@@ -3722,8 +3722,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Tjänster</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Medlemmar</translation>
+        <source>Nodes</source>
+        <translation>Noder</translation>
     </message>
     <message numerus="yes">
         <source>%Ln dead</source>
@@ -3781,12 +3781,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ingen misslyckas</translation>
     </message>
     <message>
-        <source>no right</source>
+        <source>no permission</source>
         <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
-        <translation>ingen åtkomst</translation>
+        <translation>ingen behörighet</translation>
     </message>
     <message>
-        <source>only a part</source>
+        <source>partial count</source>
         <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
         <translation>bara en del</translation>
     </message>
@@ -3877,7 +3877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This has not worked.</source>
+        <source>The operation failed.</source>
         <translation>Det misslyckades.</translation>
     </message>
     <message numerus="yes">
@@ -3944,7 +3944,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
         <translation>Din token får inte läsa alla värdar, så det är okänt vilka instanser som påverkas.</translation>
     </message>
     <message>
@@ -4000,7 +4000,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ingen instans i drift har namnet eller etiketten ”%1”.</translation>
     </message>
     <message>
-        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <source>The current secret of the web-hook will be lost. Undo cannot restore it.</source>
         <translation>Webbhookens nuvarande hemlighet går förlorad. Det går inte att ångra.</translation>
     </message>
     <message>
@@ -4048,16 +4048,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Den här anslutningen är skrivskyddad.</translation>
     </message>
     <message>
-        <source>Your token has no right to change it.</source>
-        <translation>Din token saknar rätten att ändra den.</translation>
+        <source>Your token has no write permission on this resource.</source>
+        <translation>Din token saknar skrivbehörighet för den här resursen.</translation>
     </message>
     <message>
-        <source>Another user has just changed it.</source>
-        <translation>Någon har just ändrat den.</translation>
+        <source>Another user has just changed this resource.</source>
+        <translation>Någon har just ändrat resursen.</translation>
     </message>
     <message>
-        <source>It is not known whether it was changed: review it again.</source>
-        <translation>Det är okänt om den ändrades: granska den igen.</translation>
+        <source>It is not known whether this resource was changed. Review it again.</source>
+        <translation>Det är okänt om resursen ändrades: granska den igen.</translation>
     </message>
     <message>
         <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
@@ -4075,12 +4075,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Denna token får en ny hemlighet, som bara visas en gång.</translation>
     </message>
     <message>
-        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <source>If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards.</source>
         <translation>Om webbhooken hade en hemlighet återställs den utan hemligheten. Ange den igen efteråt.</translation>
     </message>
     <message>
-        <source>It has been changed since.</source>
-        <translation>Den har ändrats sedan dess.</translation>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>Resursen har ändrats under tiden.</translation>
     </message>
     <message>
         <source>Its earlier content is not known.</source>
@@ -4129,12 +4129,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <source>The service %1 has no other hosts, so it will disappear as well.</source>
         <extracomment>%1: name of a service.</extracomment>
         <translation>Tjänsten %1 har inga andra värdar och försvinner därför också.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <source>%Ln service(s) have no other hosts, so they will disappear as well.</source>
         <translation>
             <numerusform>%Ln tjänst har inga andra värdar och försvinner därför också.</numerusform>
             <numerusform>%Ln tjänster har inga andra värdar och försvinner därför också.</numerusform>
@@ -4160,7 +4160,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <source>Its users lose access at once. A new token with the same name gets a different secret.</source>
         <translation>Den som använder den förlorar genast åtkomsten. En ny token med detta namn har en annan hemlighet.</translation>
     </message>
     <message>
@@ -4172,15 +4172,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Den har tagits bort.</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <source>This web-hook has a secret, which nodes never show. Create the new web-hook yourself, and enter the secret there.</source>
         <translation>Webbhooken har en hemlighet som noderna inte visar: skapa den nya med dess hemlighet.</translation>
     </message>
     <message>
-        <source>It was changed after it was copied, so both exist now.</source>
-        <translation>Den ändrades efter att den kopierats, så nu finns båda.</translation>
+        <source>The resource was changed after it was copied, so both the original and the copy exist.</source>
+        <translation>Resursen ändrades efter att den kopierats, så nu finns båda.</translation>
     </message>
     <message>
-        <source>%1 exists already.</source>
+        <source>%1 already exists.</source>
         <translation>%1 finns redan.</translation>
     </message>
     <message numerus="yes">
@@ -4235,7 +4235,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>It has come back, and is kept.</source>
+        <source>The host has come back, so it is kept.</source>
         <translation>Den har kommit tillbaka och behålls.</translation>
     </message>
     <message>
@@ -4249,7 +4249,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Byt namn</translation>
     </message>
     <message>
-        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <source>Web-hooks, token rules and the history stay with the old name.</source>
         <translation>Webbhookar, tokenregler och historiken ligger kvar på det gamla namnet.</translation>
     </message>
     <message>
@@ -4272,7 +4272,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Clients no longer find such a host, even if it sends heartbeats or restarts.</source>
+        <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>Klienter hittar inte längre en sådan värd, även om den skickar hjärtslag eller startas om.</translation>
     </message>
 </context>
@@ -4303,7 +4303,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ResourceBrowser</name>
     <message>
-        <source>Select a single one to see what it holds.</source>
+        <source>Select a single one to see its content.</source>
         <translation>Välj bara en för att se vad den innehåller.</translation>
     </message>
     <message>
@@ -4363,8 +4363,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Webbhook för %1</translation>
     </message>
     <message>
-        <source>Member</source>
-        <translation>Medlem</translation>
+        <source>Node</source>
+        <translation>Nod</translation>
     </message>
 </context>
 <context>
@@ -4390,7 +4390,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Försök igen</translation>
     </message>
     <message>
-        <source>%1 is not there</source>
+        <source>%1 does not exist</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 finns inte</translation>
     </message>
@@ -4468,7 +4468,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Förkasta</translation>
     </message>
     <message>
-        <source>Goes back to what stands on the node; can be undone</source>
+        <source>Reverts to the version stored on the node. You can undo this.</source>
         <translation>Återgår till det som finns på noden; kan ångras</translation>
     </message>
     <message>
@@ -4536,7 +4536,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ingen åtkomst</translation>
     </message>
     <message>
-        <source>None that you may read</source>
+        <source>None that you have permission to read</source>
         <translation>Inget som du får läsa</translation>
     </message>
 </context>
@@ -4596,44 +4596,44 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RightsNotice</name>
     <message>
-        <source>Your token may read only some applications.</source>
+        <source>Your token has permission to read only some applications.</source>
         <translation>Din token får bara läsa vissa applikationer.</translation>
     </message>
     <message>
-        <source>Your token may not read applications.</source>
+        <source>Your token does not have permission to read applications.</source>
         <translation>Din token får inte läsa applikationer.</translation>
     </message>
     <message>
-        <source>Your token may read only some services.</source>
+        <source>Your token has permission to read only some services.</source>
         <translation>Din token får bara läsa vissa tjänster.</translation>
     </message>
     <message>
-        <source>Your token may not read services.</source>
+        <source>Your token does not have permission to read services.</source>
         <translation>Din token får inte läsa tjänster.</translation>
     </message>
     <message>
-        <source>Your token may read only some web-hooks.</source>
+        <source>Your token has permission to read only some web-hooks.</source>
         <translation>Din token får bara läsa vissa webbhookar.</translation>
     </message>
     <message>
-        <source>Your token may not read web-hooks.</source>
+        <source>Your token does not have permission to read web-hooks.</source>
         <translation>Din token får inte läsa webbhookar.</translation>
     </message>
     <message>
-        <source>Your token may read only some resources.</source>
+        <source>Your token has permission to read only some resources.</source>
         <translation>Din token får bara läsa vissa resurser.</translation>
     </message>
     <message>
-        <source>Your token may not read any resource.</source>
+        <source>Your token does not have permission to read any resource.</source>
         <translation>Din token får inte läsa någon resurs.</translation>
     </message>
     <message>
-        <source>Your token may read only a part of %1.</source>
+        <source>Your token has permission to read only a part of %1.</source>
         <extracomment>%1 is a path such as /srv/shop.</extracomment>
         <translation>Din token får bara läsa en del av %1.</translation>
     </message>
     <message>
-        <source>Your token may not read %1.</source>
+        <source>Your token does not have permission to read %1.</source>
         <translation>Din token får inte läsa %1.</translation>
     </message>
     <message>
@@ -4657,12 +4657,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Steg</translation>
     </message>
     <message>
-        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
         <translation>Hur många instanser som har ändringen efter varje steg: stigande antal eller procentsatser.</translation>
     </message>
     <message>
-        <source>First label</source>
-        <translation>Första etikett</translation>
+        <source>Canary label</source>
+        <translation>Canary-etikett</translation>
     </message>
     <message>
         <source>The instances with this label get the change first.</source>
@@ -4694,11 +4694,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Starta utrullning</translation>
     </message>
     <message>
-        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
-        <translation>Några få instanser får ändringen först. Om någon av dem misslyckas rullar klustret tillbaka den.</translation>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Canary-instanserna får ändringen först. Om en instans misslyckas rullar klustret tillbaka ändringen.</translation>
     </message>
     <message>
-        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
         <translation>En utrullning distribuerar en fil, så konfigurationen sparas som en JSON-fil.</translation>
     </message>
     <message>
@@ -4706,12 +4706,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Applikationen har ändrats på annat håll. Sammanfoga först den ändringen i redigeraren.</translation>
     </message>
     <message>
-        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
         <extracomment>%1: names of members of a JSON document.</extracomment>
         <translation>En utrullning distribuerar bara konfigurationen. Ångra dina ändringar av %1 eller spara utan utrullning.</translation>
     </message>
     <message>
-        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <source>No running instance can try the change. Start one, or save without a rollout.</source>
         <translation>Ingen instans i drift kan testa ändringen. Starta en eller spara utan utrullning.</translation>
     </message>
     <message>
@@ -4724,7 +4724,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Släpp till alla</translation>
     </message>
     <message>
-        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <source>All instances get the change at once. It will no longer be rolled back if one of them fails.</source>
         <translation>Alla instanser får ändringen direkt. Den rullas inte längre tillbaka om någon av dem misslyckas.</translation>
     </message>
     <message>
@@ -4736,8 +4736,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Avbryt utrullning</translation>
     </message>
     <message>
-        <source>Only instances that try the change go back. The application stays as it is.</source>
-        <translation>Bara instanser som testar ändringen återställs. Applikationen förblir oförändrad.</translation>
+        <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
+        <translation>Bara instanser som testar ändringen rullas tillbaka. Applikationen förblir oförändrad.</translation>
     </message>
 </context>
 <context>
@@ -4792,7 +4792,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ändringen sparades.</translation>
     </message>
     <message>
-        <source>Taken back in step %1 of %2</source>
+        <source>Rolled back in step %1 of %2</source>
         <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
         <translation>Tillbakarullad i steg %1 av %2</translation>
     </message>
@@ -4805,7 +4805,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ersatt i steg %1 av %2</translation>
     </message>
     <message>
-        <source>Another change of the application has ended the rollout.</source>
+        <source>Another change to the application has ended the rollout.</source>
         <translation>En annan ändring av applikationen har avslutat utrullningen.</translation>
     </message>
     <message>
@@ -4817,15 +4817,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Den här noden är för gammal för utrullningar och scheman</translation>
     </message>
     <message>
-        <source>Upgrade all members to use them.</source>
-        <translation>Uppgradera alla medlemmar för att använda de här funktionerna.</translation>
+        <source>Upgrade all nodes to use them.</source>
+        <translation>Uppgradera alla noder för att använda de här funktionerna.</translation>
     </message>
     <message>
         <source>The rollout cannot be read</source>
         <translation>Utrullningen kan inte läsas</translation>
     </message>
     <message>
-        <source>Your token may not read it.</source>
+        <source>Your token does not have permission to read it.</source>
         <translation>Din token får inte läsa den.</translation>
     </message>
     <message>
@@ -4877,7 +4877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Redigera ändringen</translation>
     </message>
     <message>
-        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <source>Some instances are trying another configuration. Saving a change ends the rollout.</source>
         <translation>Vissa instanser testar en annan konfiguration. Om du sparar en ändring avslutas utrullningen.</translation>
     </message>
     <message>
@@ -4912,7 +4912,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
-        <source>It needs a newer console.</source>
+        <source>Showing this rollout requires a newer release of the console.</source>
         <translation>Den kräver en nyare konsol.</translation>
     </message>
 </context>
@@ -4932,12 +4932,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Ersätt…</translation>
     </message>
     <message>
-        <source>Searching after %1…</source>
+        <source>Searched up to %1…</source>
         <extracomment>Progress of a search. %1: path of a resource.</extracomment>
         <translation>Genomsökt till %1…</translation>
     </message>
     <message>
-        <source>There may be more: the search has ended at %1.</source>
+        <source>There may be more results: the search stopped at %1.</source>
         <translation>Det kan finnas fler: sökningen slutade vid %1.</translation>
     </message>
     <message>
@@ -4953,7 +4953,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Vilka resurser innehåller en text?</translation>
     </message>
     <message>
-        <source>Such as a host name. You can replace it everywhere, and undo that.</source>
+        <source>Search for a host name, for example. You can replace the text everywhere, and undo the replacement.</source>
         <translation>Till exempel ett värdnamn. Du kan ersätta det överallt, och ångra det.</translation>
     </message>
     <message>
@@ -5065,7 +5065,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Sökningen stoppades</translation>
     </message>
     <message>
-        <source>Nothing that you may read contains “%1”</source>
+        <source>No resource that you have permission to read contains “%1”</source>
         <translation>Inget som du får läsa innehåller ”%1”</translation>
     </message>
     <message>
@@ -5195,11 +5195,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Inga tjänster ännu</translation>
     </message>
     <message>
-        <source>A service is there as soon as a host registers itself for it, or you create its first host.</source>
+        <source>A service appears as soon as a host registers for it, or you create its first host.</source>
         <translation>En tjänst finns så snart en värd registrerar sig för den, eller du skapar dess första värd.</translation>
     </message>
     <message>
-        <source>Only names of services are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only service names. A name must contain all the words.</source>
         <translation>Bara tjänsternas namn genomsöks; varje namn måste innehålla alla orden.</translation>
     </message>
     <message>
@@ -5207,7 +5207,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Läser tjänster…</translation>
     </message>
     <message>
-        <source>Services are shown as soon as a node answers.</source>
+        <source>Services appear as soon as a node can be reached.</source>
         <translation>Tjänster visas så snart en nod svarar.</translation>
     </message>
 </context>
@@ -5251,7 +5251,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>All hosts are expired</source>
+        <source>All hosts have expired</source>
         <translation>Alla värdar har gått ut</translation>
     </message>
     <message numerus="yes">
@@ -5413,7 +5413,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Anonym</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything.</source>
+        <source>Anyone who can reach a node can read and change everything.</source>
         <translation>Alla som når en nod får läsa och ändra allt.</translation>
     </message>
 </context>
@@ -5457,7 +5457,7 @@ nesoid --cluster-key-file FILE --admin-token</source>
 nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
-        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <source>The token is stored in your keyring or, if there is none, as plain text in %1.</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>Den sparas då i din nyckelring eller, om det inte finns någon, i klartext i %1.</translation>
     </message>
@@ -5486,7 +5486,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Write /app/NAME for an application, or /srv/NAME for a service.</source>
+        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
         <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
         <translation>Skriv /app/NAMN för en applikation eller /srv/NAMN för en tjänst.</translation>
     </message>
@@ -5554,7 +5554,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>%1: as good as dead</source>
+        <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1: så gott som död</translation>
     </message>
@@ -5564,7 +5564,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Skrivningar per sekund</translation>
     </message>
     <message>
-        <source>over %1: lags</source>
+        <source>over %1: lagging</source>
         <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
         <translation>över %1: ligger efter</translation>
     </message>
@@ -5581,8 +5581,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Sökväg</translation>
     </message>
     <message>
-        <source>Right</source>
-        <translation>Rättighet</translation>
+        <source>Permission</source>
+        <translation>Behörighet</translation>
     </message>
     <message>
         <source>Add Rule</source>
@@ -5598,22 +5598,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>läsa</translation>
     </message>
     <message>
-        <source>read and change</source>
+        <source>read and write</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>läsa och ändra</translation>
+        <translation>läsa och skriva</translation>
     </message>
     <message>
-        <source>nothing</source>
+        <source>none</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>ingenting</translation>
+        <translation>ingen</translation>
     </message>
     <message>
-        <source>What the token may do</source>
+        <source>Permissions</source>
         <extracomment>Heading of a list of rules.</extracomment>
-        <translation>Vad token får göra</translation>
+        <translation>Behörigheter</translation>
     </message>
     <message>
-        <source>A rule also holds for everything below its path. If several rules fit, the longest path decides.</source>
+        <source>A rule also applies to everything below its path. If several rules match, the one with the longest path wins.</source>
         <translation>En regel gäller även för allt under dess sökväg. Om flera regler passar avgör den längsta sökvägen.</translation>
     </message>
     <message>
@@ -5637,11 +5637,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Du använder token ”%1”.</translation>
     </message>
     <message>
-        <source>This cluster is open to everybody</source>
+        <source>This cluster is open to everyone</source>
         <translation>Detta kluster är öppet för alla</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything, without a token. To protect the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes one.</source>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
         <translation>Alla som når en nod får läsa och ändra allt utan token. Skydda klustret genom att starta noderna med en klusternyckel: nesoid --new-cluster-key FILE skapar en.</translation>
     </message>
     <message>
@@ -5653,7 +5653,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Det finns ännu ingen token</translation>
     </message>
     <message>
-        <source>Create one for each application or person. It says what its owner may read and change.</source>
+        <source>Create one for each application or person. A token defines what its owner has permission to read and change.</source>
         <translation>Skapa en för varje applikation eller person. Den anger vad ägaren får läsa och ändra.</translation>
     </message>
     <message>
@@ -5714,7 +5714,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Konsolen känner inte till någon applikation med det namnet. Kontrollera stavningen.</translation>
     </message>
     <message>
-        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
         <translation>Denna token får då läsa applikationen med dess historik, schema, utrullning och webbhookar, men inte ändra något. Lämna fältet tomt för att välja andra regler.</translation>
     </message>
     <message>
@@ -5722,7 +5722,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Ingen åtkomst</translation>
     </message>
     <message>
-        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
         <translation>Din token får inte läsa token. Det får en administratörs token.</translation>
     </message>
     <message>
@@ -5812,10 +5812,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) do not respond, and may have more.</source>
+        <source>%Ln node(s) cannot be reached, and may have more changes.</source>
         <translation>
-            <numerusform>%Ln medlem svarar inte och kan ha fler ändringar.</numerusform>
-            <numerusform>%Ln medlemmar svarar inte och kan ha fler ändringar.</numerusform>
+            <numerusform>%Ln nod kan inte nås och kan ha fler ändringar.</numerusform>
+            <numerusform>%Ln noder kan inte nås och kan ha fler ändringar.</numerusform>
         </translation>
     </message>
 </context>
@@ -5865,8 +5865,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Välkommen till Nesoi</translation>
     </message>
     <message>
-        <source>Connect to any node of your cluster: the console learns of the others from it.</source>
-        <translation>Anslut till valfri nod i ditt kluster: konsolen får veta de andra av den.</translation>
+        <source>Connect to any node of your cluster. The console discovers the other nodes automatically.</source>
+        <translation>Anslut till valfri nod i ditt kluster. Konsolen hittar de andra noderna automatiskt.</translation>
     </message>
     <message>
         <source>A&amp;ddress of a node</source>
@@ -5891,7 +5891,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Inget kluster ännu?</translation>
     </message>
     <message>
-        <source>Start three nodes on this machine with this command, in the folder of Nesoi&apos;s sources. Then connect to the address above.</source>
+        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
         <translation>Starta tre noder på den här datorn med detta kommando, i mappen med Nesois källkod. Anslut sedan till adressen ovan.</translation>
     </message>
     <message>

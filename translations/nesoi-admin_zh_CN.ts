@@ -12,32 +12,32 @@
 <context>
     <name>ErrorText</name>
     <message>
-        <source>There is nothing yet. Begin with { and }.</source>
+        <source>The text is empty. Start with { and }.</source>
         <translation>这里还没有内容。请以 { 和 } 开始。</translation>
     </message>
     <message>
-        <source>A value belongs here: a text in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
-        <translation>此处应为一个值：&quot;引号&quot; 中的文本、数字、true、false、null、{ } 或 [ ]。</translation>
+        <source>Expected a value: a string in &quot;quotes&quot;, a number, true, false, null, { } or [ ].</source>
+        <translation>此处应为一个值：&quot;引号&quot; 中的字符串、数字、true、false、null、{ } 或 [ ]。</translation>
     </message>
     <message>
-        <source>A name in &quot;quotes&quot; belongs here.</source>
+        <source>Expected a key in &quot;quotes&quot;.</source>
         <extracomment>The name of a member of a JSON object.</extracomment>
-        <translation>此处应为 &quot;引号&quot; 中的名称。</translation>
+        <translation>此处应为 &quot;引号&quot; 中的键。</translation>
     </message>
     <message>
-        <source>A colon belongs between a name and its value.</source>
-        <translation>名称与值之间应有冒号。</translation>
+        <source>Expected a colon between the key and its value.</source>
+        <translation>键与值之间应有冒号。</translation>
     </message>
     <message>
         <source>A comma or a closing bracket is missing before this.</source>
         <translation>此处之前缺少逗号或右括号。</translation>
     </message>
     <message>
-        <source>Leave this comma out: nothing follows before the closing bracket.</source>
+        <source>Remove this comma: nothing follows before the closing bracket.</source>
         <translation>请去掉这个逗号：右括号之前没有其他内容。</translation>
     </message>
     <message>
-        <source>This bracket does not close what was opened last.</source>
+        <source>This bracket does not match the last opening bracket.</source>
         <translation>这个括号与最后打开的括号不匹配。</translation>
     </message>
     <message>
@@ -45,31 +45,31 @@
         <translation>这个括号没有闭合。</translation>
     </message>
     <message>
-        <source>This text has no closing quote.</source>
-        <translation>这段文本缺少结束引号。</translation>
+        <source>This string has no closing quote.</source>
+        <translation>此字符串缺少结束引号。</translation>
     </message>
     <message>
-        <source>Write this character as an escape, such as \t for a tab.</source>
+        <source>Write this character as an escape sequence, such as \t for a tab.</source>
         <translation>请用转义写这个字符，例如制表符写作 \t。</translation>
     </message>
     <message>
-        <source>After a backslash, JSON knows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
+        <source>After a backslash, JSON allows only &quot; \ / b f n r t and u with four hexadecimal digits. Write a backslash itself as \\.</source>
         <translation>在 JSON 中，反斜杠之后只能是 &quot; \ / b f n r t，或带四位十六进制数的 u。反斜杠本身写作 \\。</translation>
     </message>
     <message>
-        <source>This is not a valid JSON number. Put it into &quot;quotes&quot; if it is a text.</source>
-        <translation>这不是有效的 JSON 数字。如果是文本，请放入 &quot;引号&quot; 中。</translation>
+        <source>This is not a valid JSON number. If it is a string, put it in &quot;quotes&quot;.</source>
+        <translation>这不是有效的 JSON 数字。如果是字符串，请放入 &quot;引号&quot; 中。</translation>
     </message>
     <message>
-        <source>JSON knows the words true, false and null. Put any other text into &quot;quotes&quot;.</source>
-        <translation>JSON 只认识 true、false 和 null 这几个词。其他文本请放入 &quot;引号&quot; 中。</translation>
+        <source>Only the words true, false and null are valid without quotes. Put any other text in &quot;quotes&quot;.</source>
+        <translation>只有 true、false 和 null 可以不加引号。其他文本请放入 &quot;引号&quot; 中。</translation>
     </message>
     <message>
-        <source>Nothing may follow here: the JSON has ended before this.</source>
+        <source>Unexpected text after the end of the JSON value.</source>
         <translation>此处不能再有内容：JSON 在此之前已经结束。</translation>
     </message>
     <message>
-        <source>An object belongs here, in braces: { }.</source>
+        <source>Expected an object in braces: { }.</source>
         <translation>此处应为花括号中的对象：{ }。</translation>
     </message>
     <message>
@@ -77,19 +77,19 @@
         <translation>嵌套过深。</translation>
     </message>
     <message>
-        <source>This number would come back different, as it has more digits than can be kept. Put it into &quot;quotes&quot;.</source>
-        <translation>这个数字的位数超过可保留的范围，返回时会改变。请放入 &quot;引号&quot; 中。</translation>
+        <source>This number has too many digits to be stored exactly. Put it in &quot;quotes&quot;.</source>
+        <translation>这个数字的位数过多，无法精确存储。请放入 &quot;引号&quot; 中。</translation>
     </message>
     <message>
-        <source>This name is used twice here. Choose another one.</source>
-        <translation>此名称在这里使用了两次。请选择其他名称。</translation>
+        <source>This key is used twice here. Choose another one.</source>
+        <translation>此键在这里使用了两次。请选择其他键。</translation>
     </message>
     <message>
-        <source>This time must be longer than 0 seconds, and at most 10 years.</source>
-        <translation>此时间必须大于 0 秒，且不超过 10 年。</translation>
+        <source>This duration must be longer than 0 seconds, and at most 10 years.</source>
+        <translation>此时长必须大于 0 秒，且不超过 10 年。</translation>
     </message>
     <message>
-        <source>A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.</source>
+        <source>Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.</source>
         <translation>此处应为网址，例如 https://10.0.0.7:4322/nesoi，且不含空格和“#”。</translation>
     </message>
     <message>
@@ -97,36 +97,36 @@
         <translation>密钥的长度为 16 到 256 个字符。无法复制其他网络钩子的密钥。</translation>
     </message>
     <message>
-        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a beginning such as /app/shop*.</source>
-        <translation>规则需要应用或服务的路径（如 /app/shop）、整个集合（如 /srv），或路径开头（如 /app/shop*）。</translation>
+        <source>A rule needs the path of an application or a service, such as /app/shop, a whole collection such as /srv, or a prefix such as /app/shop*.</source>
+        <translation>规则需要应用或服务的路径（如 /app/shop）、整个集合（如 /srv），或前缀（如 /app/shop*）。</translation>
     </message>
     <message>
-        <source>The configuration belongs into the member “config”, which is missing here.</source>
+        <source>The field “config” is missing. It must hold the configuration.</source>
         <extracomment>Do not translate the word in quotes.</extracomment>
-        <translation>配置应放在成员“config”中，但此处缺少该成员。</translation>
+        <translation>缺少字段“config”。配置应放在该字段中。</translation>
     </message>
     <message>
-        <source>Add the member “%1”.</source>
-        <translation>请添加成员“%1”。</translation>
+        <source>Add the field “%1”.</source>
+        <translation>请添加字段“%1”。</translation>
     </message>
     <message>
         <source>This must be the name of the resource. To change it, use More → Rename.</source>
         <translation>此处必须是资源的名称。要更改名称，请使用“更多”→“重命名”。</translation>
     </message>
     <message>
-        <source>Endpoints are names with texts, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
-        <translation>端点由名称和文本组成，例如 {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}。</translation>
+        <source>Endpoints must map names to strings, such as {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}.</source>
+        <translation>端点必须是名称到字符串的映射，例如 {&quot;http&quot;: &quot;http://10.0.0.7/&quot;}。</translation>
     </message>
     <message>
-        <source>Only true or false belongs here.</source>
+        <source>Expected true or false.</source>
         <translation>此处只能是 true 或 false。</translation>
     </message>
     <message>
-        <source>A time in UTC belongs here, such as &quot;2027-01-31 12:00:00&quot;.</source>
-        <translation>此处应为 UTC 时间，例如 &quot;2027-01-31 12:00:00&quot;。</translation>
+        <source>Expected a timestamp in UTC, such as &quot;2027-01-31 12:00:00&quot;.</source>
+        <translation>此处应为 UTC 时间戳，例如 &quot;2027-01-31 12:00:00&quot;。</translation>
     </message>
     <message>
-        <source>“config” must have the values of the application&apos;s file. Edit the file on the tab “Configuration”.</source>
+        <source>“config” must match the values in the application&apos;s file. Edit the file on the “Configuration” tab.</source>
         <extracomment>Do not translate &quot;config&quot;.</extracomment>
         <translation>“config”的值必须与应用的文件一致。请在“配置”选项卡中编辑文件。</translation>
     </message>
@@ -136,7 +136,7 @@
         <translation>“for”中的补丁仅适用于 JSON。请移除补丁，或选择该格式。</translation>
     </message>
     <message>
-        <source>The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” to utf-8 on the tab “Document”.</source>
+        <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
         <extracomment>Do not translate &quot;encoding&quot;.</extracomment>
         <translation>文件含有其编码 Latin-1 不支持的字符。请移除该字符，或在“文档”选项卡中将“encoding”设为 utf-8。</translation>
     </message>
@@ -187,33 +187,33 @@
 <context>
     <name>HookTexts</name>
     <message>
-        <source>The last time, no answer came in time.</source>
+        <source>The last attempt timed out.</source>
         <translation>上次没有及时收到响应。</translation>
     </message>
     <message>
-        <source>The last time, the receiver could not be reached.</source>
+        <source>The last attempt could not reach the receiver.</source>
         <translation>上次无法连接到接收方。</translation>
     </message>
     <message>
-        <source>The last time, the TLS connection failed or was not trusted.</source>
+        <source>In the last attempt, the TLS connection failed or was not trusted.</source>
         <translation>上次 TLS 连接失败或不受信任。</translation>
     </message>
     <message>
-        <source>The last time, the node was not allowed to send there.</source>
+        <source>In the last attempt, the node was not allowed to send to this address.</source>
         <extracomment>The operators of a node decide where it may send notifications.</extracomment>
         <translation>上次不允许节点向该地址发送。</translation>
     </message>
     <message>
-        <source>The last answer had the status %1.</source>
+        <source>The last response had status %1.</source>
         <extracomment>%1: an HTTP status, such as 503.</extracomment>
         <translation>上次响应的状态码为 %1。</translation>
     </message>
     <message>
-        <source>It is tried again any moment.</source>
+        <source>The next attempt is about to start.</source>
         <translation>即将重试。</translation>
     </message>
     <message>
-        <source>Next try in %1.</source>
+        <source>Next attempt in %1.</source>
         <extracomment>When a notification is sent again. %1: a duration, such as &quot;8 s&quot;.</extracomment>
         <translation>%1后重试。</translation>
     </message>
@@ -255,25 +255,25 @@
         </translation>
     </message>
     <message>
-        <source>Nothing has been sent to it yet.</source>
+        <source>Nothing has been sent to this web-hook yet.</source>
         <translation>尚未向其发送任何内容。</translation>
     </message>
     <message>
-        <source>The last notification was received, %1.</source>
+        <source>The last notification was received %1.</source>
         <comment>%1 is how long ago</comment>
         <translation>上次通知已收到（%1）。</translation>
     </message>
     <message>
-        <source>Nothing waits to be sent.</source>
+        <source>No notification is pending.</source>
         <translation>没有等待发送的内容。</translation>
     </message>
     <message>
-        <source>It was given up until %1 changes or a test is received.</source>
+        <source>Deliveries have stopped until %1 changes or a test succeeds.</source>
         <extracomment>%1: the resource that a web-hook watches, such as &quot;/app/shop&quot;.</extracomment>
         <translation>已放弃发送，直到 %1 更改或测试送达。</translation>
     </message>
     <message>
-        <source>The last time, nothing was sent, because the leading node could not write to its disk.</source>
+        <source>The last attempt sent nothing, because the leader could not write to its disk.</source>
         <translation>上次没有发送任何内容，因为领导者节点无法写入其磁盘。</translation>
     </message>
     <message>
@@ -281,35 +281,35 @@
         <translation>不会跟随重定向。请输入接收方的新地址。</translation>
     </message>
     <message>
-        <source>The receiver demands a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
+        <source>The receiver requires a signature or a password. Compare the secret with the one that the receiver uses, or add a user and a password to the address.</source>
         <translation>接收方要求签名或密码。请检查密钥是否与接收方使用的相同，或在地址中加上用户名和密码。</translation>
     </message>
     <message>
-        <source>The receiver answers, but not at this address. Correct the path in the address.</source>
+        <source>The receiver responds, but not at this address. Correct the path in the address.</source>
         <translation>接收方有响应，但不在此地址。请更正地址中的路径。</translation>
     </message>
     <message>
-        <source>The receiver was reached, but had a problem. Look at its answer below, and at its log.</source>
+        <source>The receiver was reached, but reported an error. Check its response below, and its log.</source>
         <translation>已连接到接收方，但它出现了问题。请查看下面的响应和接收方的日志。</translation>
     </message>
     <message>
-        <source>The receiver must answer first and do slow work afterwards. If it is fast, a firewall may drop the requests.</source>
+        <source>The receiver must respond first and do slow work afterwards. If it already does, a firewall may be dropping the requests.</source>
         <translation>接收方必须先响应，再处理耗时的工作。如果它响应很快，则可能是防火墙丢弃了请求。</translation>
     </message>
     <message>
-        <source>Check that the receiver runs, that the host and the port in its address are right, and that no firewall is between it and the nodes.</source>
+        <source>Check that the receiver is running, that the host and port in its address are correct, and that no firewall blocks the nodes from reaching it.</source>
         <translation>请检查接收方是否在运行、其地址中的主机和端口是否正确，以及它与节点之间是否没有防火墙。</translation>
     </message>
     <message>
-        <source>The receiver needs a certificate for its host name that the systems of the nodes trust.</source>
-        <translation>接收方需要一个针对其主机名、且受节点所在系统信任的证书。</translation>
+        <source>The receiver needs a certificate for its host name, issued by a CA that the nodes trust.</source>
+        <translation>接收方需要一个针对其主机名、由节点信任的证书颁发机构签发的证书。</translation>
     </message>
     <message>
-        <source>Choose another receiver, or allow this one with the option --hook-allow of the nodes.</source>
+        <source>Choose another receiver, or allow this one with the --hook-allow option of the nodes.</source>
         <translation>请选择其他接收方，或用节点的选项 --hook-allow 允许此接收方。</translation>
     </message>
     <message>
-        <source>Free space on the disk of the leading node. Its log says more.</source>
+        <source>Free up space on the leader&apos;s disk. See its log for details.</source>
         <translation>请释放领导者节点的磁盘空间。详情见其日志。</translation>
     </message>
 </context>
@@ -320,7 +320,7 @@
         <translation>新建令牌</translation>
     </message>
     <message>
-        <source>Copy the token %1 now. It is never shown again.</source>
+        <source>Copy the token %1 now. It will not be shown again.</source>
         <extracomment>%1: name of a token.</extracomment>
         <translation>请立即复制令牌 %1。它不会再次显示。</translation>
     </message>
@@ -346,37 +346,37 @@
         <translation>地址[,地址…]</translation>
     </message>
     <message>
-        <source>“%1” is not understood: see --help.</source>
+        <source>Unexpected argument “%1”. See --help.</source>
         <extracomment>%1 is an unexpected argument on the command line.</extracomment>
-        <translation>无法理解“%1”：请看 --help。</translation>
+        <translation>意外的参数“%1”。请参阅 --help。</translation>
     </message>
 </context>
 <context>
     <name>nesoi::AccessCheck</name>
     <message>
-        <source>Write a path, such as /app/shop.</source>
+        <source>Enter a path, such as /app/shop.</source>
         <translation>请输入路径，例如 /app/shop。</translation>
     </message>
     <message>
-        <source>The token may read and change it.</source>
-        <translation>此令牌可以读取和修改它。</translation>
+        <source>The token has read and write permission on this path.</source>
+        <translation>此令牌对该路径有读写权限。</translation>
     </message>
     <message>
-        <source>The token may read it, but not change it.</source>
-        <translation>此令牌可以读取它，但不能修改。</translation>
+        <source>The token has read permission on this path, but no write permission.</source>
+        <translation>此令牌对该路径有读取权限，但没有写入权限。</translation>
     </message>
     <message>
-        <source>The token sees only a part of what is below.</source>
-        <translation>此令牌只能看到其下的一部分内容。</translation>
+        <source>The token can read only some of the resources below this path.</source>
+        <translation>此令牌只能读取该路径下的部分资源。</translation>
     </message>
     <message>
-        <source>The token may not even read it.</source>
-        <translation>此令牌甚至不能读取它。</translation>
+        <source>The token has no permission on this path.</source>
+        <translation>此令牌对该路径没有任何权限。</translation>
     </message>
     <message>
-        <source>&amp;What may this token do at</source>
+        <source>&amp;What can this token do at this path?</source>
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>此令牌可以做什么(&amp;W)，路径</translation>
+        <translation>此令牌对该路径的权限(&amp;W)</translation>
     </message>
 </context>
 <context>
@@ -431,7 +431,7 @@
 <context>
     <name>nesoi::ApiResponse</name>
     <message>
-        <source>The node answered %1 (%2).</source>
+        <source>The node responded with %1 (%2).</source>
         <extracomment>%1 is an HTTP status code, such as 503. %2 is its name in English, such as &quot;Service Unavailable&quot;.</extracomment>
         <translation>节点返回 %1 (%2)。</translation>
     </message>
@@ -465,7 +465,7 @@
         <translation>应用有一个名称和一份配置，其程序会读取并监视该配置。</translation>
     </message>
     <message>
-        <source>Only names are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only names. A name must contain all the words.</source>
         <translation>只搜索名称；名称须包含所有词语。</translation>
     </message>
     <message>
@@ -473,7 +473,7 @@
         <translation>正在读取应用…</translation>
     </message>
     <message>
-        <source>Applications are shown as soon as a node answers.</source>
+        <source>Applications appear as soon as a node can be reached.</source>
         <translation>一有节点响应，应用就会显示出来。</translation>
     </message>
 </context>
@@ -617,8 +617,8 @@
 <context>
     <name>nesoi::ChangeSet</name>
     <message>
-        <source>Order of the members</source>
-        <translation>成员的顺序</translation>
+        <source>Order of the keys</source>
+        <translation>键的顺序</translation>
     </message>
     <message>
         <source>Order in %1</source>
@@ -650,11 +650,11 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>A file and its values must agree. Choose all of their changes, or none.</source>
+        <source>A file and its values must match. Choose either all of their changes or none.</source>
         <translation>文件与其值必须一致。它们的更改请全选或全不选。</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file is invalid. Choose the changes around it together.</source>
+        <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>按此选择，文件的第 %L1 行无效。请一并选择它前后的更改。</translation>
     </message>
     <message>
@@ -666,7 +666,7 @@
         <translation>第 %L1 行</translation>
     </message>
     <message>
-        <source>With this choice, line %L1 of the file gets into another section. Choose the changes around it together.</source>
+        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
         <translation>按此选择，文件的第 %L1 行会进入另一个节。请一并选择它前后的更改。</translation>
     </message>
 </context>
@@ -731,7 +731,7 @@
         <translation>与现在比较(&amp;C)…</translation>
     </message>
     <message>
-        <source>Lists what was different at this time, and can bring it back</source>
+        <source>Lists what was different at that time, and lets you restore it</source>
         <translation>列出当时的不同之处，并可将其恢复</translation>
     </message>
     <message>
@@ -781,8 +781,8 @@
         </translation>
     </message>
     <message>
-        <source>The list does not follow changes at the moment.</source>
-        <translation>列表目前不显示新的更改。</translation>
+        <source>The list is paused and does not show new changes.</source>
+        <translation>列表已暂停，不显示新的更改。</translation>
     </message>
     <message>
         <source>Who changed what. Select two versions of a resource to compare them, or several changes to undo them.</source>
@@ -798,7 +798,7 @@
         <translation>暂停(&amp;P)</translation>
     </message>
     <message>
-        <source>Brings this version back. Shows the difference before anything is sent.</source>
+        <source>Restores this version. Shows the difference before anything is sent.</source>
         <translation>恢复此版本。发送前先显示差异。</translation>
     </message>
     <message>
@@ -823,11 +823,11 @@
         <translation>差异未知。%1</translation>
     </message>
     <message>
-        <source>Some selected changes are not undone, because later ones of the same resource are not selected.</source>
+        <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>部分所选更改不会撤销，因为未选择同一资源之后的更改。</translation>
     </message>
     <message>
-        <source>Writes the listed changes to a file, also the older ones</source>
+        <source>Writes the listed changes to a file, including older ones</source>
         <translation>将列出的更改写入文件，包括较早的更改</translation>
     </message>
     <message>
@@ -844,18 +844,18 @@
         <translation>显示主机(&amp;O)</translation>
     </message>
     <message>
-        <source>Each instance changes its host when it gets a new configuration</source>
+        <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>每个实例收到新配置时都会更改其主机</translation>
     </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
     <message>
-        <source>No node of the cluster can be reached.</source>
+        <source>Cannot reach any node of the cluster.</source>
         <translation>无法连接到集群中的任何节点。</translation>
     </message>
     <message>
-        <source>%1 answers, but it is not a Nesoi node.</source>
+        <source>%1 responds, but it is not a Nesoi node.</source>
         <translation>%1 有响应，但不是 Nesoi 节点。</translation>
     </message>
     <message>
@@ -867,7 +867,7 @@
         <translation>不知道任何节点的地址。</translation>
     </message>
     <message>
-        <source>The connection to the node was lost before it answered.</source>
+        <source>The connection to the node was lost before it responded.</source>
         <translation>节点尚未响应，连接就断开了。</translation>
     </message>
     <message>
@@ -906,14 +906,14 @@
         <translation>还不知道任何集群。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s): %1.</source>
+        <source>%Ln node(s): %1.</source>
         <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
         <translation>
-            <numerusform>%Ln 个成员：%1。</numerusform>
+            <numerusform>%Ln 个节点：%1。</numerusform>
         </translation>
     </message>
     <message>
-        <source>No leader is agreed on.</source>
+        <source>The nodes have not agreed on a leader.</source>
         <translation>尚未选出领导者。</translation>
     </message>
     <message>
@@ -925,11 +925,11 @@
         <translation>还没有集群</translation>
     </message>
     <message>
-        <source>Connect to any of its nodes, and all members appear here.</source>
-        <translation>连接到它的任一节点，所有成员就会显示在这里。</translation>
+        <source>Connect to any node, and all nodes of its cluster appear here.</source>
+        <translation>连接到任一节点，其集群的所有节点就会显示在这里。</translation>
     </message>
     <message>
-        <source>Offline. This is how it was %1 ago.</source>
+        <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>离线。这是 %1前的状态。</translation>
     </message>
@@ -949,7 +949,7 @@
         <translation>查找</translation>
     </message>
     <message>
-        <source>What was found</source>
+        <source>Results</source>
         <translation>查找结果</translation>
     </message>
     <message>
@@ -1043,11 +1043,11 @@
         <translation>关闭(&amp;C)</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>文件不完整：其成员“gaps”列出了缺少的内容。</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>文件不完整：其字段“gaps”列出了缺少的内容。</translation>
     </message>
     <message>
-        <source>A comparison needs a token that may read everything.</source>
+        <source>A comparison needs a token with read permission on everything.</source>
         <translation>比较需要可读取全部内容的令牌。</translation>
     </message>
     <message>
@@ -1056,7 +1056,7 @@
         <translation>无法读取 %1。%2</translation>
     </message>
     <message>
-        <source>Restore in %1 the State of %2</source>
+        <source>Restore %1 to Its State at %2</source>
         <extracomment>Title of a dialog. %1: name of a cluster. %2: a time.</extracomment>
         <translation>将 %1 恢复到 %2 的状态</translation>
     </message>
@@ -1074,7 +1074,7 @@
         </translation>
     </message>
     <message>
-        <source>%1. The button “Undo” is in the main window.</source>
+        <source>%1. The “Undo” button is in the main window.</source>
         <extracomment>%1: what was done.</extracomment>
         <translation>%1。“撤销”按钮在主窗口中。</translation>
     </message>
@@ -1133,11 +1133,11 @@
 <context>
     <name>nesoi::ConfigEditor</name>
     <message>
-        <source>The stored file disagrees with these values, which programs get. To change them, first choose a format below. This replaces the file.</source>
+        <source>The stored file does not match these values, which are what programs receive. To change them, first choose a format below. Doing so replaces the file.</source>
         <translation>存储的文件与程序获取的这些值不一致。要更改这些值，请先在下方选择格式。这会替换该文件。</translation>
     </message>
     <message>
-        <source>The configuration cannot be shown. Correct the tab “Document” first.</source>
+        <source>The configuration cannot be shown. Fix the error on the “Document” tab first.</source>
         <translation>无法显示配置。请先更正“文档”选项卡中的内容。</translation>
     </message>
     <message>
@@ -1166,7 +1166,7 @@
         <translation>“%1”中的端口必须在 1 到 65535 之间。</translation>
     </message>
     <message>
-        <source>Give the address of at least one node.</source>
+        <source>Enter the address of at least one node.</source>
         <translation>请至少给出一个节点的地址。</translation>
     </message>
 </context>
@@ -1212,7 +1212,7 @@
 <context>
     <name>nesoi::ConnectionControl</name>
     <message>
-        <source>Now connected to %1, because %2 doesn’t answer any more.</source>
+        <source>Now connected to %1, because %2 no longer responds.</source>
         <extracomment>Both are addresses of nodes. The console has moved from the second to the first by itself.</extracomment>
         <translation>%2 不再响应，现已连接到 %1。</translation>
     </message>
@@ -1222,8 +1222,8 @@
         <translation>现已从 %2 改为连接到 %1。</translation>
     </message>
     <message>
-        <source>Its data may be out of date, and your changes reach the other nodes only later.</source>
-        <translation>其数据可能已过时，所做的更改要稍后才能到达其他节点。</translation>
+        <source>This node&apos;s data may be out of date, and your changes will reach the other nodes only later.</source>
+        <translation>此节点的数据可能已过时，所做的更改要稍后才能到达其他节点。</translation>
     </message>
     <message>
         <source>The cluster doesn’t accept your token any more.</source>
@@ -1337,8 +1337,8 @@
         <translation>退出登录(&amp;G)</translation>
     </message>
     <message>
-        <source>One is enough: the console saves the addresses of the other members, and uses them while this one is down.</source>
-        <translation>一个即可：控制台会保存其他成员的地址，并在此节点宕机时使用它们。</translation>
+        <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
+        <translation>一个即可：控制台会保存其他节点的地址，并在此节点宕机时使用它们。</translation>
     </message>
 </context>
 <context>
@@ -1354,10 +1354,10 @@
     <message>
         <source>%1
 
-Accept it only if its SHA-256 fingerprint is the same on the node:
+Accept the certificate only if it has the same SHA-256 fingerprint on the node:
 %2
 
-There, this command shows it:
+To see the fingerprint, run this command on the node:
 openssl x509 -noout -fingerprint -sha256 -in FILE</source>
         <extracomment>%1: the reason. %2: 32 numbers. The command stays as it is.</extracomment>
         <translation>%1
@@ -1381,11 +1381,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>在内容中搜索“%1”</translation>
     </message>
     <message>
-        <source>Unsent changes will be lost if the console ends</source>
+        <source>Unsent changes will be lost if the console exits</source>
         <translation>如果控制台退出，未发送的更改将丢失</translation>
     </message>
     <message>
-        <source>Unsent changes from an earlier start are back</source>
+        <source>Unsent changes from an earlier session were restored</source>
         <translation>已恢复之前运行时未发送的更改</translation>
     </message>
     <message>
@@ -1394,7 +1394,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>显示</translation>
     </message>
     <message numerus="yes">
-        <source>Reading what there is in the cluster: %Ln resource(s) so far…</source>
+        <source>Reading the cluster&apos;s data: %Ln resource(s) so far…</source>
         <extracomment>The total number of resources is not known.</extracomment>
         <translation>
             <numerusform>正在读取集群中的内容：目前 %Ln 个资源…</numerusform>
@@ -1474,7 +1474,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>用时 %1。</translation>
     </message>
     <message>
-        <source>The answer: “%1”</source>
+        <source>Response: “%1”</source>
         <extracomment>%1: the beginning of the response to a web-hook.</extracomment>
         <translation>响应：“%1”</translation>
     </message>
@@ -1501,11 +1501,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>正在读取最近的投递…</translation>
     </message>
     <message>
-        <source>Nothing was sent lately. Send a test to see whether the receiver answers.</source>
+        <source>Nothing was sent recently. Send a test to see whether the receiver responds.</source>
         <translation>最近没有发送任何内容。发送测试即可查看接收方是否响应。</translation>
     </message>
     <message>
-        <source>There is no answer to be shown.</source>
+        <source>There is no response to show.</source>
         <extracomment>The response to a web-hook has no content.</extracomment>
         <translation>没有可显示的响应。</translation>
     </message>
@@ -1518,15 +1518,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>最近的投递</translation>
     </message>
     <message>
-        <source>The receiver&apos;s answer</source>
+        <source>The receiver&apos;s response</source>
         <translation>接收方的响应</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no list of deliveries.</source>
+        <source>The node&apos;s response is not a list of deliveries.</source>
         <translation>节点返回的不是投递列表。</translation>
     </message>
     <message>
-        <source>The node&apos;s answer is no delivery.</source>
+        <source>The node&apos;s response does not describe a delivery.</source>
         <translation>节点返回的不是投递。</translation>
     </message>
     <message numerus="yes">
@@ -1563,7 +1563,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>状态码</translation>
     </message>
     <message>
-        <source>Took</source>
+        <source>Duration</source>
         <extracomment>Title of a column: how long a delivery took.</extracomment>
         <translation>用时</translation>
     </message>
@@ -1707,8 +1707,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Other members of the document</source>
-        <translation>文档的其他成员</translation>
+        <source>Other fields of the document</source>
+        <translation>文档的其他字段</translation>
     </message>
 </context>
 <context>
@@ -1787,7 +1787,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>关闭(&amp;C)</translation>
     </message>
     <message>
-        <source>When you began</source>
+        <source>When you started editing</source>
         <extracomment>Title of the version that the user began to edit.</extracomment>
         <translation>开始编辑时</translation>
     </message>
@@ -1813,12 +1813,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::EditorHints</name>
     <message>
-        <source>Your text is kept. Saving shows both, to be merged.</source>
+        <source>Your text is kept. When you save, you can merge the two versions.</source>
         <translation>您的文本已保留。保存时会显示两者以便合并。</translation>
     </message>
     <message>
-        <source>It was changed elsewhere while you edited it</source>
-        <translation>您编辑期间，它已在别处更改</translation>
+        <source>This resource was changed elsewhere while you were editing it</source>
+        <translation>您编辑期间，此资源已在别处更改</translation>
     </message>
     <message>
         <source>Changed by %1.</source>
@@ -1845,12 +1845,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>此应用还没有 Schema</translation>
     </message>
     <message>
-        <source>This is a proposal from its present configuration. After you save it, nodes refuse configurations that violate it.</source>
+        <source>This schema is a proposal, based on the current configuration. After you save it, nodes refuse configurations that violate it.</source>
         <translation>这是根据其当前配置生成的建议。保存后，节点会拒绝不符合它的配置。</translation>
     </message>
     <message>
-        <source>It was deleted elsewhere</source>
-        <translation>它已在别处删除</translation>
+        <source>This resource was deleted elsewhere</source>
+        <translation>此资源已在别处删除</translation>
     </message>
     <message>
         <source>What you see here is all that is left of it.</source>
@@ -1861,29 +1861,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>重新创建…</translation>
     </message>
     <message>
-        <source>You can read it, but not change it</source>
-        <translation>您可以读取它，但不能修改</translation>
+        <source>You can read this resource, but not change it</source>
+        <translation>您可以读取此资源，但不能修改</translation>
     </message>
     <message>
         <source>This connection is read-only. To change that, open File → Connections.</source>
         <translation>此连接为只读。要更改此设置，请打开 文件 → 连接。</translation>
     </message>
     <message>
-        <source>Your token “%1” has no right to write %2. Ask an administrator for it.</source>
+        <source>Your token “%1” has no write permission on %2. Ask an administrator to grant it.</source>
         <extracomment>%1: name of a token, %2: path of a resource.</extracomment>
-        <translation>您的令牌“%1”无权写入 %2。请联系管理员。</translation>
+        <translation>您的令牌“%1”没有 %2 的写入权限。请联系管理员。</translation>
     </message>
     <message>
-        <source>It could not be read</source>
-        <translation>无法读取</translation>
+        <source>This resource could not be read</source>
+        <translation>无法读取此资源</translation>
     </message>
     <message>
-        <source>It is not known whether it was saved</source>
-        <translation>不知道是否已保存</translation>
+        <source>It is not known whether your changes were saved</source>
+        <translation>无法确定您的更改是否已保存</translation>
     </message>
     <message>
-        <source>It was not saved</source>
-        <translation>未保存</translation>
+        <source>Your changes were not saved</source>
+        <translation>您的更改未保存</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -1897,7 +1897,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>这不是 Nesoi 导出的文件。</translation>
     </message>
     <message>
-        <source>The file is of version %1 of the format, which this console does not know.</source>
+        <source>The file has format version %1, which this console does not support.</source>
         <translation>该文件的格式版本为 %1，此控制台无法识别。</translation>
     </message>
 </context>
@@ -1963,7 +1963,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>无法读取 %1</translation>
     </message>
     <message>
-        <source>It is too large to be an export of Nesoi.</source>
+        <source>The file is too large to be a Nesoi export.</source>
         <translation>文件太大，不可能是 Nesoi 的导出文件。</translation>
     </message>
     <message>
@@ -1972,7 +1972,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>导入 %1</translation>
     </message>
     <message>
-        <source>%1 lacks what was deleted meanwhile, or what your token may not read: %2</source>
+        <source>%1 omits resources that were deleted during the export, or that your token does not have permission to read: %2</source>
         <extracomment>%1: name of a file. %2: a list of paths.</extracomment>
         <translation>%1 缺少在此期间被删除或您的令牌无权读取的内容：%2</translation>
     </message>
@@ -2016,21 +2016,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>区分大小写(&amp;C)</translation>
     </message>
     <message>
-        <source>Previous place (Shift+F3)</source>
+        <source>Previous match (Shift+F3)</source>
         <extracomment>Tooltip of a button that goes to the previous match of a search.</extracomment>
         <translation>上一处 (Shift+F3)</translation>
     </message>
     <message>
-        <source>Previous place</source>
+        <source>Previous match</source>
         <translation>上一处</translation>
     </message>
     <message>
-        <source>Next place (F3)</source>
+        <source>Next match (F3)</source>
         <extracomment>Tooltip of a button that goes to the next match of a search.</extracomment>
         <translation>下一处 (F3)</translation>
     </message>
     <message>
-        <source>Next place</source>
+        <source>Next match</source>
         <translation>下一处</translation>
     </message>
     <message>
@@ -2083,11 +2083,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>这里还没有内容</translation>
     </message>
     <message>
-        <source>Whatever is created at one node is soon on all of them, and shown here at once. Begin with one of these, here or with the command.</source>
+        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
         <translation>在一个节点上创建的内容很快就会出现在所有节点上，并立即显示在这里。请从以下任一项开始，在此操作或使用命令均可。</translation>
     </message>
     <message>
-        <source>An application holds a configuration, which programs read, and are told of when it changes.</source>
+        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
         <translation>应用包含一份配置，程序会读取它，并在它更改时收到通知。</translation>
     </message>
     <message>
@@ -2095,8 +2095,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>创建应用…</translation>
     </message>
     <message>
-        <source>A service lists the hosts that offer something, and where. Hosts register themselves.</source>
-        <translation>服务列出提供某项功能的主机及其位置。主机会自行注册。</translation>
+        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
+        <translation>服务列出提供该服务的主机及其地址。主机会自行注册。</translation>
     </message>
     <message>
         <source>Register a Host…</source>
@@ -2108,7 +2108,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>复制</translation>
     </message>
     <message>
-        <source>The same as a command for a shell</source>
+        <source>The equivalent shell command</source>
         <translation>执行相同操作的 shell 命令</translation>
     </message>
 </context>
@@ -2119,11 +2119,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>一切正常。</translation>
     </message>
     <message>
-        <source>No node answers. The console goes on trying.</source>
-        <translation>没有节点响应。控制台会继续尝试。</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>无法连接到任何节点。控制台会继续尝试。</translation>
     </message>
     <message>
-        <source>No leader is agreed on. Until there is one, web-hooks are not called.</source>
+        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
         <translation>尚未选出领导者。在此之前不会调用网络钩子。</translation>
     </message>
     <message>
@@ -2132,10 +2132,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 已失效。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are dead: %1</source>
+        <source>%Ln node(s) are dead: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln 个成员已失效：%1</numerusform>
+            <numerusform>%Ln 个节点已失效：%1</numerusform>
         </translation>
     </message>
     <message>
@@ -2144,10 +2144,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 可疑：沉默时间比平时长。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are suspect, silent for longer than usual: %1</source>
+        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln 个成员可疑，沉默时间比平时长：%1</numerusform>
+            <numerusform>%Ln 个节点可疑，沉默时间比平时长：%1</numerusform>
         </translation>
     </message>
     <message>
@@ -2159,10 +2159,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 的时钟慢 %2 秒。</translation>
     </message>
     <message numerus="yes">
-        <source>The clocks of %Ln member(s) are off by more than a second: %1</source>
+        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln 个成员的时钟偏差超过一秒：%1</numerusform>
+            <numerusform>%Ln 个节点的时钟偏差超过一秒：%1</numerusform>
         </translation>
     </message>
     <message>
@@ -2171,42 +2171,42 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 无法写入其磁盘。请查看其日志。</translation>
     </message>
     <message numerus="yes">
-        <source>%n member(s) cannot write to their disks: %1</source>
+        <source>%n node(s) cannot write to their disks: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%n 个成员的磁盘无法写入：%1</numerusform>
+            <numerusform>%n 个节点的磁盘无法写入：%1</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 lags: its last comparison with another member began %2 s ago.</source>
+        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
         <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 落后：它与其他成员的最近一次比较始于 %2 秒前。</translation>
+        <translation>%1 落后：它与其他节点的最近一次比较始于 %2 秒前。</translation>
     </message>
     <message>
-        <source>It is unknown whether %1 is up to date: since its start it has not finished a comparison with another member.</source>
+        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
         <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>不知道 %1 是否已同步：自启动以来，它尚未完成与其他成员的比较。</translation>
+        <translation>不知道 %1 是否已同步：自启动以来，它尚未完成与其他节点的比较。</translation>
     </message>
     <message numerus="yes">
-        <source>It is unknown whether %Ln member(s) are up to date: %1</source>
+        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>不知道 %Ln 个成员是否已同步：%1</numerusform>
+            <numerusform>不知道 %Ln 个节点是否已同步：%1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) lag, last compared more than a minute ago: %1</source>
+        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln 个成员落后，最近一次比较在一分多钟前：%1</numerusform>
+            <numerusform>%Ln 个节点落后，最近一次比较在一分多钟前：%1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The cluster is open: everybody who reaches a node may read and change everything.</source>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>集群是开放的：任何能连接到节点的人都可以读取和修改全部内容。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln web-hook(s) fail: their receivers do not accept notifications.</source>
+        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
         <translation>
             <numerusform>%Ln 个网络钩子失败：接收方没有接收通知。</numerusform>
         </translation>
@@ -2218,15 +2218,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>%1 is cut off from the majority of the members. Its data may be out of date.</source>
+        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
         <comment>a member</comment>
-        <translation>%1 已与多数成员失去联系。其数据可能已过时。</translation>
+        <translation>%1 已与多数节点失去联系。其数据可能已过时。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) are cut off from the majority: %1</source>
+        <source>%Ln node(s) are cut off from the majority: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln 个成员已与多数成员失去联系：%1</numerusform>
+            <numerusform>%Ln 个节点已与多数节点失去联系：%1</numerusform>
         </translation>
     </message>
     <message>
@@ -2239,23 +2239,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 的上次备份已过旧（%2）。请查看其日志。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) have no recent backup: %1</source>
+        <source>%Ln node(s) have no recent backup: %1</source>
         <extracomment>%1 is a list of the first members</extracomment>
         <translation>
-            <numerusform>%Ln 个成员没有近期备份：%1</numerusform>
+            <numerusform>%Ln 个节点没有近期备份：%1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The members run different versions: %1. Finish the upgrade.</source>
+        <source>The nodes run different releases: %1. Finish the upgrade.</source>
         <extracomment>%1 is a list of software versions</extracomment>
-        <translation>成员运行的版本不同：%1。请完成升级。</translation>
+        <translation>节点运行的版本不同：%1。请完成升级。</translation>
     </message>
     <message>
-        <source>Your token may not read everything, so problems can be missing here. Use another token.</source>
+        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
         <translation>您的令牌无权读取全部内容，因此这里可能遗漏问题。请使用其他令牌。</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used. Writes that exceed it are refused.</source>
+        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>已使用 --max-storage 的 %1 %。超出上限的写入会被拒绝。</translation>
     </message>
@@ -2278,7 +2278,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>接收方地址</translation>
     </message>
     <message>
-        <source>Nesoi sends a request to this web address after each change.</source>
+        <source>Nesoi sends a request to this URL after each change.</source>
         <translation>每次更改后，Nesoi 都会向此网址发送请求。</translation>
     </message>
     <message>
@@ -2286,11 +2286,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>密钥</translation>
     </message>
     <message>
-        <source>The receiver checks with it that a notification comes from Nesoi. Copy a new secret before you save: it is not shown again.</source>
+        <source>The receiver uses the secret to verify that a notification comes from Nesoi. Copy a new secret before you save: it will not be shown again.</source>
         <translation>接收方用它来确认通知来自 Nesoi。请在保存之前复制新密钥：它不会再次显示。</translation>
     </message>
     <message>
-        <source>Also notify it of heartbeats</source>
+        <source>Also notify on heartbeats</source>
         <extracomment>Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.</extracomment>
         <translation>也通知心跳</translation>
     </message>
@@ -2308,7 +2308,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>接收方</translation>
     </message>
     <message>
-        <source>A chat gets messages for people. Its address is a secret, so only its beginning is shown again.</source>
+        <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>聊天工具会收到供人阅读的消息。其地址属于密钥，因此之后只显示开头部分。</translation>
     </message>
 </context>
@@ -2319,7 +2319,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>网络钩子</translation>
     </message>
     <message>
-        <source>Filter by what is watched, name or endpoint</source>
+        <source>Filter by watched resource, name or endpoint</source>
         <translation>按监视对象、名称或端点筛选</translation>
     </message>
     <message>
@@ -2337,11 +2337,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>还没有网络钩子</translation>
     </message>
     <message>
-        <source>A web-hook watches an application or a service: at every change of it, Nesoi sends a request to a URL that you choose.</source>
+        <source>A web-hook watches an application or a service. Whenever that changes, Nesoi sends a request to a URL that you choose.</source>
         <translation>网络钩子监视一个应用或服务：每当其更改时，Nesoi 会向您选择的 URL 发送请求。</translation>
     </message>
     <message>
-        <source>What is watched, names and endpoints are searched; in each, all the words have to be found.</source>
+        <source>The filter searches watched resources, names and endpoints. A web-hook must contain all the words.</source>
         <translation>搜索监视对象、名称和端点；每个网络钩子须包含所有词语。</translation>
     </message>
     <message>
@@ -2349,7 +2349,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>正在读取网络钩子…</translation>
     </message>
     <message>
-        <source>Web-hooks are shown as soon as a node answers.</source>
+        <source>Web-hooks appear as soon as a node can be reached.</source>
         <translation>一有节点响应，网络钩子就会显示出来。</translation>
     </message>
     <message>
@@ -2357,7 +2357,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>没有网络钩子监视 %1</translation>
     </message>
     <message>
-        <source>Create one, and Nesoi sends a request to a URL that you choose at every change.</source>
+        <source>Create one, and Nesoi sends a request to a URL of your choice after every change.</source>
         <translation>创建一个，每次更改时 Nesoi 就会向您选择的 URL 发送请求。</translation>
     </message>
     <message>
@@ -2370,7 +2370,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>显示所有应用和服务的网络钩子</translation>
     </message>
     <message>
-        <source>Only of %1</source>
+        <source>Only for %1</source>
         <extracomment>Filter: only web-hooks that watch %1 (&quot;/app/shop&quot;).</extracomment>
         <translation>仅 %1</translation>
     </message>
@@ -2419,12 +2419,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>失败</translation>
     </message>
     <message>
-        <source>Last answer: %1.</source>
+        <source>Last response: %1.</source>
         <extracomment>Result of the last delivery to a web-hook: %1 is an HTTP status code, such as 503, or a word such as &quot;timeout&quot;.</extracomment>
         <translation>上次响应：%1。</translation>
     </message>
     <message>
-        <source>Next try: %1.</source>
+        <source>Next attempt: %1.</source>
         <extracomment>When a delivery to a web-hook will be repeated: %1 is a date and time.</extracomment>
         <translation>下次尝试：%1。</translation>
     </message>
@@ -2475,7 +2475,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>新建网络钩子(&amp;N)…</translation>
     </message>
     <message>
-        <source>Show What It &amp;Watches</source>
+        <source>Show &amp;Watched Resource</source>
         <translation>显示其监视对象(&amp;W)</translation>
     </message>
     <message>
@@ -2483,7 +2483,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>未选择网络钩子</translation>
     </message>
     <message>
-        <source>Choose one in the list to see and edit it, and what was sent to it lately.</source>
+        <source>Choose one in the list to edit it and to see its recent deliveries.</source>
         <translation>在列表中选择一个即可查看和编辑，并查看最近向它发送的内容。</translation>
     </message>
     <message numerus="yes">
@@ -2537,7 +2537,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>天</translation>
     </message>
     <message>
-        <source>Expires without a heartbeat for</source>
+        <source>Expire after no heartbeat for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>无心跳多久后过期</translation>
     </message>
@@ -2546,7 +2546,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>主机必须在此时间内重新注册，否则视为已过期。</translation>
     </message>
     <message>
-        <source>Is deleted when expired for</source>
+        <source>Delete after being expired for</source>
         <extracomment>Followed by a number and a unit, such as &quot;30 seconds&quot;.</extracomment>
         <translation>过期多久后删除</translation>
     </message>
@@ -2590,7 +2590,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 没有主机</translation>
     </message>
     <message>
-        <source>The service is back as soon as a host registers itself for it, or you create one.</source>
+        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
         <translation>只要有主机为其注册，或您创建一个主机，该服务就会恢复。</translation>
     </message>
     <message>
@@ -2598,7 +2598,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>正在读取主机…</translation>
     </message>
     <message>
-        <source>Hosts are shown as soon as a node answers.</source>
+        <source>Hosts appear as soon as a node can be reached.</source>
         <translation>一有节点响应，主机就会显示出来。</translation>
     </message>
     <message>
@@ -2612,7 +2612,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No host is expired</source>
+        <source>No host has expired</source>
         <translation>没有已过期的主机</translation>
     </message>
     <message>
@@ -2624,7 +2624,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>按名称、标签或端点筛选</translation>
     </message>
     <message>
-        <source>Names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches names, labels and endpoints. A host must contain all the words.</source>
         <translation>搜索名称、标签和端点；每个主机须包含所有词语。</translation>
     </message>
     <message>
@@ -2632,7 +2632,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>按服务、名称、标签或端点筛选</translation>
     </message>
     <message>
-        <source>Services, names, labels and endpoints are searched; in each host, all the words have to be found.</source>
+        <source>The filter searches services, names, labels and endpoints. A host must contain all the words.</source>
         <translation>搜索服务、名称、标签和端点；每个主机须包含所有词语。</translation>
     </message>
     <message>
@@ -2678,7 +2678,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>已被取代</translation>
     </message>
     <message>
-        <source>It says that it is the master, but another host said so later: clients trust that one.</source>
+        <source>This host claims to be the master, but another host made that claim later. Clients use the other host.</source>
         <translation>它自称主节点，但另一台主机在其后也如此声明：客户端信任后者。</translation>
     </message>
     <message>
@@ -2702,9 +2702,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>主节点</translation>
     </message>
     <message>
-        <source>Lifetime</source>
+        <source>TTL</source>
         <extracomment>Title of a column: how long a host stays alive without a heartbeat (time to live).</extracomment>
-        <translation>有效期</translation>
+        <translation>TTL</translation>
     </message>
     <message>
         <source>Updated</source>
@@ -2722,12 +2722,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>服务</translation>
     </message>
     <message>
-        <source>It uses %1 of %2.</source>
+        <source>It uses the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>它使用 %1 在 %2 的版本。</translation>
     </message>
     <message>
-        <source>It has refused %1 of %2.</source>
+        <source>It has refused the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
         <translation>它拒绝了 %1 在 %2 的版本。</translation>
     </message>
@@ -2760,11 +2760,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>试用中</translation>
     </message>
     <message>
-        <source>Its --verify command has not accepted the change.</source>
+        <source>Its --verify command did not accept the change.</source>
         <translation>其 --verify 命令未接受此更改。</translation>
     </message>
     <message>
-        <source>Its --verify command refuses the change with exit code %1.</source>
+        <source>Its --verify command refused the change with exit code %1.</source>
         <translation>其 --verify 命令拒绝了此更改，退出码为 %1。</translation>
     </message>
     <message>
@@ -2772,11 +2772,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>应用此更改后，其程序无法启动。</translation>
     </message>
     <message>
-        <source>Its program has ended with exit code %1 since the change.</source>
+        <source>Its program exited with code %1 after the change.</source>
         <translation>更改后其程序已退出，退出码为 %1。</translation>
     </message>
     <message>
-        <source>Its check fails since the change.</source>
+        <source>Its health check has been failing since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
         <translation>更改后其健康检查一直失败。</translation>
     </message>
@@ -2785,19 +2785,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>它无法写入新文件。</translation>
     </message>
     <message>
-        <source>It has expired since the change.</source>
+        <source>It expired after the change.</source>
         <translation>更改后它已过期。</translation>
     </message>
     <message>
-        <source>It has restarted again and again since the change.</source>
+        <source>It has restarted repeatedly since the change.</source>
         <translation>更改后它反复重启。</translation>
     </message>
     <message>
-        <source>It has ended, and has not registered again in time.</source>
+        <source>It exited and did not register again in time.</source>
         <translation>它已退出，且未及时重新注册。</translation>
     </message>
     <message>
-        <source>It has not become healthy with the change in time.</source>
+        <source>It did not become healthy in time after the change.</source>
         <translation>应用此更改后，它未及时进入正常状态。</translation>
     </message>
     <message>
@@ -2813,23 +2813,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 处没有服务。</translation>
     </message>
     <message>
-        <source>The name in %1 is not known.</source>
-        <translation>%1 中的名称无法解析。</translation>
+        <source>Cannot resolve the host name in %1.</source>
+        <translation>无法解析 %1 中的主机名。</translation>
     </message>
     <message>
         <source>%1 cannot be reached.</source>
         <translation>无法连接到 %1。</translation>
     </message>
     <message>
-        <source>%1 did not answer in time.</source>
+        <source>%1 did not respond in time.</source>
         <translation>%1 没有及时响应。</translation>
     </message>
     <message>
-        <source>The connection to %1 was lost before it answered.</source>
+        <source>The connection to %1 was lost before it responded.</source>
         <translation>%1 尚未响应，连接就断开了。</translation>
     </message>
     <message>
-        <source>The answer of %1 is too large to be taken.</source>
+        <source>The response from %1 is too large.</source>
         <translation>%1 的响应太大。</translation>
     </message>
     <message>
@@ -2840,16 +2840,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ImportPlan</name>
     <message>
-        <source>Left out, because they are no applications, schemas, hosts or web-hooks: %1</source>
+        <source>Skipped, because they are not applications, schemas, hosts or web-hooks: %1</source>
         <extracomment>%1: a list of paths.</extracomment>
         <translation>以下内容不是应用、Schema、主机或网络钩子，已略过：%1</translation>
     </message>
     <message>
-        <source>The file is incomplete: its member “gaps” lists what is missing.</source>
-        <translation>文件不完整：其成员“gaps”列出了缺少的内容。</translation>
+        <source>The file is incomplete: its field “gaps” lists what is missing.</source>
+        <translation>文件不完整：其字段“gaps”列出了缺少的内容。</translation>
     </message>
     <message>
-        <source>“config” disagrees with the file, so programs will not get the file. In an export, edit its “text” and remove “config”.</source>
+        <source>“config” does not match the file, so programs will not get the file. In an export, edit the file&apos;s “text” and remove “config”.</source>
         <extracomment>Do not translate the words in quotes.</extracomment>
         <translation>“config”与文件不一致，因此程序不会收到该文件。在导出文件中，请编辑其“text”并删除“config”。</translation>
     </message>
@@ -2928,11 +2928,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>正常大小</translation>
     </message>
     <message>
-        <source>What is wrong with the text</source>
+        <source>Errors in the text</source>
         <translation>文本中的问题</translation>
     </message>
     <message>
-        <source>Place of the caret</source>
+        <source>Cursor position</source>
         <translation>光标位置</translation>
     </message>
     <message>
@@ -3002,7 +3002,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>无法连接到 %1</translation>
     </message>
     <message>
-        <source>It is tried again by itself.</source>
+        <source>The console keeps trying to connect.</source>
         <translation>会自动重试。</translation>
     </message>
     <message>
@@ -3015,7 +3015,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>关于 Nesoi</translation>
     </message>
     <message>
-        <source>Version %1, with Qt %2</source>
+        <source>Release %1, with Qt %2</source>
         <extracomment>%1 is this program&apos;s version, %2 that of the Qt library.</extracomment>
         <translation>版本 %1，Qt %2</translation>
     </message>
@@ -3049,9 +3049,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>0, calm</source>
+        <source>0, normal</source>
         <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0，平静</translation>
+        <translation>0，正常</translation>
     </message>
     <message>
         <source>8, alarm</source>
@@ -3081,8 +3081,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>代次</translation>
     </message>
     <message>
-        <source>Heartbeat</source>
-        <translation>心跳</translation>
+        <source>Gossip heartbeat</source>
+        <translation>Gossip 心跳</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -3090,7 +3090,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>优先级</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <translation>版本</translation>
     </message>
     <message>
@@ -3107,7 +3107,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>phi %1</translation>
     </message>
     <message>
-        <source>Version %1</source>
+        <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
         <translation>版本 %1</translation>
     </message>
@@ -3129,9 +3129,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>标识 %1</translation>
     </message>
     <message>
-        <source>No member selected</source>
+        <source>No node selected</source>
         <extracomment>Shown instead of the description of a cluster member.</extracomment>
-        <translation>未选择成员</translation>
+        <translation>未选择节点</translation>
     </message>
     <message>
         <source>Choose one on the map or in the table.</source>
@@ -3161,11 +3161,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 毫秒</translation>
     </message>
     <message>
-        <source>How suspicious its silence is: 8 is as good as certainly dead.</source>
+        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
         <translation>其沉默有多可疑：8 几乎可以肯定已失效。</translation>
     </message>
     <message>
-        <source>How far its clock is ahead of that of the node that the console talks to.</source>
+        <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>它的时钟比控制台所连节点的时钟快多少。</translation>
     </message>
     <message>
@@ -3194,7 +3194,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>时钟</translation>
     </message>
     <message>
-        <source>Version</source>
+        <source>Release</source>
         <extracomment>Title of a column: the version of a member&apos;s software.</extracomment>
         <translation>版本</translation>
     </message>
@@ -3234,8 +3234,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 秒前</translation>
     </message>
     <message>
-        <source>When its last finished comparison with another member began. If that was more than a minute ago, it lags.</source>
-        <translation>它与其他成员最近一次完成的比较是何时开始的。若在一分多钟前，则它落后。</translation>
+        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
+        <translation>它与其他节点最近一次完成的比较是何时开始的。若在一分多钟前，则它落后。</translation>
     </message>
     <message>
         <source>Compared</source>
@@ -3366,8 +3366,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>已复制 %1。</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>成员</translation>
+        <source>Nodes</source>
+        <translation>节点</translation>
     </message>
     <message>
         <source>Cluster “%1”, as %2 sees it</source>
@@ -3383,12 +3383,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>复制地址(&amp;D)</translation>
     </message>
     <message>
-        <source>How the members have been doing</source>
-        <translation>成员状况的变化</translation>
+        <source>Recent measurements of the nodes</source>
+        <translation>节点状况的变化</translation>
     </message>
     <message>
-        <source>Choose a member on the map or in the table.</source>
-        <translation>请在地图或表格中选择一个成员。</translation>
+        <source>Choose a node on the map or in the table.</source>
+        <translation>请在地图或表格中选择一个节点。</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -3466,7 +3466,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>结果</translation>
     </message>
     <message>
-        <source>Conflict %1: take mine, theirs or both, or write here what should stand.</source>
+        <source>Conflict %1: take mine, theirs or both, or write the result here.</source>
         <translation>冲突 %1：采用我的、对方的或两者，或在此写下应保留的内容。</translation>
     </message>
     <message numerus="yes">
@@ -3506,7 +3506,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>“%1”已存在。请选择其他名称。</translation>
     </message>
     <message>
-        <source>A name has 128 characters at most.</source>
+        <source>A name can have at most 128 characters.</source>
         <translation>名称最多 128 个字符。</translation>
     </message>
     <message>
@@ -3515,33 +3515,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>“%1”是保留名称。请选择其他名称。</translation>
     </message>
     <message>
-        <source>A name is made of the letters A to Z and a to z, digits, “.”, “_” and “-”, and is neither “.” nor “..”.</source>
+        <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>名称由字母 A 到 Z 和 a 到 z、数字、“.”、“_”和“-”组成，且不能是“.”或“..”。</translation>
     </message>
 </context>
 <context>
     <name>nesoi::NodeHints</name>
     <message>
-        <source>The disk does not accept writes: see the log of the node.</source>
+        <source>The node cannot write to its disk. See its log.</source>
         <translation>无法写入磁盘：请查看节点的日志。</translation>
     </message>
     <message>
-        <source>The disk is nearly full: %1 are free.</source>
+        <source>The disk is nearly full: only %1 is free.</source>
         <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
         <translation>磁盘几乎已满：剩余 %1。</translation>
     </message>
     <message>
-        <source>%1 % of --max-storage are used.</source>
+        <source>%1 % of --max-storage is used.</source>
         <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
         <translation>已使用 --max-storage 的 %1 %。</translation>
     </message>
     <message>
-        <source>The memory grows steadily: from %1 to %2 in the last minutes.</source>
+        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
         <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
         <translation>内存持续增长：最近几分钟内从 %1 增至 %2。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx): see the log of the node.</source>
+        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
         <translation>
             <numerusform>最近一分钟内有 %Ln 个请求失败 (5xx)：请查看节点的日志。</numerusform>
         </translation>
@@ -3645,7 +3645,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>最近的更改</translation>
     </message>
     <message>
-        <source>Nothing has changed since you connected. What changes, at whichever node, appears here.</source>
+        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
         <translation>自您连接以来没有任何更改。任何节点上的更改都会显示在这里。</translation>
     </message>
     <message>
@@ -3670,8 +3670,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>服务</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>成员</translation>
+        <source>Nodes</source>
+        <translation>节点</translation>
     </message>
     <message numerus="yes">
         <source>%Ln dead</source>
@@ -3725,12 +3725,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>没有失败</translation>
     </message>
     <message>
-        <source>no right</source>
+        <source>no permission</source>
         <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
         <translation>无权限</translation>
     </message>
     <message>
-        <source>only a part</source>
+        <source>partial count</source>
         <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
         <translation>仅部分</translation>
     </message>
@@ -3815,7 +3815,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This has not worked.</source>
+        <source>The operation failed.</source>
         <translation>操作未成功。</translation>
     </message>
     <message numerus="yes">
@@ -3877,7 +3877,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token may not read all hosts, so it is not known which instances are affected.</source>
+        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
         <translation>您的令牌无权读取全部主机，因此无法确定哪些实例受影响。</translation>
     </message>
     <message>
@@ -3931,7 +3931,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>没有名称或标签为“%1”的运行中实例。</translation>
     </message>
     <message>
-        <source>The present secret of the web-hook is lost. Undo cannot bring it back.</source>
+        <source>The current secret of the web-hook will be lost. Undo cannot restore it.</source>
         <translation>网络钩子当前的密钥将丢失，撤销也无法找回。</translation>
     </message>
     <message>
@@ -3979,16 +3979,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>此连接为只读。</translation>
     </message>
     <message>
-        <source>Your token has no right to change it.</source>
-        <translation>您的令牌无权更改它。</translation>
+        <source>Your token has no write permission on this resource.</source>
+        <translation>您的令牌没有此资源的写入权限。</translation>
     </message>
     <message>
-        <source>Another user has just changed it.</source>
-        <translation>有人刚刚修改了它。</translation>
+        <source>Another user has just changed this resource.</source>
+        <translation>有人刚刚修改了此资源。</translation>
     </message>
     <message>
-        <source>It is not known whether it was changed: review it again.</source>
-        <translation>无法确定它是否已更改：请重新检查。</translation>
+        <source>It is not known whether this resource was changed. Review it again.</source>
+        <translation>无法确定此资源是否已更改：请重新检查。</translation>
     </message>
     <message>
         <source>The web-hook loses its secret, because nodes never show it. Enter it again afterwards.</source>
@@ -4006,12 +4006,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>令牌会获得新密钥，该密钥只显示一次。</translation>
     </message>
     <message>
-        <source>If the web-hook had a secret, it comes back without it. Enter it again afterwards.</source>
+        <source>If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards.</source>
         <translation>如果网络钩子原有密钥，恢复后将不含密钥。请之后重新输入。</translation>
     </message>
     <message>
-        <source>It has been changed since.</source>
-        <translation>此后它又被更改过。</translation>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>此后此资源又被更改过。</translation>
     </message>
     <message>
         <source>Its earlier content is not known.</source>
@@ -4057,12 +4057,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>The service %1 has no other hosts, so it is gone as well.</source>
+        <source>The service %1 has no other hosts, so it will disappear as well.</source>
         <extracomment>%1: name of a service.</extracomment>
         <translation>服务 %1 没有其他主机，因此也会一并消失。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln service(s) have no other hosts, so they are gone as well.</source>
+        <source>%Ln service(s) have no other hosts, so they will disappear as well.</source>
         <translation>
             <numerusform>%Ln 个服务没有其他主机，因此也会消失。</numerusform>
         </translation>
@@ -4086,7 +4086,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Its users lose access at once. A new token of this name has another secret.</source>
+        <source>Its users lose access at once. A new token with the same name gets a different secret.</source>
         <translation>使用它的人会立即失去访问权限。同名的新令牌会有不同的密钥。</translation>
     </message>
     <message>
@@ -4098,15 +4098,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>它已被删除。</translation>
     </message>
     <message>
-        <source>This web-hook has a secret, which nodes do not show: create the new one with its secret.</source>
+        <source>This web-hook has a secret, which nodes never show. Create the new web-hook yourself, and enter the secret there.</source>
         <translation>这个网络钩子有密钥，而节点不会显示密钥：请连同密钥一起创建新的网络钩子。</translation>
     </message>
     <message>
-        <source>It was changed after it was copied, so both exist now.</source>
-        <translation>它在复制后被更改，因此现在两者都存在。</translation>
+        <source>The resource was changed after it was copied, so both the original and the copy exist.</source>
+        <translation>此资源在复制后被更改，因此现在两者都存在。</translation>
     </message>
     <message>
-        <source>%1 exists already.</source>
+        <source>%1 already exists.</source>
         <translation>%1 已存在。</translation>
     </message>
     <message numerus="yes">
@@ -4158,7 +4158,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>It has come back, and is kept.</source>
+        <source>The host has come back, so it is kept.</source>
         <translation>它已恢复，将予以保留。</translation>
     </message>
     <message>
@@ -4172,7 +4172,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>重命名(&amp;R)</translation>
     </message>
     <message>
-        <source>Web-hooks, the rules of tokens and the history stay with the old name.</source>
+        <source>Web-hooks, token rules and the history stay with the old name.</source>
         <translation>网络钩子、令牌规则和历史记录仍关联旧名称。</translation>
     </message>
     <message>
@@ -4193,7 +4193,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Clients no longer find such a host, even if it sends heartbeats or restarts.</source>
+        <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>即使这样的主机发送心跳或重新启动，客户端也不再能找到它。</translation>
     </message>
 </context>
@@ -4224,7 +4224,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::ResourceBrowser</name>
     <message>
-        <source>Select a single one to see what it holds.</source>
+        <source>Select a single one to see its content.</source>
         <translation>只选择一个即可查看其内容。</translation>
     </message>
     <message>
@@ -4284,8 +4284,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 的网络钩子</translation>
     </message>
     <message>
-        <source>Member</source>
-        <translation>成员</translation>
+        <source>Node</source>
+        <translation>节点</translation>
     </message>
 </context>
 <context>
@@ -4311,7 +4311,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>重试</translation>
     </message>
     <message>
-        <source>%1 is not there</source>
+        <source>%1 does not exist</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 不存在</translation>
     </message>
@@ -4389,7 +4389,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>放弃</translation>
     </message>
     <message>
-        <source>Goes back to what stands on the node; can be undone</source>
+        <source>Reverts to the version stored on the node. You can undo this.</source>
         <translation>恢复为节点上的内容；可以撤销</translation>
     </message>
     <message>
@@ -4457,7 +4457,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>无权访问</translation>
     </message>
     <message>
-        <source>None that you may read</source>
+        <source>None that you have permission to read</source>
         <translation>没有您有权读取的内容</translation>
     </message>
 </context>
@@ -4517,44 +4517,44 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RightsNotice</name>
     <message>
-        <source>Your token may read only some applications.</source>
+        <source>Your token has permission to read only some applications.</source>
         <translation>您的令牌只能读取部分应用。</translation>
     </message>
     <message>
-        <source>Your token may not read applications.</source>
+        <source>Your token does not have permission to read applications.</source>
         <translation>您的令牌无权读取应用。</translation>
     </message>
     <message>
-        <source>Your token may read only some services.</source>
+        <source>Your token has permission to read only some services.</source>
         <translation>您的令牌只能读取部分服务。</translation>
     </message>
     <message>
-        <source>Your token may not read services.</source>
+        <source>Your token does not have permission to read services.</source>
         <translation>您的令牌无权读取服务。</translation>
     </message>
     <message>
-        <source>Your token may read only some web-hooks.</source>
+        <source>Your token has permission to read only some web-hooks.</source>
         <translation>您的令牌只能读取部分网络钩子。</translation>
     </message>
     <message>
-        <source>Your token may not read web-hooks.</source>
+        <source>Your token does not have permission to read web-hooks.</source>
         <translation>您的令牌无权读取网络钩子。</translation>
     </message>
     <message>
-        <source>Your token may read only some resources.</source>
+        <source>Your token has permission to read only some resources.</source>
         <translation>您的令牌只能读取部分资源。</translation>
     </message>
     <message>
-        <source>Your token may not read any resource.</source>
+        <source>Your token does not have permission to read any resource.</source>
         <translation>您的令牌无权读取任何资源。</translation>
     </message>
     <message>
-        <source>Your token may read only a part of %1.</source>
+        <source>Your token has permission to read only a part of %1.</source>
         <extracomment>%1 is a path such as /srv/shop.</extracomment>
         <translation>您的令牌只能读取 %1 的一部分。</translation>
     </message>
     <message>
-        <source>Your token may not read %1.</source>
+        <source>Your token does not have permission to read %1.</source>
         <translation>您的令牌无权读取 %1。</translation>
     </message>
     <message>
@@ -4578,12 +4578,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>批次</translation>
     </message>
     <message>
-        <source>How many instances have the change after each step: growing counts or percentages.</source>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
         <translation>每批之后已应用更改的实例数：递增的数量或百分比。</translation>
     </message>
     <message>
-        <source>First label</source>
-        <translation>优先标签</translation>
+        <source>Canary label</source>
+        <translation>金丝雀标签</translation>
     </message>
     <message>
         <source>The instances with this label get the change first.</source>
@@ -4615,11 +4615,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>开始灰度发布</translation>
     </message>
     <message>
-        <source>A few instances get the change first. If one of them fails, the cluster takes it back.</source>
-        <translation>少数实例先获得更改。如果其中有实例失败，集群会回滚更改。</translation>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>金丝雀实例先获得更改。如果有实例失败，集群会回滚更改。</translation>
     </message>
     <message>
-        <source>A rollout carries a file, so the configuration will be stored as a JSON file.</source>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
         <translation>灰度发布分发的是文件，因此配置将存储为 JSON 文件。</translation>
     </message>
     <message>
@@ -4627,12 +4627,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>应用已在别处更改。请先在编辑器中合并该更改。</translation>
     </message>
     <message>
-        <source>A rollout carries only the configuration. Undo your changes of %1, or save without a rollout.</source>
+        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
         <extracomment>%1: names of members of a JSON document.</extracomment>
         <translation>灰度发布只分发配置。请撤销对 %1 的更改，或不经灰度发布直接保存。</translation>
     </message>
     <message>
-        <source>No running instance could try the change. Start one, or save without a rollout.</source>
+        <source>No running instance can try the change. Start one, or save without a rollout.</source>
         <translation>没有可试用此更改的运行中实例。请启动一个实例，或不经灰度发布直接保存。</translation>
     </message>
     <message>
@@ -4645,7 +4645,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>全量发布</translation>
     </message>
     <message>
-        <source>All instances get the change at once. It is no longer taken back if one of them fails.</source>
+        <source>All instances get the change at once. It will no longer be rolled back if one of them fails.</source>
         <translation>所有实例同时获得更改。即使有实例失败，也不再回滚。</translation>
     </message>
     <message>
@@ -4657,7 +4657,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>中止灰度发布</translation>
     </message>
     <message>
-        <source>Only instances that try the change go back. The application stays as it is.</source>
+        <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
         <translation>只有正在试用更改的实例会回滚。应用保持不变。</translation>
     </message>
 </context>
@@ -4713,7 +4713,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>更改已保存。</translation>
     </message>
     <message>
-        <source>Taken back in step %1 of %2</source>
+        <source>Rolled back in step %1 of %2</source>
         <extracomment>State of a rollout: an instance has failed, so the change was withdrawn.</extracomment>
         <translation>已在第 %1 批回滚，共 %2 批</translation>
     </message>
@@ -4726,7 +4726,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>已在第 %1 批被取代，共 %2 批</translation>
     </message>
     <message>
-        <source>Another change of the application has ended the rollout.</source>
+        <source>Another change to the application has ended the rollout.</source>
         <translation>应用的另一处更改结束了此次灰度发布。</translation>
     </message>
     <message>
@@ -4738,15 +4738,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>此节点版本过旧，不支持灰度发布和 Schema</translation>
     </message>
     <message>
-        <source>Upgrade all members to use them.</source>
-        <translation>请升级所有成员以使用这些功能。</translation>
+        <source>Upgrade all nodes to use them.</source>
+        <translation>请升级所有节点以使用这些功能。</translation>
     </message>
     <message>
         <source>The rollout cannot be read</source>
         <translation>无法读取灰度发布</translation>
     </message>
     <message>
-        <source>Your token may not read it.</source>
+        <source>Your token does not have permission to read it.</source>
         <translation>您的令牌无权读取它。</translation>
     </message>
     <message>
@@ -4798,7 +4798,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>编辑此更改</translation>
     </message>
     <message>
-        <source>Some instances try another configuration. Saving a change ends the rollout.</source>
+        <source>Some instances are trying another configuration. Saving a change ends the rollout.</source>
         <translation>部分实例正在试用另一份配置。保存更改会结束灰度发布。</translation>
     </message>
     <message>
@@ -4833,7 +4833,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
-        <source>It needs a newer console.</source>
+        <source>Showing this rollout requires a newer release of the console.</source>
         <translation>需要更新版本的控制台。</translation>
     </message>
 </context>
@@ -4853,12 +4853,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>替换(&amp;R)…</translation>
     </message>
     <message>
-        <source>Searching after %1…</source>
+        <source>Searched up to %1…</source>
         <extracomment>Progress of a search. %1: path of a resource.</extracomment>
         <translation>正在搜索 %1 之后的内容…</translation>
     </message>
     <message>
-        <source>There may be more: the search has ended at %1.</source>
+        <source>There may be more results: the search stopped at %1.</source>
         <translation>可能还有更多：搜索在 %1 处结束。</translation>
     </message>
     <message>
@@ -4874,7 +4874,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>哪些资源包含某段文本？</translation>
     </message>
     <message>
-        <source>Such as a host name. You can replace it everywhere, and undo that.</source>
+        <source>Search for a host name, for example. You can replace the text everywhere, and undo the replacement.</source>
         <translation>例如主机名。您可以在所有位置替换它，也可以撤销。</translation>
     </message>
     <message>
@@ -4983,7 +4983,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>搜索已停止</translation>
     </message>
     <message>
-        <source>Nothing that you may read contains “%1”</source>
+        <source>No resource that you have permission to read contains “%1”</source>
         <translation>您有权读取的内容中均不含“%1”</translation>
     </message>
     <message>
@@ -5109,11 +5109,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>还没有服务</translation>
     </message>
     <message>
-        <source>A service is there as soon as a host registers itself for it, or you create its first host.</source>
+        <source>A service appears as soon as a host registers for it, or you create its first host.</source>
         <translation>只要有主机为其注册，或您创建其第一个主机，服务就会存在。</translation>
     </message>
     <message>
-        <source>Only names of services are searched; in each, all the words have to be found.</source>
+        <source>The filter searches only service names. A name must contain all the words.</source>
         <translation>只搜索服务名称；名称须包含所有词语。</translation>
     </message>
     <message>
@@ -5121,7 +5121,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>正在读取服务…</translation>
     </message>
     <message>
-        <source>Services are shown as soon as a node answers.</source>
+        <source>Services appear as soon as a node can be reached.</source>
         <translation>一有节点响应，服务就会显示出来。</translation>
     </message>
 </context>
@@ -5164,7 +5164,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>All hosts are expired</source>
+        <source>All hosts have expired</source>
         <translation>所有主机均已过期</translation>
     </message>
     <message numerus="yes">
@@ -5323,7 +5323,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>匿名</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything.</source>
+        <source>Anyone who can reach a node can read and change everything.</source>
         <translation>任何能访问节点的人都可以读取和修改全部内容。</translation>
     </message>
 </context>
@@ -5367,7 +5367,7 @@ nesoid --cluster-key-file FILE --admin-token</source>
 nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
-        <source>It then goes to your keyring or, if there is none, as plain text to %1.</source>
+        <source>The token is stored in your keyring or, if there is none, as plain text in %1.</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>令牌会存入您的密钥环；如果没有密钥环，则以明文存入 %1。</translation>
     </message>
@@ -5396,7 +5396,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Write /app/NAME for an application, or /srv/NAME for a service.</source>
+        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
         <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
         <translation>应用请写 /app/名称，服务请写 /srv/名称。</translation>
     </message>
@@ -5463,7 +5463,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Phi</translation>
     </message>
     <message>
-        <source>%1: as good as dead</source>
+        <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1：几乎可以肯定已失效</translation>
     </message>
@@ -5473,7 +5473,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>每秒写入次数</translation>
     </message>
     <message>
-        <source>over %1: lags</source>
+        <source>over %1: lagging</source>
         <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
         <translation>超过 %1：落后</translation>
     </message>
@@ -5490,7 +5490,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>路径</translation>
     </message>
     <message>
-        <source>Right</source>
+        <source>Permission</source>
         <translation>权限</translation>
     </message>
     <message>
@@ -5507,22 +5507,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>读取</translation>
     </message>
     <message>
-        <source>read and change</source>
+        <source>read and write</source>
         <extracomment>What a token may do at a path.</extracomment>
-        <translation>读取和修改</translation>
+        <translation>读取和写入</translation>
     </message>
     <message>
-        <source>nothing</source>
+        <source>none</source>
         <extracomment>What a token may do at a path.</extracomment>
         <translation>无</translation>
     </message>
     <message>
-        <source>What the token may do</source>
+        <source>Permissions</source>
         <extracomment>Heading of a list of rules.</extracomment>
-        <translation>令牌可以做什么</translation>
+        <translation>权限</translation>
     </message>
     <message>
-        <source>A rule also holds for everything below its path. If several rules fit, the longest path decides.</source>
+        <source>A rule also applies to everything below its path. If several rules match, the one with the longest path wins.</source>
         <translation>规则也适用于其路径下的所有内容。如果有多条规则匹配，则以路径最长的为准。</translation>
     </message>
     <message>
@@ -5546,11 +5546,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>您正在使用令牌“%1”。</translation>
     </message>
     <message>
-        <source>This cluster is open to everybody</source>
+        <source>This cluster is open to everyone</source>
         <translation>此集群对所有人开放</translation>
     </message>
     <message>
-        <source>Everybody who reaches a node may read and change everything, without a token. To protect the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes one.</source>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
         <translation>任何能连接到节点的人无需令牌即可读取和修改全部内容。要保护集群，请使用集群密钥启动节点：nesoid --new-cluster-key FILE 可生成密钥。</translation>
     </message>
     <message>
@@ -5562,7 +5562,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>还没有令牌</translation>
     </message>
     <message>
-        <source>Create one for each application or person. It says what its owner may read and change.</source>
+        <source>Create one for each application or person. A token defines what its owner has permission to read and change.</source>
         <translation>请为每个应用或人员创建一个。它规定其所有者可以读取和修改的内容。</translation>
     </message>
     <message>
@@ -5623,7 +5623,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>控制台未找到此名称的应用。请检查拼写。</translation>
     </message>
     <message>
-        <source>The token may then read this application with its history, schema, rollout and web-hooks, and change nothing. Leave this empty to choose other rules.</source>
+        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
         <translation>令牌将可以读取此应用及其历史记录、Schema、灰度发布和网络钩子，但不能做任何修改。留空可选择其他规则。</translation>
     </message>
     <message>
@@ -5631,7 +5631,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>无权访问</translation>
     </message>
     <message>
-        <source>Your token may not read tokens. An administrator’s token may.</source>
+        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
         <translation>您的令牌无权读取令牌。管理员令牌可以读取。</translation>
     </message>
     <message>
@@ -5714,9 +5714,9 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln member(s) do not respond, and may have more.</source>
+        <source>%Ln node(s) cannot be reached, and may have more changes.</source>
         <translation>
-            <numerusform>%Ln 个成员未响应，其中可能还有更多更改。</numerusform>
+            <numerusform>%Ln 个节点无法连接，其中可能还有更多更改。</numerusform>
         </translation>
     </message>
 </context>
@@ -5766,8 +5766,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>欢迎使用 Nesoi</translation>
     </message>
     <message>
-        <source>Connect to any node of your cluster: the console learns of the others from it.</source>
-        <translation>连接到集群的任一节点：控制台会从它那里得知其他节点。</translation>
+        <source>Connect to any node of your cluster. The console discovers the other nodes automatically.</source>
+        <translation>连接到集群的任一节点。控制台会自动发现其他节点。</translation>
     </message>
     <message>
         <source>A&amp;ddress of a node</source>
@@ -5792,7 +5792,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>还没有集群？</translation>
     </message>
     <message>
-        <source>Start three nodes on this machine with this command, in the folder of Nesoi&apos;s sources. Then connect to the address above.</source>
+        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
         <translation>在 Nesoi 源代码文件夹中用此命令在本机启动三个节点，然后连接到上面的地址。</translation>
     </message>
     <message>

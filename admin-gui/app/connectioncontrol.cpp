@@ -163,7 +163,7 @@ void ConnectionControl::showFailOverBanner(const ConnectionState &state)
         banner.text = tr("Now connected to %1 instead of %2.");
     } else {
         //: Both are addresses of nodes. The console has moved from the second to the first by itself.
-        banner.text = tr("Now connected to %1, because %2 doesn’t answer any more.");
+        banner.text = tr("Now connected to %1, because %2 no longer responds.");
     }
     banner.text = banner.text.arg(state.node.toText(), before.node.toText());
     banner.reason = before.reason;
@@ -186,7 +186,7 @@ void ConnectionControl::showCutOffBanner()
     Banner banner;
     banner.severity = Banner::Severity::Warning;
     banner.text = text;
-    banner.reason = tr("Its data may be out of date, and your changes reach the other nodes only later.");
+    banner.reason = tr("This node's data may be out of date, and your changes will reach the other nodes only later.");
     banner.key = cutOffKey;
     banner.dismissible = false;
     m_window.banners().post(banner);

@@ -208,10 +208,12 @@ void Connector::askAboutCertificate(const QSslCertificate &certificate, const QS
     dialog->setWindowTitle(tr("Unknown Certificate"));
     dialog->setText(tr("This computer does not trust the certificate of the node."));
     //: %1: the reason. %2: 32 numbers. The command stays as it is.
-    dialog->setInformativeText(
-        tr("%1\n\nAccept it only if its SHA-256 fingerprint is the same on the node:\n%2\n\nThere, "
-           "this command shows it:\nopenssl x509 -noout -fingerprint -sha256 -in FILE")
-            .arg(reason, QString::fromLatin1(fingerprint.toHex(':').toUpper())));
+    dialog->setInformativeText(tr("%1\n\n"
+                                  "Accept the certificate only if it has the same SHA-256 fingerprint on the node:\n"
+                                  "%2\n\n"
+                                  "To see the fingerprint, run this command on the node:\n"
+                                  "openssl x509 -noout -fingerprint -sha256 -in FILE")
+                                   .arg(reason, QString::fromLatin1(fingerprint.toHex(':').toUpper())));
     dialog->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto *accept = dialog->addButton(tr("Accept Certificate"), QMessageBox::AcceptRole);
     dialog->setDefaultButton(dialog->addButton(QMessageBox::Cancel));

@@ -59,7 +59,7 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
     });
     connect(&m_window, &MainWindow::connectRequested, this, &Console::restoreDrafts);
     connect(&m_draftStore, &DraftStore::failed, this, [this](const QString &reason) {
-        m_window.banners().post(Banner::failed(tr("Unsent changes will be lost if the console ends"), reason));
+        m_window.banners().post(Banner::failed(tr("Unsent changes will be lost if the console exits"), reason));
     });
     connect(&m_catalog, &Catalog::countsChanged, this, &Console::showBadges);
     connect(&m_client, &ClusterClient::statusRead, this, &Console::showBadges);
@@ -118,7 +118,7 @@ void Console::restoreDrafts(const Connection &connection)
     for (const ResourcePath &path : paths)
         names << QString::fromLatin1(path.text());
     const Place first = placeOf(paths.first().isPart() ? paths.first().subject() : paths.first());
-    m_window.banners().post({.text = tr("Unsent changes from an earlier start are back"),
+    m_window.banners().post({.text = tr("Unsent changes from an earlier session were restored"),
                              .reason = names.join(QStringLiteral(", ")),
                              //: Button: opens the first resource that has unsent changes.
                              .actions = {{tr("Show"), [this, first] { m_window.open(first); }}}});
@@ -162,7 +162,7 @@ void Console::showLoading()
     m_loadingTimer.start(500ms);
     const auto resources = static_cast<int>(m_catalog.progress().resources);
     //: The total number of resources is not known.
-    const QString text = tr("Reading what there is in the cluster: %Ln resource(s) so far…", nullptr, resources);
+    const QString text = tr("Reading the cluster's data: %Ln resource(s) so far…", nullptr, resources);
     m_window.banners().post({.text = text, .key = loadingBannerKey, .dismissible = false});
 }
 

@@ -126,7 +126,7 @@ ResourceCommands::ResourceCommands(const Catalog &catalog, const ClusterClient &
             const QIcon icon = symbol(pageId::members);
             QList<Command> list;
             for (const MemberStatus &member : client.status().members)
-                list << Command{memberPrefix + QString::fromLatin1(member.id), member.address, tr("Member"), icon};
+                list << Command{memberPrefix + QString::fromLatin1(member.id), member.address, tr("Node"), icon};
             return list;
         },
         m_open));

@@ -40,7 +40,8 @@ SignInDialog::SignInDialog(const ClusterClient &client, const QString &title, co
     const QString origin
         = tr("On a node, this command prints the administrator’s token:\nnesoid --cluster-key-file FILE --admin-token");
     //: %1 is the name of a file.
-    const QString place = tr("It then goes to your keyring or, if there is none, as plain text to %1.").arg(file);
+    const QString place
+        = tr("The token is stored in your keyring or, if there is none, as plain text in %1.").arg(file);
     addContent({boxColumn(6, {label(Label::Rank::Body, request), m_token, m_problem, label(Label::Rank::Hint, origin)}),
                 boxColumn(4, {m_remember, label(Label::Rank::Hint, place)}), freeSpace});
     m_token->setAccessibleName(tr("Token"));

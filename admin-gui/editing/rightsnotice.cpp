@@ -36,15 +36,20 @@ QString RightsNotice::text(const ClusterClient &client, const QByteArray &path)
         return {};
     const bool isSome = readable == Readable::Some;
     if (path == "/app")
-        return isSome ? tr("Your token may read only some applications.") : tr("Your token may not read applications.");
+        return isSome ? tr("Your token has permission to read only some applications.")
+                      : tr("Your token does not have permission to read applications.");
     if (path == "/srv")
-        return isSome ? tr("Your token may read only some services.") : tr("Your token may not read services.");
+        return isSome ? tr("Your token has permission to read only some services.")
+                      : tr("Your token does not have permission to read services.");
     if (path == "/web-hooks")
-        return isSome ? tr("Your token may read only some web-hooks.") : tr("Your token may not read web-hooks.");
+        return isSome ? tr("Your token has permission to read only some web-hooks.")
+                      : tr("Your token does not have permission to read web-hooks.");
     if (path == "/")
-        return isSome ? tr("Your token may read only some resources.") : tr("Your token may not read any resource.");
+        return isSome ? tr("Your token has permission to read only some resources.")
+                      : tr("Your token does not have permission to read any resource.");
     //: %1 is a path such as /srv/shop.
-    return (isSome ? tr("Your token may read only a part of %1.") : tr("Your token may not read %1."))
+    return (isSome ? tr("Your token has permission to read only a part of %1.")
+                   : tr("Your token does not have permission to read %1."))
         .arg(QString::fromLatin1(path));
 }
 

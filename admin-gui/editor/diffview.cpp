@@ -291,7 +291,7 @@ void DiffView::renderColumn(const Side &side)
         } else if (line < 0) {
             shown.push_back({{}, Look::Filler});
         } else if (line == (isBefore ? m_before : m_after).text.heading) {
-            shown.push_back({tr("Other members of the document").toUtf8(), Look::Note});
+            shown.push_back({tr("Other fields of the document").toUtf8(), Look::Note});
         } else {
             const auto [from, to] = shownLines(row.pair);
             const bool comparesWords = row.change >= 0 && row.pair.before >= 0 && row.pair.after >= 0

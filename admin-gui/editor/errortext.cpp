@@ -27,31 +27,31 @@ QString memberProblemText(const Problem &problem)
     const QString member = QString::fromUtf8(problem.detail).section(u'`', 1, 1);
     if (problem.type == "missing-member" && member == "config"_L1)
         //: Do not translate the word in quotes.
-        return ErrorText::tr("The configuration belongs into the member “config”, which is missing here.");
+        return ErrorText::tr("The field “config” is missing. It must hold the configuration.");
     if (problem.type == "missing-member")
-        return ErrorText::tr("Add the member “%1”.").arg(member);
+        return ErrorText::tr("Add the field “%1”.").arg(member);
     if (problem.type == "name-mismatch")
         return ErrorText::tr("This must be the name of the resource. To change it, use More → Rename.");
     if (problem.type == "wrong-type" && member == "endpoints"_L1)
-        return ErrorText::tr("Endpoints are names with texts, such as {\"http\": \"http://10.0.0.7/\"}.");
+        return ErrorText::tr("Endpoints must map names to strings, such as {\"http\": \"http://10.0.0.7/\"}.");
     if (problem.type == "wrong-type" && (member == "master"_L1 || member == "refreshes"_L1))
-        return ErrorText::tr("Only true or false belongs here.");
+        return ErrorText::tr("Expected true or false.");
     // The pointer is not enough: outside of hosts, members with these names are the user's own.
     if ((problem.type == "bad-number" || problem.type == "wrong-type") && (member == "ttl"_L1 || member == "reap"_L1))
-        return ErrorText::tr("This time must be longer than 0 seconds, and at most 10 years.");
+        return ErrorText::tr("This duration must be longer than 0 seconds, and at most 10 years.");
     if (problem.type == "bad-time")
-        return ErrorText::tr("A time in UTC belongs here, such as \"2027-01-31 12:00:00\".");
+        return ErrorText::tr("Expected a timestamp in UTC, such as \"2027-01-31 12:00:00\".");
     if (problem.type == "file-mismatch")
         //: Do not translate "config".
-        return ErrorText::tr("“config” must have the values of the application's file. Edit the file on the tab "
-                             "“Configuration”.");
+        return ErrorText::tr(
+            "“config” must match the values in the application's file. Edit the file on the “Configuration” tab.");
     if (problem.type == "for-needs-json")
         //: Do not translate "for".
         return ErrorText::tr("The patches in “for” work only with JSON. Remove them, or choose that format.");
     if (problem.subtype == "unencodable")
         //: Do not translate "encoding".
-        return ErrorText::tr("The file has a character that its encoding, Latin-1, lacks. Remove it, or set “encoding” "
-                             "to utf-8 on the tab “Document”.");
+        return ErrorText::tr("The file contains a character that its encoding, Latin-1, cannot represent. Remove it, "
+                             "or set “encoding” to utf-8 on the “Document” tab.");
     return {};
 }
 
@@ -62,35 +62,36 @@ QString jsonErrorText(const JsonError &error)
     using Kind = JsonError::Kind;
     switch (error.kind) {
     case Kind::Empty:
-        return ErrorText::tr("There is nothing yet. Begin with { and }.");
+        return ErrorText::tr("The text is empty. Start with { and }.");
     case Kind::ValueExpected:
-        return ErrorText::tr("A value belongs here: a text in \"quotes\", a number, true, false, null, { } or [ ].");
+        return ErrorText::tr("Expected a value: a string in \"quotes\", a number, true, false, null, { } or [ ].");
     case Kind::NameExpected:
         //: The name of a member of a JSON object.
-        return ErrorText::tr("A name in \"quotes\" belongs here.");
+        return ErrorText::tr("Expected a key in \"quotes\".");
     case Kind::ColonExpected:
-        return ErrorText::tr("A colon belongs between a name and its value.");
+        return ErrorText::tr("Expected a colon between the key and its value.");
     case Kind::CommaExpected:
         return ErrorText::tr("A comma or a closing bracket is missing before this.");
     case Kind::TrailingComma:
-        return ErrorText::tr("Leave this comma out: nothing follows before the closing bracket.");
+        return ErrorText::tr("Remove this comma: nothing follows before the closing bracket.");
     case Kind::WrongBracket:
-        return ErrorText::tr("This bracket does not close what was opened last.");
+        return ErrorText::tr("This bracket does not match the last opening bracket.");
     case Kind::NeverClosed:
         return ErrorText::tr("This bracket is never closed.");
     case Kind::UnclosedString:
-        return ErrorText::tr("This text has no closing quote.");
+        return ErrorText::tr("This string has no closing quote.");
     case Kind::ControlCharacter:
-        return ErrorText::tr("Write this character as an escape, such as \\t for a tab.");
+        return ErrorText::tr("Write this character as an escape sequence, such as \\t for a tab.");
     case Kind::BadEscape:
-        return ErrorText::tr("After a backslash, JSON knows only \" \\ / b f n r t and u with four hexadecimal digits. "
-                             "Write a backslash itself as \\\\.");
+        return ErrorText::tr("After a backslash, JSON allows only \" \\ / b f n r t and u with four hexadecimal "
+                             "digits. Write a backslash itself as \\\\.");
     case Kind::BadNumber:
-        return ErrorText::tr("This is not a valid JSON number. Put it into \"quotes\" if it is a text.");
+        return ErrorText::tr("This is not a valid JSON number. If it is a string, put it in \"quotes\".");
     case Kind::BadLiteral:
-        return ErrorText::tr("JSON knows the words true, false and null. Put any other text into \"quotes\".");
+        return ErrorText::tr(
+            "Only the words true, false and null are valid without quotes. Put any other text in \"quotes\".");
     case Kind::TrailingContent:
-        return ErrorText::tr("Nothing may follow here: the JSON has ended before this.");
+        return ErrorText::tr("Unexpected text after the end of the JSON value.");
     }
     return {};
 }
@@ -158,23 +159,20 @@ QString problemText(const Problem &problem)
     if (QString text = memberProblemText(problem); !text.isEmpty())
         return text;
     if (problem.type == "not-an-object")
-        return ErrorText::tr("An object belongs here, in braces: { }.");
+        return ErrorText::tr("Expected an object in braces: { }.");
     if (problem.type == "too-deep")
         return ErrorText::tr("This is nested too deeply.");
     if (problem.type == "duplicate-key")
-        return ErrorText::tr("This name is used twice here. Choose another one.");
+        return ErrorText::tr("This key is used twice here. Choose another one.");
     if (problem.type == "bad-endpoint")
-        return ErrorText::tr(
-            "A web address belongs here, such as https://10.0.0.7:4322/nesoi, without spaces and “#”.");
+        return ErrorText::tr("Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.");
     if (problem.type == "bad-secret")
         return ErrorText::tr("A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.");
     if (problem.type == "bad-rules" && problem.pointer.startsWith("/allow/") && problem.pointer != "/allow/~1tokens")
         return ErrorText::tr("A rule needs the path of an application or a service, such as /app/shop, a whole "
-                             "collection such as /srv, or a beginning such as /app/shop*.");
+                             "collection such as /srv, or a prefix such as /app/shop*.");
     if (problem.type == "bad-number")
-        return ErrorText::tr(
-            "This number would come back different, as it has more digits than can be kept. Put it into "
-            "\"quotes\".");
+        return ErrorText::tr("This number has too many digits to be stored exactly. Put it in \"quotes\".");
     return QString::fromUtf8(problem.detail).section(" Or name another format:"_L1, 0, 0); // Advice for the REST API
 }
 

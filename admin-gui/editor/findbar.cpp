@@ -93,11 +93,11 @@ void FindBar::retranslate()
     m_query->setAccessibleName(tr("Text to find"));
     m_matchCase->setText(tr("Match &case"));
     //: Tooltip of a button that goes to the previous match of a search.
-    m_previous->setToolTip(tr("Previous place (Shift+F3)"));
-    m_previous->setAccessibleName(tr("Previous place"));
+    m_previous->setToolTip(tr("Previous match (Shift+F3)"));
+    m_previous->setAccessibleName(tr("Previous match"));
     //: Tooltip of a button that goes to the next match of a search.
-    m_next->setToolTip(tr("Next place (F3)"));
-    m_next->setAccessibleName(tr("Next place"));
+    m_next->setToolTip(tr("Next match (F3)"));
+    m_next->setAccessibleName(tr("Next match"));
     m_close->setToolTip(tr("Close (Esc)"));
     m_close->setAccessibleName(tr("Close the search"));
     m_replacement->setPlaceholderText(tr("Replace with"));

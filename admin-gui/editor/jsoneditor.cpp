@@ -192,8 +192,8 @@ void JsonEditor::retranslate()
     action(Action::ZoomOut)->setText(tr("Zoom Out"));
     //: Resets the font size.
     action(Action::ZoomReset)->setText(tr("Normal Size"));
-    m_message->setAccessibleName(tr("What is wrong with the text"));
-    m_position->setAccessibleName(tr("Place of the caret"));
+    m_message->setAccessibleName(tr("Errors in the text"));
+    m_position->setAccessibleName(tr("Cursor position"));
     if (m_pane->accessibleName().isEmpty())
         m_pane->setAccessibleName(tr("JSON text"));
     if (m_problem && !m_isCheckDue)

@@ -406,7 +406,7 @@ void MergeView::refresh()
         isOpen[static_cast<size_t>(conflict)] = true;
         pane.markerAdd(line, CodePane::ConflictLine);
         pane.annotate(line,
-                      tr("Conflict %1: take mine, theirs or both, or write here what should stand.")
+                      tr("Conflict %1: take mine, theirs or both, or write the result here.")
                           .arg(locale().toString(conflict + 1)),
                       CodePane::ConflictNumber);
     }

@@ -41,7 +41,7 @@ DeliveryModel::DeliveryModel(QObject *parent)
                .toolTip = details,
                .isNumber = true});
     //: Title of a column: how long a delivery took.
-    addColumn({.title = QT_TR_NOOP("Took"),
+    addColumn({.title = QT_TR_NOOP("Duration"),
                .text = [](const Row &row) { return durationText(row.durationMs); },
                .isNumber = true});
     //: Title of a column: why a web-hook was notified: "change" or "test".

@@ -92,9 +92,9 @@ QString HookModel::statusToolTip(const HookRow &row)
     if (row.lastStatus.isEmpty())
         return statusText(row);
     //: Result of the last delivery to a web-hook: %1 is an HTTP status code, such as 503, or a word such as "timeout".
-    const QString last = tr("Last answer: %1.").arg(QString::fromLatin1(row.lastStatus));
+    const QString last = tr("Last response: %1.").arg(QString::fromLatin1(row.lastStatus));
     //: When a delivery to a web-hook will be repeated: %1 is a date and time.
-    return row.nextTry > 0 ? last + u'\n' + tr("Next try: %1.").arg(timeText(row.nextTry)) : last;
+    return row.nextTry > 0 ? last + u'\n' + tr("Next attempt: %1.").arg(timeText(row.nextTry)) : last;
 }
 
 bool HookModel::matches(int row, QByteArrayView folded) const

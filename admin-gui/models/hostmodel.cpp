@@ -39,10 +39,10 @@ QString usedVersionsToolTip(const QList<ApplicationUse> &uses)
         const QString name = QString::fromLatin1(use.application);
         if (use.version != 0)
             //: About a host. %1: name of an application; %2: date and time.
-            lines << HostModel::tr("It uses %1 of %2.").arg(name, timeText(use.version));
+            lines << HostModel::tr("It uses the version of %1 from %2.").arg(name, timeText(use.version));
         if (use.refusedVersion != 0)
             //: About a host. %1: name of an application; %2: date and time.
-            lines << HostModel::tr("It has refused %1 of %2.").arg(name, timeText(use.refusedVersion))
+            lines << HostModel::tr("It has refused the version of %1 from %2.").arg(name, timeText(use.refusedVersion))
                   << instanceFailureText(use.cause, use.detail);
     }
     return lines.join(u'\n');
@@ -81,9 +81,9 @@ QString masterClaimText(const HostRow &row)
 
 QString masterClaimToolTip(const HostRow &row)
 {
-    return row.isMaster && !row.isTrustedMaster
-        ? HostModel::tr("It says that it is the master, but another host said so later: clients trust that one.")
-        : masterClaimText(row);
+    return row.isMaster && !row.isTrustedMaster ? HostModel::tr(
+               "This host claims to be the master, but another host made that claim later. Clients use the other host.")
+                                                : masterClaimText(row);
 }
 
 } // namespace
@@ -127,7 +127,7 @@ void HostModel::addColumns()
     addColumn({QT_TR_NOOP("Master"), masterClaimText,
                [](const Row &row) { return row.isTrustedMaster ? 0 : (row.isMaster ? 1 : 2); }, masterClaimToolTip});
     //: Title of a column: how long a host stays alive without a heartbeat (time to live).
-    addColumn({.title = QT_TR_NOOP("Lifetime"),
+    addColumn({.title = QT_TR_NOOP("TTL"),
                .text = [](const Row &row) { return row.ttl > 0 ? durationText(row.ttl) : QString(); },
                .sortKey = &Row::ttl,
                .isNumber = true});
@@ -252,24 +252,24 @@ QString instanceFailureText(const QByteArray &cause, const QByteArray &detail)
     static const QRegularExpression exitCode(u"exit code (\\d+)"_s);
     const QString code = exitCode.match(QString::fromUtf8(detail)).captured(1);
     if (cause == "verify")
-        return code.isEmpty() ? HostModel::tr("Its --verify command has not accepted the change.")
-                              : HostModel::tr("Its --verify command refuses the change with exit code %1.").arg(code);
+        return code.isEmpty() ? HostModel::tr("Its --verify command did not accept the change.")
+                              : HostModel::tr("Its --verify command refused the change with exit code %1.").arg(code);
     if (cause == "exit")
         return code.isEmpty() ? HostModel::tr("Its program cannot be started with the change.")
-                              : HostModel::tr("Its program has ended with exit code %1 since the change.").arg(code);
+                              : HostModel::tr("Its program exited with code %1 after the change.").arg(code);
     if (cause == "check")
         //: The health check of an instance.
-        return HostModel::tr("Its check fails since the change.");
+        return HostModel::tr("Its health check has been failing since the change.");
     if (cause == "write")
         return HostModel::tr("It cannot write the new file.");
     if (cause == "expired")
-        return HostModel::tr("It has expired since the change.");
+        return HostModel::tr("It expired after the change.");
     if (cause != "silent") // A later release may have more causes.
         return QString::fromUtf8(detail.isEmpty() ? cause : detail);
     if (detail.contains("again and again"))
-        return HostModel::tr("It has restarted again and again since the change.");
-    return detail.contains("has ended") ? HostModel::tr("It has ended, and has not registered again in time.")
-                                        : HostModel::tr("It has not become healthy with the change in time.");
+        return HostModel::tr("It has restarted repeatedly since the change.");
+    return detail.contains("has ended") ? HostModel::tr("It exited and did not register again in time.")
+                                        : HostModel::tr("It did not become healthy in time after the change.");
 }
 
 } // namespace nesoi

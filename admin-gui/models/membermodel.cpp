@@ -27,22 +27,23 @@ MemberModel::MemberModel(QObject *parent)
                .text = [](const Row &row) { return QLocale().toString(row.phi, 'f', 1); },
                .sortKey = &Row::phi,
                .isNumber = true,
-               .help = QT_TR_NOOP("How suspicious its silence is: 8 is as good as certainly dead.")});
+               .help = QT_TR_NOOP("How suspicious the node's silence is. At 8, the node is almost certainly dead.")});
     //: Title of a column: how long ago a member compared its data with another member's.
     addColumn({.title = QT_TR_NOOP("Compared"),
                .text = comparedText,
                .sortKey = [](const Row &row) { return row.comparedAgoS.value_or(std::numeric_limits<double>::max()); },
                .isNumber = true,
-               .help = QT_TR_NOOP("When its last finished comparison with another member began. If that was more than "
-                                  "a minute ago, it lags.")});
+               .help = QT_TR_NOOP("When the node began its last completed comparison with another node. If that was "
+                                  "more than a minute ago, the node is lagging.")});
     //: Title of a column: how far a member's clock is ahead.
     addColumn({.title = QT_TR_NOOP("Clock"),
                .text = clockText,
                .sortKey = [](const Row &row) { return row.clockOffsetMs.value_or(0); },
                .isNumber = true,
-               .help = QT_TR_NOOP("How far its clock is ahead of that of the node that the console talks to.")});
+               .help = QT_TR_NOOP(
+                   "How far the node's clock is ahead of the clock of the node that the console is connected to.")});
     //: Title of a column: the version of a member's software.
-    addColumn({QT_TR_NOOP("Version"), &Row::version});
+    addColumn({QT_TR_NOOP("Release"), &Row::version});
     //: Title of a column: a member's identity, 16 hexadecimal digits.
     addColumn({QT_TR_NOOP("Id"), [](const Row &row) { return QString::fromLatin1(row.id); }});
     setRole(PathRole, &Row::id);

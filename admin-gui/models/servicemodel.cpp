@@ -52,7 +52,7 @@ QString ServiceModel::stateText(const ServiceRow &row)
         return tr("%1 of %Ln host(s) expired", nullptr, static_cast<int>(row.hosts))
             .arg(QLocale().toString(row.expired));
     case State::AllExpired:
-        return tr("All hosts are expired");
+        return tr("All hosts have expired");
     }
     return {};
 }

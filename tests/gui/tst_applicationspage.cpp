@@ -385,7 +385,7 @@ void ApplicationsPageTest::partlyFailedDeletionReportsBothParts()
     const PlanReview review(f.window);
     QVERIFY(review.isOpen());
     QVERIFY(review.sendAndFail());
-    QCOMPARE(review.rows(), QStringList{u"/app/b: The node answered 403 (Forbidden)."_s});
+    QCOMPARE(review.rows(), QStringList{u"/app/b: The node responded with 403 (Forbidden)."_s});
     review.cancel();
     QVERIFY(f.waitForBanner(u"2 resource(s) deleted"_s));
     QCOMPARE(f.stored(), QByteArrayList{"b"});
@@ -433,7 +433,7 @@ void ApplicationsPageTest::changesElsewhereKeepSelectionAndText()
     QCOMPARE(f.page->browser().list().selected().first().name().toByteArray(), "d"_ba);
     // If another user deletes the selected application, its text stays and a banner reports it.
     f.rest().remove("/app/d");
-    QVERIFY(f.waitForBanner(u"It was deleted elsewhere"_s));
+    QVERIFY(f.waitForBanner(u"This resource was deleted elsewhere"_s));
     QVERIFY(f.page->browser().editor().json().text().contains("blue"));
 }
 
@@ -591,7 +591,7 @@ void ApplicationsPageTest::duplicatesFileAndValuesAsTheyAreStored()
     json.replaceText(json.text().replace("2.50", "3"));
     QTest::keyClick(&f.view(), Qt::Key_D, Qt::ControlModifier);
     QVERIFY(!f.window.findChild<CreateDialog *>());
-    QVERIFY(json.message().contains("values of the application's file"_L1));
+    QVERIFY(json.message().contains("values in the application's file"_L1));
 
     f.page->browser().editor().discard();
     f.view().setFocus();

@@ -228,7 +228,7 @@ void ChangeSetTest::refusesToMoveALineToAnotherSection()
     ChangeSet yaml(pathOf(), withFile("yaml", "log:\n  level: 1\nmail:\n  password: p\n"),
                    withFile("yaml", "log:\n  level: 2\n"));
     QCOMPARE(yaml.leaveOutSecrets(), 1);
-    QVERIFY(resultingFile(yaml).contains("line 3 of the file gets into another section"));
+    QVERIFY(resultingFile(yaml).contains("moves line 3 of the file into another section"));
     yaml.setChosen(1, false);
     QCOMPARE(resultingFile(yaml), "log:\n  level: 2\nmail:\n  password: p\n");
 

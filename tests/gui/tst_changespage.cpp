@@ -215,7 +215,7 @@ void ChangesPageTest::undoSaysThatItSkipsAnOlderChange()
     QVERIFY(click(*fixture.page, u"undoChanges"_s));
     const PlanReview review(fixture.window);
     QVERIFY(review.isOpen());
-    QVERIFY(review.text().contains("are not undone"_L1));
+    QVERIFY(review.text().contains("will not be undone"_L1));
     QVERIFY(review.send());
     QCOMPARE(fixture.config(), "2"_ba);
 }

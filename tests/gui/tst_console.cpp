@@ -383,7 +383,7 @@ void ConsoleTest::paletteFindsEveryResource()
     const QString member = client.status().members.first().address;
     QCOMPARE(listed(),
              (QStringList{u"shop | Application"_s, u"tills | Service"_s, u"web1 | Host of tills"_s,
-                          u"mine | Web-hook of shop"_s, member + u" | Member"_s}));
+                          u"mine | Web-hook of shop"_s, member + u" | Node"_s}));
     QCOMPARE(rest.remove("/app/shop").status, 204);
     QVERIFY(QTest::qWaitFor([&] { return catalog.applications().size() == 0; }, testPatienceMs));
     QVERIFY(!listed().contains(u"shop | Application"_s));

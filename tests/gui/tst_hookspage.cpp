@@ -236,9 +236,9 @@ void HooksPageTest::showsTheStateOfTheReceiver()
     f.change("dm");
     QVERIFY(f.waitForState(u"retrying"_s));
     QVERIFY(waitFor([&] { return f.label(u"deliveriesTitle"_s) == u"Retrying"_s; }));
-    QVERIFY(f.label(u"deliveriesState"_s).contains(u"in a row have failed. The last answer had the status 503."_s));
+    QVERIFY(f.label(u"deliveriesState"_s).contains(u"in a row have failed. The last response had status 503."_s));
     QVERIFY(f.column(HookModel::Failures).first().toInt() >= 1);
-    QVERIFY(waitFor([&] { return f.label(u"deliveriesState"_s).contains(u"Next try in"_s); }));
+    QVERIFY(waitFor([&] { return f.label(u"deliveriesState"_s).contains(u"Next attempt in"_s); }));
     takePicture(f.window, u"hooks-retrying"_s);
     QVERIFY(f.receiver.answer("/ok/mine", 200));
     QVERIFY(f.waitForState(u"healthy"_s));
@@ -286,7 +286,7 @@ void HooksPageTest::explainsFailingHooksAtOnce()
     f.page->select(placeOfFailingHooks().selection);
     QCOMPARE(f.names(), (QStringList{u"bad"_s, u"worse"_s}));
     QCOMPARE(f.label(u"deliveriesTitle"_s), u"Failing"_s);
-    QVERIFY(f.label(u"deliveriesState"_s).contains(u"could not be reached"_s));
+    QVERIFY(f.label(u"deliveriesState"_s).contains(u"could not reach the receiver"_s));
     QVERIFY(f.label(u"deliveriesAdvice"_s).contains(u"port"_s));
     takePicture(f.window, u"hooks-failing"_s);
     QTest::keyClick(&f.view(), Qt::Key_Down);
@@ -308,7 +308,7 @@ void HooksPageTest::advisesWhatToDo_data()
     QTest::newRow("signature") << QByteArray("401") << u"secret"_s;
     QTest::newRow("not found") << QByteArray("404") << u"path"_s;
     QTest::newRow("error") << QByteArray("500") << u"its log"_s;
-    QTest::newRow("timeout") << QByteArray("timeout") << u"answer first"_s;
+    QTest::newRow("timeout") << QByteArray("timeout") << u"respond first"_s;
     QTest::newRow("unreachable") << QByteArray("unreachable") << u"port"_s;
     QTest::newRow("tls") << QByteArray("tls") << u"certificate"_s;
     QTest::newRow("forbidden") << QByteArray("forbidden") << u"--hook-allow"_s;
@@ -336,24 +336,24 @@ void HooksPageTest::describesEveryState_data()
     row.lastStatus = "204";
     QTest::newRow("healthy") << row << u"Healthy"_s << u"status 204"_s;
     row.lastStatus = "503";
-    QTest::newRow("a test failed") << row << u"Last Attempt Failed"_s << u"Nothing waits"_s;
+    QTest::newRow("a test failed") << row << u"Last Attempt Failed"_s << u"No notification is pending"_s;
     row.failures = 3;
     row.lastStatus = "timeout";
     row.nextTry = 8'200'000;
-    QTest::newRow("retrying") << row << u"Retrying"_s << u"Next try in 9 s."_s;
-    QTest::newRow("timeout") << row << u"Retrying"_s << u"no answer came in time"_s;
+    QTest::newRow("retrying") << row << u"Retrying"_s << u"Next attempt in 9 s."_s;
+    QTest::newRow("timeout") << row << u"Retrying"_s << u"attempt timed out"_s;
     row.nextTry = 200'000'000;
-    QTest::newRow("minutes") << row << u"Retrying"_s << u"Next try in 4 min."_s;
+    QTest::newRow("minutes") << row << u"Retrying"_s << u"Next attempt in 4 min."_s;
     row.nextTry = 1;
-    QTest::newRow("due") << row << u"Retrying"_s << u"any moment"_s;
+    QTest::newRow("due") << row << u"Retrying"_s << u"about to start"_s;
     row.lastStatus = "unreachable";
-    QTest::newRow("unreachable") << row << u"Retrying"_s << u"could not be reached"_s;
+    QTest::newRow("unreachable") << row << u"Retrying"_s << u"could not reach the receiver"_s;
     row.lastStatus = "tls";
     QTest::newRow("tls") << row << u"Retrying"_s << u"TLS"_s;
     row.lastStatus = "forbidden";
     QTest::newRow("forbidden") << row << u"Retrying"_s << u"not allowed"_s;
     row.isFailing = true;
-    QTest::newRow("failing") << row << u"Failing"_s << u"given up until \u2066/app/dm\u2069 changes"_s;
+    QTest::newRow("failing") << row << u"Failing"_s << u"stopped until \u2066/app/dm\u2069 changes"_s;
 }
 
 void HooksPageTest::describesEveryState()
@@ -511,7 +511,7 @@ void HooksPageTest::showsTestResults_data()
 
     QTest::newRow("received") << "/ok"_ba << u"The test was received"_s << u"Status 200 after"_s;
     QTest::newRow("refused") << "/status?code=503&body=out%20of%20order"_ba << u"The test was not received: refused"_s
-                             << u"The answer: “out of order”"_s;
+                             << u"Response: “out of order”"_s;
     QTest::newRow("timeout") << "/hang"_ba << u"The test was not received: timeout"_s << u"It took"_s;
 }
 
@@ -624,7 +624,7 @@ void HooksPageTest::createsTheFirstHook()
     // The address is missing.
     QVERIFY(click(*dialog, u"create"_s));
     QVERIFY(dialog->isVisible());
-    QVERIFY(dialog->content().message().contains(u"web address"_s));
+    QVERIFY(dialog->content().message().contains(u"Expected a URL"_s));
     takePicture(*dialog, u"hooks-create-no-endpoint"_s);
     dialog->content().replaceText("{\"endpoint\": \"" + f.receiver.url() + "\"}");
     QVERIFY(click(*dialog, u"create"_s));

@@ -606,7 +606,7 @@ void JsonEditorTest::updatesTextsForAnotherLanguage()
     OtherLanguage other;
     QVERIFY(QCoreApplication::installTranslator(&other));
     QTRY_COMPARE(m_editor->action(JsonEditor::Action::Format)->text(), u"<F&ormat>"_s);
-    QVERIFY(m_editor->message().contains("<A colon"_L1));
+    QVERIFY(m_editor->message().contains("<Expected a colon"_L1));
     QCOMPARE(m_editor->findChild<FindBar *>()->findChild<QLineEdit *>()->placeholderText(), u"<Find>"_s);
     QVERIFY(QCoreApplication::removeTranslator(&other));
     QTRY_COMPARE(m_editor->action(JsonEditor::Action::Format)->text(), u"F&ormat"_s);

@@ -217,7 +217,7 @@ void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
     const auto *state = page.findChild<QLabel *>(u"loadState"_s);
     QVERIFY(waitFor([&] { return state->text().contains(u"/metrics"_s); }));
     QVERIFY(!state->isVisible()); // The text of the node is meant for programs.
-    QVERIFY(showsText(page, u"Your token may not read /metrics."_s));
+    QVERIFY(showsText(page, u"Your token does not have permission to read /metrics."_s));
     QVERIFY(click(page, u"useAnotherToken"_s));
     QVERIFY(openDialog<SignInDialog>(window));
 }

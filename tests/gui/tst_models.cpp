@@ -274,7 +274,8 @@ void ModelsTest::hostModelShowsLabelsAndVersions()
     using enum HostModel::State;
     QVERIFY((QList{stateOf(0), stateOf(1), stateOf(2), stateOf(3), stateOf(4)}
              == QList{Alive, Behind, Trying, Alive, Behind}));
-    QVERIFY(model.index(3, HostModel::Configuration).data(Qt::ToolTipRole).toString().contains(u"exit code 7"_s));
+    QVERIFY(
+        model.index(3, HostModel::Configuration).data(Qt::ToolTipRole).toString().contains(u"exited with code 7"_s));
     QCOMPARE(column(model, HostModel::Labels).first(), u"Canary, eu"_s);
     QVERIFY(model.matches(0, "canary") && !model.matches(1, "canary"));
     for (const int role : {Qt::DisplayRole, Qt::ToolTipRole})

@@ -142,7 +142,7 @@ void OverviewPageTest::tilesShowCountsAndOpenPages()
     Shown shown(node.port());
     QVERIFY(shown.isReady());
     QCOMPARE(rest.post("/app/a/web-hooks", hookBody("mine")).status, 201);
-    QTRY_COMPARE(shown.tile(u"memberCount"_s), u"Members: 1, all alive"_s);
+    QTRY_COMPARE(shown.tile(u"memberCount"_s), u"Nodes: 1, all alive"_s);
     QTRY_COMPARE(shown.tile(u"applicationCount"_s), u"Applications: 3"_s);
     QTRY_COMPARE(shown.tile(u"serviceCount"_s), u"Services: 1"_s);
     QTRY_COMPARE(shown.tile(u"hostCount"_s), u"Hosts: 2, 1 expired"_s);
@@ -279,9 +279,9 @@ void OverviewPageTest::saysWhatTheTokenMayNotRead()
     Shown shown(node.port());
     shown.client().connectTo({{u"127.0.0.1"_s, node.port()}}, {token});
     QVERIFY(shown.isReady());
-    QTRY_VERIFY(shown.tile(u"serviceCount"_s).contains(u"no right"_s));
+    QTRY_VERIFY(shown.tile(u"serviceCount"_s).contains(u"no permission"_s));
     QVERIFY(!shown.tile(u"serviceCount"_s).contains(u'0'));
-    QVERIFY(shown.tile(u"applicationCount"_s).contains(u"only a part"_s));
+    QVERIFY(shown.tile(u"applicationCount"_s).contains(u"partial count"_s));
     QVERIFY(!showsText(shown.page(), u"All is well"_s));
     QVERIFY(!shown.part<FirstSteps>().isVisible());
     QVERIFY(std::ranges::any_of(shown.page().findChildren<IssueButton *>(), [](const IssueButton *button) {

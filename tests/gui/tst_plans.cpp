@@ -185,7 +185,8 @@ void PlansTest::undoKeepsLaterChanges()
     f.rest().put("/app/a", applicationBody("a", "\"theirs\""));
     f.rest().put("/srv/web/h", host); // A heartbeat is no change.
     const PlanReview undo = f.undo();
-    QCOMPARE(undo.rows(), (QStringList{u"/app/a: It has been changed since."_s, u"/srv/web/h: change"_s}));
+    QCOMPARE(undo.rows(),
+             (QStringList{u"/app/a: This resource has been changed in the meantime."_s, u"/srv/web/h: change"_s}));
     QVERIFY(undo.send());
     QVERIFY(f.stored("/app/a").contains("theirs"));
     QCOMPARE(f.stored("/srv/web/h"), before);
@@ -295,9 +296,10 @@ void PlansTest::saysIfInstancesAreUnknown()
 
     const PlanReview review = f.open(
         planOf({{"/app/a", applicationBody("a")}, {"/app/b", applicationBody("b", R"({}, "for": {"x": {}})")}}));
-    QCOMPARE(review.rows(), (QStringList{u"/app/a: Your token has no right to change it."_s, u"/app/b: create"_s}));
+    QCOMPARE(review.rows(),
+             (QStringList{u"/app/a: Your token has no write permission on this resource."_s, u"/app/b: create"_s}));
     QVERIFY(review.select(u"/app/b"_s));
-    VERIFY_SHOWN(review, u"Your token may not read all hosts"_s);
+    VERIFY_SHOWN(review, u"Your token does not have permission to read all hosts"_s);
     QVERIFY(!review.text().contains(u"No "_s));
     QVERIFY(review.send());
 }
@@ -313,7 +315,7 @@ void PlansTest::conflictKeepsTheChoiceForAnotherReview()
     f.rest().put("/app/a", applicationBody("a", R"({"x": 3, "y": 3})"));
     const QByteArray theirs = f.stored("/app/a");
     QVERIFY(review.sendAndFail());
-    QCOMPARE(review.rows(), QStringList{u"/app/a: Another user has just changed it."_s});
+    QCOMPARE(review.rows(), QStringList{u"/app/a: Another user has just changed this resource."_s});
     QCOMPARE(f.stored("/app/a"), theirs);
     takePicture(review.dialog(), u"plan-failed"_s);
     QVERIFY(review.reviewAgain());
@@ -349,7 +351,7 @@ void PlansTest::lostResponseIsClearedUp()
     QVERIFY(f.connectThrough(proxy));
     const PlanReview review = f.open(planOf({{"/app/a", applicationBody("a", "2")}}));
     QVERIFY(review.sendAndFail());
-    VERIFY_SHOWN(review, u"It is not known whether it was changed"_s);
+    VERIFY_SHOWN(review, u"It is not known whether this resource was changed"_s);
     QVERIFY(waitFor([&] { return f.stored("/app/a") != before; }) && f.waitUntilRead());
     QVERIFY(review.send()); // Another review finds that nothing is left to do.
     QVERIFY(f.undo().sendAndFail());
@@ -461,10 +463,10 @@ void PlansTest::warnsThatAWebHookLosesItsSecret()
               .put(hook, R"({"name": "h", "endpoint": "http://127.0.0.1:9/", "secret": "0123456789abcdef0123"})")
               .field("ETag");
     const PlanReview removal = f.open(deletePlan({pathOf(hook)}, f.catalog));
-    VERIFY_SHOWN(removal, u"Undo cannot bring it back."_s);
+    VERIFY_SHOWN(removal, u"Undo cannot restore it."_s);
     QVERIFY(removal.send());
     const PlanReview restore = f.open(restorePlan(pathOf(hook), etag));
-    VERIFY_SHOWN(restore, u"If the web-hook had a secret, it comes back without it."_s);
+    VERIFY_SHOWN(restore, u"If the web-hook had a secret, it is restored without the secret."_s);
     restore.cancel();
     const PlanReview undo = f.undo();
     VERIFY_SHOWN(undo, u"The web-hook loses its secret"_s);
@@ -516,7 +518,7 @@ void PlansTest::deletionSkipsMissingResourcesAndRevivedHosts()
     beat("a");
     const PlanReview review = f.open(plan);
     QCOMPARE(review.rows(),
-             (QStringList{u"/srv/web/a: It has come back, and is kept."_s, u"/srv/web/b: delete"_s,
+             (QStringList{u"/srv/web/a: The host has come back, so it is kept."_s, u"/srv/web/b: delete"_s,
                           u"/srv/web/c: delete"_s}));
     beat("b");
     QVERIFY(review.send());
@@ -563,7 +565,7 @@ void PlansTest::renamingRefusesToLoseAnything()
         review.cancel();
         return text;
     };
-    QVERIFY(refusal("/app/a", "/app/b").contains(u"/app/b exists already."_s));
+    QVERIFY(refusal("/app/a", "/app/b").contains(u"/app/b already exists."_s));
     QVERIFY(refusal("/app/gone", "/app/c").contains(u"It has been deleted."_s));
     QVERIFY(refusal("/app/a/web-hooks/h", "/app/a/web-hooks/i").contains(u"has a secret"_s));
 
@@ -581,7 +583,7 @@ void PlansTest::halfDoneRenameSaysSo()
     const PlanReview review = f.open(renamePlan(pathOf("/app/old"), pathOf("/app/new")));
     f.rest().put("/app/old", applicationBody("old", "\"theirs\""));
     QVERIFY(review.sendAndFail() && review.reviewAgain());
-    VERIFY_SHOWN(review, u"both exist now"_s);
+    VERIFY_SHOWN(review, u"both the original and the copy exist"_s);
     QVERIFY(!review.canSend());
     review.cancel();
     QVERIFY(f.bannerTexts().first().startsWith(u"1 resource"_s));

@@ -496,7 +496,7 @@ void PlotsTest::sparklinesShowTheLastValueAndGaps()
 void PlotsTest::tilesArePressedByMouseAndKeyboard()
 {
     StatTile tile;
-    tile.setTitle(u"Members"_s);
+    tile.setTitle(u"Nodes"_s);
     tile.setNumber(u"3"_s);
     tile.show();
     QSignalSpy clicked(&tile, &QAbstractButton::clicked);
@@ -509,19 +509,19 @@ void PlotsTest::tilesArePressedByMouseAndKeyboard()
 void PlotsTest::screenReadersGetTiles()
 {
     StatTile tile;
-    tile.setTitle(u"Members"_s);
+    tile.setTitle(u"Nodes"_s);
     tile.setNumber(u"3"_s);
-    QCOMPARE(tile.accessibleName(), u"Members: 3"_s);
+    QCOMPARE(tile.accessibleName(), u"Nodes: 3"_s);
     tile.setStatus(StatTile::Status::Critical, u"1 dead"_s);
     QAccessibleInterface *interface = QAccessible::queryAccessibleInterface(&tile);
-    QCOMPARE(interface->text(QAccessible::Name), u"Members: 3, 1 dead"_s);
+    QCOMPARE(interface->text(QAccessible::Name), u"Nodes: 3, 1 dead"_s);
     QCOMPARE(interface->role(), QAccessible::Button);
 }
 
 void PlotsTest::tilesHaveSpaceForLongTexts()
 {
     StatTile tile;
-    tile.setTitle(u"Members"_s);
+    tile.setTitle(u"Nodes"_s);
     tile.setNumber(u"3"_s);
     const int before = tile.sizeHint().width();
     tile.setStatus(StatTile::Status::Warning, u"Benachrichtigungsempfängerverfügbarkeit"_s);
@@ -581,7 +581,7 @@ void PlotsTest::findsIssues_data()
 
     HealthFacts facts = wellFacts();
     facts.cluster->leader.clear();
-    QTest::newRow("no leader") << facts << u"No leader"_s << Critical << Members << QByteArray();
+    QTest::newRow("no leader") << facts << u"not agreed on a leader"_s << Critical << Members << QByteArray();
     facts = wellFacts();
     facts.cluster->members[1].state = State::Dead;
     QTest::newRow("dead") << facts << u"10.2.2.3:6553\u2069 is dead"_s << Critical << Members << idOf(1);
@@ -595,7 +595,7 @@ void PlotsTest::findsIssues_data()
     QTest::newRow("clock slow") << facts << u"is 60.0 s slow"_s << Warning << Members << idOf(2);
     facts = wellFacts();
     facts.cluster->members[1].comparedAgoS = 75;
-    QTest::newRow("lags") << facts << u"lags: its last comparison with another member began 75 s ago"_s << Warning
+    QTest::newRow("lags") << facts << u"is lagging: its last comparison with another node began 75 s ago"_s << Warning
                           << Members << idOf(1);
     facts.cluster->members[1].comparedAgoS.reset();
     QTest::newRow("not compared") << facts << u"It is unknown whether"_s << Warning << Members << idOf(1);
@@ -613,7 +613,7 @@ void PlotsTest::findsIssues_data()
     facts.cluster->members[0].version = u"0.2.0"_s;
     facts.cluster->members[1].version = u"0.1.0"_s;
     facts.cluster->members[2].version = u"0.2.0"_s;
-    QTest::newRow("versions") << facts << u"versions: 0.1.0, 0.2.0."_s << Warning << Members << QByteArray();
+    QTest::newRow("versions") << facts << u"releases: 0.1.0, 0.2.0."_s << Warning << Members << QByteArray();
     facts = {.needsToken = true};
     QTest::newRow("revoked") << facts << u"valid token"_s << Critical << SignIn << QByteArray();
     facts = wellFacts();
@@ -684,8 +684,8 @@ void PlotsTest::hintsNameWhatIsUnusual_data()
     QTest::addColumn<QString>("hint");
     QTest::newRow("nothing") << 5e9 << 0.5 << 100.0 << 0.0 << QString();
     QTest::newRow("a full disk") << 5e8 << 0.5 << 100.0 << 0.0 << u"The disk is nearly full"_s;
-    QTest::newRow("the limit") << 5e9 << 0.85 << 100.0 << 0.0 << u"85 % of --max-storage are used."_s;
-    QTest::newRow("more memory") << 5e9 << 0.5 << 400.0 << 0.0 << u"The memory grows steadily"_s;
+    QTest::newRow("the limit") << 5e9 << 0.85 << 100.0 << 0.0 << u"85 % of --max-storage is used."_s;
+    QTest::newRow("more memory") << 5e9 << 0.5 << 400.0 << 0.0 << u"Memory use is growing steadily"_s;
     QTest::newRow("a little more memory") << 5e9 << 0.5 << 180.0 << 0.0 << QString();
     QTest::newRow("failures") << 5e9 << 0.5 << 100.0 << 2.0 << u"120 request(s) failed in the last minute"_s;
     QTest::newRow("few failures") << 5e9 << 0.5 << 100.0 << 0.05 << QString();

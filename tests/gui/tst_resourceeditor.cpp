@@ -58,7 +58,7 @@ struct Fixture : PageWindow {
             return false;
         replaceWord("blue", u"green"_s);
         rest().put("/app/shop", applicationBody("shop", theirs));
-        return waitForBanner(u"It was changed elsewhere while you edited it"_s);
+        return waitForBanner(u"This resource was changed elsewhere while you were editing it"_s);
     }
     /// Writes a resource or its file as another user, and opens the resource.
     [[nodiscard]] bool putAndOpen(const QByteArray &path, const QByteArray &suffix, const QByteArray &body)
@@ -218,7 +218,7 @@ void ResourceEditorTest::marksProblemsThatANodeReports()
     f.editor->json().setCheck({});
     f.editor->save();
     QVERIFY(sendReviewed(f.window));
-    QVERIFY(f.waitForBanner(u"It was not saved"_s));
+    QVERIFY(f.waitForBanner(u"Your changes were not saved"_s));
     QVERIFY(f.editor->json().message().contains(u"name"_s));
     QVERIFY(f.editor->isEdited());
     takePicture(f.window, u"editor-refused"_s);
@@ -310,7 +310,7 @@ void ResourceEditorTest::mergesConflicts()
     QVERIFY(f.waitUntilClean());
     QVERIFY(waitFor([&] { return f.stored().contains("green"); }));
     QVERIFY(f.stored().contains("\"size\": 2")); // The change of the other user is kept.
-    QVERIFY(!f.bannerTexts().contains(u"It was changed elsewhere while you edited it"_s));
+    QVERIFY(!f.bannerTexts().contains(u"This resource was changed elsewhere while you were editing it"_s));
 }
 
 void ResourceEditorTest::mergesConflictsThatAreFoundWhileSending()
@@ -356,13 +356,13 @@ void ResourceEditorTest::recreatesADeletedResource()
     Fixture f;
     QVERIFY(f.begin());
     f.rest().remove("/app/shop");
-    QVERIFY(f.waitForBanner(u"It was deleted elsewhere"_s));
+    QVERIFY(f.waitForBanner(u"This resource was deleted elsewhere"_s));
     QVERIFY(f.text().contains("blue"));
     takePicture(f.window, u"editor-gone"_s);
     QVERIFY(click(f.window, u"Create again…"_s));
     QVERIFY(sendReviewed(f.window));
     QVERIFY(waitFor([&] { return f.stored().contains("blue"); }));
-    QVERIFY(waitFor([&] { return !f.bannerTexts().contains(u"It was deleted elsewhere"_s); }));
+    QVERIFY(waitFor([&] { return !f.bannerTexts().contains(u"This resource was deleted elsewhere"_s); }));
 }
 
 void ResourceEditorTest::keepsDraftsWhileAnotherResourceIsShown()
@@ -380,7 +380,7 @@ void ResourceEditorTest::keepsDraftsWhileAnotherResourceIsShown()
     QVERIFY(waitFor([&] { return f.editor->isEdited(); }));
     QVERIFY(f.text().contains("green"));
     // The resource was changed while the draft was not shown.
-    QVERIFY(f.waitForBanner(u"It was changed elsewhere while you edited it"_s));
+    QVERIFY(f.waitForBanner(u"This resource was changed elsewhere while you were editing it"_s));
     QTest::keySequence(&f.editor->json().pane(), QKeySequence::Undo);
     QVERIFY(f.text().contains("blue"));
 }
@@ -411,7 +411,8 @@ void ResourceEditorTest::keepsTheTextWhileOffline()
     QVERIFY(sendReviewed(f.window));
     QVERIFY(waitFor([&] {
         const QStringList texts = f.bannerTexts();
-        return texts.contains(u"It was not saved"_s) || texts.contains(u"It is not known whether it was saved"_s);
+        return texts.contains(u"Your changes were not saved"_s)
+            || texts.contains(u"It is not known whether your changes were saved"_s);
     }));
     QVERIFY(f.text().contains("green"));
     takePicture(f.window, u"editor-unreached"_s);
@@ -514,7 +515,7 @@ void ResourceEditorTest::showsThatAResourceDoesNotExist()
     QVERIFY(f.begin());
     f.editor->open(*ResourcePath::applications().member("nothing"));
     const auto *title = f.editor->findChild<QLabel *>(u"title"_s);
-    QVERIFY(waitFor([&] { return title->text() == u"/app/nothing is not there"_s; }));
+    QVERIFY(waitFor([&] { return title->text() == u"/app/nothing does not exist"_s; }));
     f.rest().put("/app/nothing", applicationBody("nothing"));
     QVERIFY(waitFor([&] { return f.editor->base().has_value(); })); // The resource exists now.
 }
@@ -540,7 +541,7 @@ void ResourceEditorTest::mergingKeepsOrderAndSpelling()
     QVERIFY(f.begin());
     f.setMember("for", R"({"web": {"z": 1e6}, "canary": {}})");
     f.rest().put("/app/shop", applicationBody("shop", R"({"size": 1.10, "colour": "blue"})"));
-    QVERIFY(f.waitForBanner(u"It was changed elsewhere while you edited it"_s));
+    QVERIFY(f.waitForBanner(u"This resource was changed elsewhere while you were editing it"_s));
     f.editor->save();
     MergeDialog *dialog = openDialog<MergeDialog>(f.window);
     QVERIFY(dialog);
@@ -558,7 +559,7 @@ void ResourceEditorTest::valuesChangeOnlyWithTheirFile()
     for (const char *config : {R"({"zone": "new", "rate": 1.10})", R"({"rate": 1.10, "zone": "Old.example"})"}) {
         f.setMember("config", config);
         QVERIFY(!f.editor->json().isValid());
-        QVERIFY(f.editor->json().message().contains("values of the application's file"_L1));
+        QVERIFY(f.editor->json().message().contains("values in the application's file"_L1));
         f.editor->action(ResourceEditor::Action::CopyPut)->trigger();
         QVERIFY(!QGuiApplication::clipboard()->text().contains("restore"_L1));
     }

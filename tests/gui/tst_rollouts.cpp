@@ -226,7 +226,7 @@ void RolloutsTest::refusesWhatARolloutCannotDo()
     f.putInstance("web1");
     QVERIFY(f.waitForInstances(HostModel::Name, {u"web1"_s}));
     f.edit("ann", "bob");
-    QVERIFY(refusal().contains(u"changes of owner"_s));
+    QVERIFY(refusal().contains(u"changes to owner"_s));
 
     f.edit("bob", "ann");
     QVERIFY(f.clickSoon(u"rollOut"_s));
@@ -251,7 +251,7 @@ void RolloutsTest::saysWhatTheTokenMayNotRead()
     QVERIFY(f.open());
     f.showRollout();
     QVERIFY(f.waitForText(u"No rollout yet"_s));
-    QVERIFY(f.waitForText(u"may not read services"_s));
+    QVERIFY(f.waitForText(u"does not have permission to read services"_s));
     takePicture(f.window, u"rollout-no-right"_s);
 }
 

@@ -89,7 +89,7 @@ void SafeguardsTest::undoKeepsTheOnlyCopy()
     QVERIFY(waitFor([&] { return click(*f.banners, u"Undo…"_s); }));
     const PlanReview review(f.window);
     QVERIFY(review.isOpen());
-    QCOMPARE(review.rows().filter(u"It has been changed since."_s).size(), 1);
+    QCOMPARE(review.rows().filter(u"This resource has been changed in the meantime."_s).size(), 1);
     QVERIFY(!review.canSend());
 }
 
@@ -105,7 +105,7 @@ void SafeguardsTest::importWarnsIfValuesDisagreeWithTheFile()
         review(PlanTarget::of(f.context), ImportPlan::of(document), f.window);
         const PlanReview review(f.window);
         QVERIFY(review.canSend());
-        QCOMPARE(review.text().contains("disagrees with the file"_L1), pool == "pool: 40");
+        QCOMPARE(review.text().contains("does not match the file"_L1), pool == "pool: 40");
         review.cancel();
     }
 }

@@ -200,7 +200,8 @@ void SearchPageTest::saysThatATokenReadsOnlyAPart()
     fixture.show(fixture.page);
     QVERIFY(fixture.search(u"db1"_s, 0));
     QVERIFY(fixture.page->findChild<QLabel *>(u"rightsNotice"_s)->isVisible());
-    QCOMPARE(fixture.page->findChild<QLabel *>(u"title"_s)->text(), u"Nothing that you may read contains “db1”"_s);
+    QCOMPARE(fixture.page->findChild<QLabel *>(u"title"_s)->text(),
+             u"No resource that you have permission to read contains “db1”"_s);
 }
 
 void SearchPageTest::opensAMatchAndReturns()
@@ -334,7 +335,7 @@ void SearchPageTest::undoLeavesNewerChanges()
     QVERIFY(fixture.clickUndo());
     const PlanReview undo(fixture.window);
     QVERIFY(undo.isOpen());
-    QCOMPARE(undo.rows().filter(u"It has been changed since."_s).size(), 1);
+    QCOMPARE(undo.rows().filter(u"This resource has been changed in the meantime."_s).size(), 1);
     QVERIFY(undo.send());
     QVERIFY(fixture.text("/srv/db/db1.example").contains(R"("note": "db1.example")"));
     QVERIFY(fixture.text("/app/mail").contains("DB1.example:5432"));
@@ -352,7 +353,7 @@ void SearchPageTest::refusesInvalidResults()
     const PlanReview review(fixture.window);
     QVERIFY(review.isOpen());
     QCOMPARE(review.rows().size(), 3);
-    QCOMPARE(review.rows().filter(u"/srv/db/db1.example"_s).filter(u"time must be"_s).size(), 1);
+    QCOMPARE(review.rows().filter(u"/srv/db/db1.example"_s).filter(u"duration must be"_s).size(), 1);
     review.cancel();
 
     QVERIFY(fixture.search(u"cache\":"_s, 2));

@@ -261,7 +261,7 @@ void ServicesPageTest::showsStatesByMoreThanColour()
     };
     // The states must be distinguishable without colours.
     QCOMPARE(f.services().model()->index(0, 0).data(Qt::AccessibleDescriptionRole).toString(),
-             u"All hosts are expired"_s);
+             u"All hosts have expired"_s);
     QCOMPARE(f.services().model()->index(1, 0).data(Qt::AccessibleDescriptionRole).toString(),
              u"1 of 3 host(s) expired"_s);
     QCOMPARE(f.services().model()->index(2, 0).data(Qt::AccessibleDescriptionRole).toString(),
@@ -803,7 +803,7 @@ void ServicesPageTest::deletesAllExpiredHostsExceptRevivedOnes()
     QVERIFY(showsText(f.window, u"came back and were kept"_s));
     QCOMPARE(f.stored("dm"), QByteArrayList{"h2"});
     QCOMPARE(f.stored("shop"), QByteArrayList{"h1"});
-    QVERIFY(waitFor([&] { return f.emptyTitle(f.page->browser().list()) == u"No host is expired"_s; }));
+    QVERIFY(waitFor([&] { return f.emptyTitle(f.page->browser().list()) == u"No host has expired"_s; }));
 }
 
 void ServicesPageTest::showsThatAServiceHasLostItsHosts()

@@ -193,7 +193,7 @@ void TasksTest::findOutWhyAWebHookFails()
     User user(window);
     user.click(*issue());
     const auto text = [&](const QString &name) { return window.findChild<QLabel *>(name)->text(); };
-    QVERIFY(waitFor([&] { return text(u"deliveriesState"_s).contains(u"could not be reached"_s); }));
+    QVERIFY(waitFor([&] { return text(u"deliveriesState"_s).contains(u"could not reach the receiver"_s); }));
     QVERIFY(text(u"deliveriesAdvice"_s).contains(u"port"_s));
     QCOMPARE(user.clicks(), 1);
     takePicture(window, u"task-web-hook"_s);
@@ -344,17 +344,17 @@ void TasksTest::changeTheToken()
     QVERIFY(enterToken(window, createToken(node.port(), key, "shop", R"({"/app/shop": "read"})")));
     QVERIFY(shows(u"Token: shop"_s) && waitFor([&] { return catalog.progress().isComplete; }));
     user.openPage(pageId::applications);
-    QVERIFY(showsText(window, u"Your token may read only some applications."_s));
+    QVERIFY(showsText(window, u"Your token has permission to read only some applications."_s));
     fixture.picture(u"task-some-applications"_s);
     user.openPage(pageId::services);
-    QVERIFY(showsText(window, u"Your token may not read services."_s));
+    QVERIFY(showsText(window, u"Your token does not have permission to read services."_s));
     QVERIFY(!showsText(window, u"No services yet"_s));
     fixture.picture(u"task-no-services"_s);
 
     QVERIFY(user.click(u"Use Another Token…"_s));
     QVERIFY(enterToken(window, key.adminToken()));
     QVERIFY(shows(u"Token: admin"_s) && waitFor([&] { return catalog.progress().resources == 3; }));
-    QVERIFY(!showsText(window, u"Your token may"_s));
+    QVERIFY(!showsText(window, u"permission to read"_s));
     QVERIFY(!fixture.settings().contains(u"withToken"_s));
     QVERIFY(!QFileInfo(fixture.settings().fileName()).dir().exists(u"tokens.ini"_s));
 
@@ -386,9 +386,9 @@ void TasksTest::rollOutABadChangeAndReadWhyItWasTakenBack()
     user.type(u"00"_s);
     QVERIFY(user.click(u"rollOut"_s));
     QVERIFY(user.click(u"send"_s));
-    QVERIFY(waitFor([&] { return showsText(window, u"Taken back in step 1 of 2"_s); }));
+    QVERIFY(waitFor([&] { return showsText(window, u"Rolled back in step 1 of 2"_s); }));
     // The leader may see the host go before it has said why.
-    QTRY_VERIFY(showsText(window, u"shop/web1 has failed. Its program has ended with exit code 3"_s));
+    QTRY_VERIFY(showsText(window, u"shop/web1 has failed. Its program exited with code 3"_s));
     QCOMPARE(user.clicks(), 2);
     QVERIFY(waitFor([&] { return first.file() == good; }));
     QCOMPARE(second.file(), good);

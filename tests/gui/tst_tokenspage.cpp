@@ -168,9 +168,11 @@ void TokensPageTest::createsATokenWithOtherRules()
     dialog->name().setText(u"ci"_s);
     child<QLineEdit>(*dialog, u"memberName"_s).setText(u"/app/shop*"_s);
     child<QLineEdit>(*dialog, u"checkedPath"_s).setText(u"/app/shop-eu"_s);
-    QCOMPARE(child<QLabel>(*dialog, u"checkResult"_s).text(), u"The token may read it, but not change it."_s);
+    QCOMPARE(child<QLabel>(*dialog, u"checkResult"_s).text(),
+             u"The token has read permission on this path, but no write permission."_s);
     child<QComboBox>(*dialog, u"memberValue"_s).setCurrentIndex(1);
-    QCOMPARE(child<QLabel>(*dialog, u"checkResult"_s).text(), u"The token may read and change it."_s);
+    QCOMPARE(child<QLabel>(*dialog, u"checkResult"_s).text(),
+             u"The token has read and write permission on this path."_s);
     QVERIFY(click(*dialog, u"create"_s));
     QVERIFY(waitFor([&] { return cell(*page, 0, 1) == "/app/shop*: write"_L1; }));
 }
@@ -297,7 +299,7 @@ void TokensPageTest::openClusterHasNoTokens()
     QVERIFY(waitFor([&] {
         const QList<QLabel *> labels = page->findChildren<QLabel *>();
         return std::ranges::any_of(labels, [](const QLabel *label) {
-            return label->isVisible() && label->text() == "This cluster is open to everybody"_L1;
+            return label->isVisible() && label->text() == "This cluster is open to everyone"_L1;
         });
     }));
     takePicture(window.window, u"tokens-open"_s);
@@ -318,7 +320,7 @@ void TokensPageTest::editorsAreReadOnlyWithoutWriteAccess()
     const ResourceEditor &editor = page->browser().editor();
     QVERIFY(waitFor([&] { return editor.base().has_value(); }));
     QVERIFY(editor.json().isReadOnly());
-    QVERIFY(fixture.bannerTexts().contains(u"You can read it, but not change it"_s));
+    QVERIFY(fixture.bannerTexts().contains(u"You can read this resource, but not change it"_s));
     QVERIFY(!page->browser().action(ResourceBrowser::Action::Delete)->isEnabled());
     takePicture(fixture.window, u"read-only"_s);
     QVERIFY(fixture.connectWith(fixture.key.adminToken()));
@@ -346,8 +348,8 @@ void TokensPageTest::replacementNamesWhatTheTokenMayNotChange()
     const PlanReview review(*page);
     QVERIFY(review.canSend());
     QCOMPARE(review.rows().size(), 2);
-    QCOMPARE(review.rows().filter(u"Your token has no right"_s).size(), 1);
-    QVERIFY(review.rows().filter(u"Your token has no right"_s).first().startsWith("/app/mail"_L1));
+    QCOMPARE(review.rows().filter(u"Your token has no write permission"_s).size(), 1);
+    QVERIFY(review.rows().filter(u"Your token has no write permission"_s).first().startsWith("/app/mail"_L1));
     takePicture(review.dialog(), u"search-token"_s);
 }
 

@@ -74,17 +74,17 @@ void HealthSummary::addFromMetrics(QList<HealthIssue> &list, const HealthFacts &
         },
         [](int count, const QString &names) {
             //: %1 is a list of the first members
-            return tr("%n member(s) cannot write to their disks: %1", nullptr, count).arg(names);
+            return tr("%n node(s) cannot write to their disks: %1", nullptr, count).arg(names);
         });
     addMembers(
         list, Severity::Critical, liveWith([](const NodeMetrics &node) { return node.isCutOff; }),
         [&](const MemberStatus &member) {
-            return tr("%1 is cut off from the majority of the members. Its data may be out of date.", "a member")
+            return tr("%1 is cut off from the majority of the nodes. Its data may be out of date.", "a member")
                 .arg(shown(member));
         },
         [](int count, const QString &names) {
             //: %1 is a list of the first members
-            return tr("%Ln member(s) are cut off from the majority: %1", nullptr, count).arg(names);
+            return tr("%Ln node(s) are cut off from the majority: %1", nullptr, count).arg(names);
         });
     // All members store the same data, so one entry is enough.
     const auto fullest
@@ -92,7 +92,7 @@ void HealthSummary::addFromMetrics(QList<HealthIssue> &list, const HealthFacts &
                            [](const NodeMetrics &a, const NodeMetrics &b) { return a.storageUsed < b.storageUsed; });
     if (fullest != facts.metrics.end() && fullest->storageUsed > NodeHints::maxStorageUsed) {
         //: %1: a number. --max-storage is an option of the node.
-        const QString text = tr("%1 % of --max-storage are used. Writes that exceed it are refused.");
+        const QString text = tr("%1 % of --max-storage is used. Writes that exceed the limit are refused.");
         list << HealthIssue{Severity::Warning, text.arg(QLocale().toString(fullest->storageUsed * 100, 'f', 0)),
                             Page::Members, fullest.key()};
     }
@@ -110,7 +110,7 @@ void HealthSummary::addFromMetrics(QList<HealthIssue> &list, const HealthFacts &
         },
         [](int count, const QString &names) {
             //: %1 is a list of the first members
-            return tr("%Ln member(s) have no recent backup: %1", nullptr, count).arg(names);
+            return tr("%Ln node(s) have no recent backup: %1", nullptr, count).arg(names);
         });
 }
 
@@ -124,10 +124,9 @@ void HealthSummary::addVersions(QList<HealthIssue> &list, const ClusterStatus &c
     versions.sort();
     if (versions.size() > 1) {
         //: %1 is a list of software versions
-        list << HealthIssue{
-            Severity::Warning,
-            tr("The members run different versions: %1. Finish the upgrade.").arg(versions.join(u", "_s)),
-            Page::Members};
+        list << HealthIssue{Severity::Warning,
+                            tr("The nodes run different releases: %1. Finish the upgrade.").arg(versions.join(u", "_s)),
+                            Page::Members};
     }
 }
 
@@ -136,7 +135,7 @@ QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
     if (!facts.connected && facts.needsToken)
         return {{Severity::Critical, tr("The cluster needs a valid token. Sign in."), Page::SignIn}};
     if (!facts.connected)
-        return {{Severity::Critical, tr("No node answers. The console goes on trying."), Page::Connection}};
+        return {{Severity::Critical, tr("Cannot reach any node. The console keeps trying."), Page::Connection}};
 
     QList<HealthIssue> list;
     if (facts.cluster) {
@@ -144,7 +143,7 @@ QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
         const auto shown = [](const MemberStatus &member) { return MemberTexts::isolated(member.address); };
         if (cluster.leader.isEmpty()) {
             list << HealthIssue{Severity::Critical,
-                                tr("No leader is agreed on. Until there is one, web-hooks are not called."),
+                                tr("The nodes have not agreed on a leader. Until they do, web-hooks are not called."),
                                 Page::Members};
         }
         addMembers(
@@ -152,9 +151,7 @@ QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
             membersThat(cluster, [](const auto &member) { return member.state == MemberStatus::State::Dead; }),
             [&](const MemberStatus &member) { return tr("%1 is dead.", "a member").arg(shown(member)); },
             //: %1 is a list of the first members
-            [](int count, const QString &names) {
-                return tr("%Ln member(s) are dead: %1", nullptr, count).arg(names);
-            });
+            [](int count, const QString &names) { return tr("%Ln node(s) are dead: %1", nullptr, count).arg(names); });
         addFromMetrics(list, facts);
         addVersions(list, cluster);
         addMembers(
@@ -165,7 +162,9 @@ QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
             },
             [](int count, const QString &names) {
                 //: %1 is a list of the first members
-                return tr("%Ln member(s) are suspect, silent for longer than usual: %1", nullptr, count).arg(names);
+                return tr("%Ln node(s) are suspect, because they have been silent for longer than usual: %1", nullptr,
+                          count)
+                    .arg(names);
             });
         addMembers(
             list, Severity::Warning,
@@ -183,19 +182,21 @@ QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
             },
             [](int count, const QString &names) {
                 //: %1 is a list of the first members
-                return tr("The clocks of %Ln member(s) are off by more than a second: %1", nullptr, count).arg(names);
+                return tr("The clocks of %Ln node(s) are off by more than a second: %1", nullptr, count).arg(names);
             });
         addMembers(
             list, Severity::Warning,
             membersThat(cluster, [&](const auto &member) { return cluster.comparisonOf(member) == Comparison::Old; }),
             [&](const MemberStatus &member) {
                 //: %1 is a member of the cluster, %2 a number of seconds
-                return tr("%1 lags: its last comparison with another member began %2 s ago.")
+                return tr("%1 is lagging: its last comparison with another node began %2 s ago.")
                     .arg(shown(member), QLocale().toString(*member.comparedAgoS, 'f', 0));
             },
             [](int count, const QString &names) {
                 //: %1 is a list of the first members
-                return tr("%Ln member(s) lag, last compared more than a minute ago: %1", nullptr, count).arg(names);
+                return tr("%Ln node(s) are lagging, and last compared their data more than a minute ago: %1", nullptr,
+                          count)
+                    .arg(names);
             });
         addMembers(
             list, Severity::Warning,
@@ -203,31 +204,31 @@ QList<HealthIssue> HealthSummary::of(const HealthFacts &facts)
                         [&](const auto &member) { return cluster.comparisonOf(member) == Comparison::Unknown; }),
             [&](const MemberStatus &member) {
                 //: %1 is a member of the cluster
-                return tr("It is unknown whether %1 is up to date: since its start it has not finished a comparison "
-                          "with another member.")
+                return tr("It is unknown whether %1 is up to date: it has not finished a comparison with another node "
+                          "since it started.")
                     .arg(shown(member));
             },
             [](int count, const QString &names) {
                 //: %1 is a list of the first members
-                return tr("It is unknown whether %Ln member(s) are up to date: %1", nullptr, count).arg(names);
+                return tr("It is unknown whether %Ln node(s) are up to date: %1", nullptr, count).arg(names);
             });
     }
     if (facts.isOpenToOthers) {
         list << HealthIssue{Severity::Warning,
-                            tr("The cluster is open: everybody who reaches a node may read and change everything."),
+                            tr("The cluster is open: anyone who can reach a node can read and change everything."),
                             Page::Tokens};
     }
     if (facts.isIncomplete) {
-        list << HealthIssue{
-            Severity::Warning,
-            tr("Your token may not read everything, so problems can be missing here. Use another token."),
-            Page::SignIn};
+        list << HealthIssue{Severity::Warning,
+                            tr("Your token does not have permission to read everything, so some problems may not be "
+                               "shown. Use another token."),
+                            Page::SignIn};
     }
     if (facts.failingHooks > 0) {
-        list << HealthIssue{
-            Severity::Warning,
-            tr("%Ln web-hook(s) fail: their receivers do not accept notifications.", nullptr, facts.failingHooks),
-            Page::WebHooks};
+        list << HealthIssue{Severity::Warning,
+                            tr("%Ln web-hook(s) are failing: their receivers do not accept notifications.", nullptr,
+                               facts.failingHooks),
+                            Page::WebHooks};
     }
     if (facts.expiredHosts > 0) {
         list << HealthIssue{Severity::Warning,

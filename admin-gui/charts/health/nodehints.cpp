@@ -50,20 +50,20 @@ QStringList NodeHints::of(const NodeMetrics &metrics, const LoadSamples &samples
     const auto size = [&](double bytes) { return locale.formattedDataSize(static_cast<qint64>(bytes)); };
     QStringList hints;
     if (!metrics.isStorageReady)
-        hints << tr("The disk does not accept writes: see the log of the node.");
+        hints << tr("The node cannot write to its disk. See its log.");
     if (metrics.diskFreeBytes && *metrics.diskFreeBytes < minFreeBytes)
         //: %1: a size, such as "512 MB".
-        hints << tr("The disk is nearly full: %1 are free.").arg(size(*metrics.diskFreeBytes));
+        hints << tr("The disk is nearly full: only %1 is free.").arg(size(*metrics.diskFreeBytes));
     if (metrics.storageUsed > maxStorageUsed)
         //: %1: a number. --max-storage is an option of the node.
-        hints << tr("%1 % of --max-storage are used.").arg(locale.toString(metrics.storageUsed * 100, 'f', 0));
+        hints << tr("%1 % of --max-storage is used.").arg(locale.toString(metrics.storageUsed * 100, 'f', 0));
     if (growsSteadily(samples.memory))
         //: %1 and %2: sizes, such as "512 MB".
-        hints << tr("The memory grows steadily: from %1 to %2 in the last minutes.")
+        hints << tr("Memory use is growing steadily: from %1 to %2 in the last few minutes.")
                      .arg(size(samples.memory.first().value * 1e6), size(samples.memory.last().value * 1e6));
     const double failures = lastMinute(samples.errors);
     if (failures >= minFailures && failures > maxFailedShare * lastMinute(samples.requests))
-        hints << tr("%Ln request(s) failed in the last minute (5xx): see the log of the node.", nullptr,
+        hints << tr("%Ln request(s) failed in the last minute (5xx). See the node's log.", nullptr,
                     static_cast<int>(std::min(failures, 1e9)));
     return hints;
 }

@@ -185,10 +185,10 @@ QString ClusterMap::summary() const
     }
     //: %1 lists the number of members in each state: "2 alive, 1 dead"
     QString text
-        = tr("%Ln member(s): %1.", nullptr, static_cast<int>(m_cluster->members.size())).arg(states.join(u", "_s));
+        = tr("%Ln node(s): %1.", nullptr, static_cast<int>(m_cluster->members.size())).arg(states.join(u", "_s));
     const int leader = indexOf(m_cluster->leader);
     text += u' '
-        + (leader < 0 ? tr("No leader is agreed on.")
+        + (leader < 0 ? tr("The nodes have not agreed on a leader.")
                       : tr("The leader is %1.").arg(MemberTexts::isolated(m_cluster->members.at(leader).address)));
     return text;
 }
@@ -514,7 +514,7 @@ void ClusterMap::paintNothing(QPainter &painter, const MapFrame &frame) const
     painter.setPen(frame.theme.mutedText);
     painter.setFont(frame.font);
     painter.drawText(title.adjusted(0, 28, 0, 74), Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap,
-                     tr("Connect to any of its nodes, and all members appear here."));
+                     tr("Connect to any node, and all nodes of its cluster appear here."));
 }
 
 void ClusterMap::paintAge(QPainter &painter, const MapFrame &frame) const
@@ -523,7 +523,7 @@ void ClusterMap::paintAge(QPainter &painter, const MapFrame &frame) const
     painter.setFont(statusFont(frame.font));
     painter.drawText(besideButtons().adjusted(6, 4, -6, 0), Qt::AlignVCenter | Qt::AlignLeading,
                      //: %1 is a duration, such as "3 minutes"
-                     tr("Offline. This is how it was %1 ago.").arg(MemberTexts::age(*m_age)));
+                     tr("Offline. This was the state %1 ago.").arg(MemberTexts::age(*m_age)));
 }
 
 } // namespace nesoi

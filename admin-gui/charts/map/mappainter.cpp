@@ -242,7 +242,7 @@ void paintLegend(QPainter &painter, const QRectF &strip, const MapFrame &frame)
     //: Above a colour scale. Phi shows how likely it is that a member has failed.
     write(QCoreApplication::translate("nesoi::MapLegend", "Phi"), theme.text);
     //: The low end of a scale: no problem
-    write(QCoreApplication::translate("nesoi::MapLegend", "0, calm"), theme.mutedText);
+    write(QCoreApplication::translate("nesoi::MapLegend", "0, normal"), theme.mutedText);
     const QRectF scale = next(std::clamp(strip.width() * 0.16, 40.0, 120.0)).adjusted(0, 3, 0, -3);
     QLinearGradient colors(mirrored ? scale.topRight() : scale.topLeft(),
                            mirrored ? scale.topLeft() : scale.topRight());

@@ -79,10 +79,10 @@ void MemberCard::show(const MemberStatus &member, const ClusterStatus &cluster)
     addRow(tr("Clock offset"), MemberTexts::clockOffset(member.clockOffsetMs, locale));
     //: Of a member: number of its starts
     addRow(tr("Generation"), locale.toString(member.generation));
-    addRow(tr("Heartbeat"), locale.toString(member.heartbeat));
+    addRow(tr("Gossip heartbeat"), locale.toString(member.heartbeat));
     //: Of a member: used for the election of a leader
     addRow(tr("Priority"), locale.toString(member.priority));
-    addRow(tr("Version"), member.version);
+    addRow(tr("Release"), member.version);
     adjustSize();
     QFrame::show();
     raise();

@@ -58,7 +58,7 @@ void TimePlots::retranslate()
                      .maxTop = 20, // A dead member reaches 300. This would flatten the lines of all others.
                      .threshold = ChartTheme::alarmPhi,
                      //: Next to a line in the plot of phi; %1 is 8
-                     .thresholdText = tr("%1: as good as dead").arg(whole(ChartTheme::alarmPhi)),
+                     .thresholdText = tr("%1: almost certainly dead").arg(whole(ChartTheme::alarmPhi)),
                      .decimals = 1});
     //: Title of a plot: how long ago each member compared its data with another member's
     m_compared->setStyle({.title = tr("Seconds since the last comparison"),
@@ -66,7 +66,7 @@ void TimePlots::retranslate()
                           .maxTop = 160, // A member that lags for a long time would flatten the lines of all others.
                           .threshold = ClusterStatus::maxComparedAgoS,
                           //: Next to a line in the plot of comparisons; %1 is 60
-                          .thresholdText = tr("over %1: lags").arg(whole(ClusterStatus::maxComparedAgoS)),
+                          .thresholdText = tr("over %1: lagging").arg(whole(ClusterStatus::maxComparedAgoS)),
                           .decimals = 1});
     //: Title of a plot, with the unit: writes in the whole cluster
     m_writes->setStyle({.title = tr("Writes per second"), .minTop = 4, .decimals = 1, .timeAxis = true});

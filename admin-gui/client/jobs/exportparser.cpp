@@ -21,7 +21,7 @@ QString exportErrorText(const ExportError &error)
     if (error.version.isEmpty())
         return QCoreApplication::translate("nesoi::ExportDocument", "This is not a Nesoi export file.");
     return QCoreApplication::translate("nesoi::ExportDocument",
-                                       "The file is of version %1 of the format, which this console does not know.")
+                                       "The file has format version %1, which this console does not support.")
         .arg(QString::fromUtf8(error.version));
 }
 

@@ -147,7 +147,7 @@ QString ApiResponse::reason() const
     if (problem && !problem->detail.isEmpty())
         return QString::fromUtf8(problem->detail);
     //: %1 is an HTTP status code, such as 503. %2 is its name in English, such as "Service Unavailable".
-    return QCoreApplication::translate("nesoi::ApiResponse", "The node answered %1 (%2).")
+    return QCoreApplication::translate("nesoi::ApiResponse", "The node responded with %1 (%2).")
         .arg(QString::number(status), QString::fromLatin1(reasonPhrase(status)));
 }
 

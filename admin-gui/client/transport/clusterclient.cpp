@@ -190,7 +190,7 @@ RequestHandle ClusterClient::send(const ApiRequest &request, const QObject *cont
                                   const RequestLimits &limits)
 {
     if (!isOnline()) {
-        return m_control.fail({NetworkError::Kind::NotConnected, tr("No node of the cluster can be reached.")}, context,
+        return m_control.fail({NetworkError::Kind::NotConnected, tr("Cannot reach any node of the cluster.")}, context,
                               std::move(callback));
     }
     auto receive = [this, callback = std::move(callback)](const ApiResponse &response) {
@@ -294,7 +294,7 @@ QString ClusterClient::rejectionReason(const NodeAddress &node, const ApiRespons
     if (response.problem)
         return response.reason();
     if (!status)
-        return tr("%1 answers, but it is not a Nesoi node.").arg(node.toText());
+        return tr("%1 responds, but it is not a Nesoi node.").arg(node.toText());
     // The user vouches for the given addresses. Those of former members may be in use for another cluster by now.
     const bool isStranger = !m_givenNodes.contains(node) && status->self != m_status.self && !m_members.areIn(*status);
     if (isStranger || (!m_status.self.isEmpty() && status->cluster != m_status.cluster))
@@ -398,7 +398,7 @@ void ClusterClient::leaveEntryNode()
     m_ownTokenRequest.cancel();
     m_probes.clear();
     m_candidates.clear();
-    m_http.failAll(tr("The connection to the node was lost before it answered."));
+    m_http.failAll(tr("The connection to the node was lost before it responded."));
 }
 
 /// Reads the rights of the token, and then opens the event stream. If the token changes, the node ends the stream, so

@@ -134,7 +134,7 @@ NetworkError networkErrorOf(const QNetworkReply &reply, const NodeAddress &node)
                 sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "Nothing is listening at %1."), node)};
     case QNetworkReply::HostNotFoundError:
         return {Kind::Unreachable,
-                sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "The name in %1 is not known."), node)};
+                sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "Cannot resolve the host name in %1."), node)};
     case QNetworkReply::NetworkSessionFailedError:
     case QNetworkReply::TemporaryNetworkFailureError:
     case QNetworkReply::UnknownNetworkError:
@@ -144,10 +144,10 @@ NetworkError networkErrorOf(const QNetworkReply &reply, const NodeAddress &node)
             Kind::Unreachable,
             sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "%1 has no certificate that this computer trusts."), node)};
     case QNetworkReply::TimeoutError:
-        return {Kind::Timeout, sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "%1 did not answer in time."), node)};
+        return {Kind::Timeout, sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "%1 did not respond in time."), node)};
     default:
         return {Kind::Lost,
-                sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "The connection to %1 was lost before it answered."),
+                sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "The connection to %1 was lost before it responded."),
                          node)};
     }
 }
@@ -198,7 +198,7 @@ void PendingRequest::setReply(QNetworkReply *reply, const RequestLimits &limits)
         });
     }
     connect(timer, &QTimer::timeout, this, [this] {
-        const QString text = sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "%1 did not answer in time."), m_node);
+        const QString text = sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "%1 did not respond in time."), m_node);
         finish({.error = NetworkError{NetworkError::Kind::Timeout, text}});
     });
 }
@@ -208,8 +208,7 @@ void PendingRequest::readInput()
     m_body += m_reply->readAll();
     if (m_body.size() <= m_maxBytes)
         return;
-    const QString text
-        = sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "The answer of %1 is too large to be taken."), m_node);
+    const QString text = sentence(QT_TRANSLATE_NOOP("nesoi::HttpClient", "The response from %1 is too large."), m_node);
     finish({.error = NetworkError{NetworkError::Kind::TooLarge, text}});
 }
 

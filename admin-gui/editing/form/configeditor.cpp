@@ -118,9 +118,10 @@ void ConfigEditor::refresh()
     m_format->setCurrentIndex(format ? static_cast<int>(*format) + 1 : 0);
     m_format->setEnabled(!m_json->isReadOnly() && !m_hasOwnMember);
     m_notice->setVisible(!m_isReadable || m_isMismatch);
-    m_notice->setText(m_isReadable ? tr("The stored file disagrees with these values, which programs get. To change "
-                                        "them, first choose a format below. This replaces the file.")
-                                   : tr("The configuration cannot be shown. Correct the tab “Document” first."));
+    m_notice->setText(m_isReadable
+                          ? tr("The stored file does not match these values, which are what programs receive. To "
+                               "change them, first choose a format below. Doing so replaces the file.")
+                          : tr("The configuration cannot be shown. Fix the error on the “Document” tab first."));
 }
 
 void ConfigEditor::readDocument()

@@ -291,7 +291,7 @@ QString PlanDialog::summary() const
     if (m_phase == Phase::Failed) {
         const int done = count(&PlanItem::isDone);
         return done > 0 ? tr("%Ln resource(s) changed. The others are in the list.", nullptr, done)
-                        : tr("This has not worked.");
+                        : tr("The operation failed.");
     }
     //: %1: name of a cluster.
     QStringList texts{

@@ -107,7 +107,8 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
         }
     }
     if (target.client.readable("/srv") != Readable::All)
-        m_gap = tr("Your token may not read all hosts, so it is not known which instances are affected.");
+        m_gap = tr(
+            "Your token does not have permission to read all hosts, so it is not known which instances are affected.");
     else if (!target.catalog.progress().isComplete)
         m_gap = tr("The hosts are still being read, so it is not known yet which instances are affected.");
 }
@@ -222,7 +223,7 @@ QStringList PlanEffects::warningsOf(const PlanItem &item) const
         warnings << patchWarnings(item);
     const QByteArray &before = item.before.text;
     if (item.path.kind() == ResourceKind::Hook && hasHiddenSecret(before) && !hasHiddenSecret(item.text))
-        warnings << tr("The present secret of the web-hook is lost. Undo cannot bring it back.");
+        warnings << tr("The current secret of the web-hook will be lost. Undo cannot restore it.");
     if (item.path.kind() != ResourceKind::Host || item.text.isNull())
         return warnings;
     if (!topLevelMember(before, host_attribute::fileSupport).isNull())

@@ -36,7 +36,8 @@ void bringBack(const PlanStep &step, const QByteArray &version, const QByteArray
     if (!text.isNull())
         return step.write(text);
     if (step.now().etag.isEmpty() && step.path().kind() == ResourceKind::Hook)
-        step.warn(Planners::tr("If the web-hook had a secret, it comes back without it. Enter it again afterwards."));
+        step.warn(Planners::tr(
+            "If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards."));
     step.readEarlier(version, [step](const QByteArray &earlier) { step.write(earlier); });
 }
 
@@ -44,7 +45,7 @@ void decideUndo(const PlanStep &step, const UndoableChange &change)
 {
     const auto undoIf = [step, change](bool isAsWritten) {
         if (!isAsWritten)
-            step.refuse(Planners::tr("It has been changed since."));
+            step.refuse(Planners::tr("This resource has been changed in the meantime."));
         else if (!change.existed)
             step.remove();
         else if (change.before.isEmpty() && change.beforeText.isNull())
@@ -99,10 +100,10 @@ QStringList hostDeletionNotes(const QList<ResourcePath> &paths, const Catalog &c
     QStringList notes;
     if (hosts.size() == 1)
         //: %1: name of a service.
-        notes << Planners::tr("The service %1 has no other hosts, so it is gone as well.")
+        notes << Planners::tr("The service %1 has no other hosts, so it will disappear as well.")
                      .arg(QString::fromLatin1(hosts.firstKey()));
     else if (!hosts.isEmpty())
-        notes << Planners::tr("%Ln service(s) have no other hosts, so they are gone as well.", nullptr,
+        notes << Planners::tr("%Ln service(s) have no other hosts, so they will disappear as well.", nullptr,
                               static_cast<int>(hosts.size()));
     if (areExpired)
         return notes << Planners::tr("Hosts that come back before they are deleted are kept.");
@@ -134,7 +135,7 @@ QStringList deletionNotes(const QList<ResourcePath> &paths, const Catalog &catal
     case ResourceKind::Host:
         return hostDeletionNotes(paths, catalog, areExpired);
     case ResourceKind::Token:
-        return {Planners::tr("Its users lose access at once. A new token of this name has another secret.")};
+        return {Planners::tr("Its users lose access at once. A new token with the same name gets a different secret.")};
     case ResourceKind::Hook:
         return {Planners::tr("Its receiver will no longer be notified.")};
     default:
@@ -159,12 +160,13 @@ void decideRename(const PlanStep &step, const PlanItem &partner, bool isNew)
     else if (text.isNull())
         step.refuse(Planners::tr("It has been deleted."));
     else if (old.path.kind() == ResourceKind::Hook && hasHiddenSecret(text))
-        step.refuse(
-            Planners::tr("This web-hook has a secret, which nodes do not show: create the new one with its secret."));
+        step.refuse(Planners::tr("This web-hook has a secret, which nodes never show. Create the new web-hook "
+                                 "yourself, and enter the secret there."));
     else if (!isNew && partner.isDone() && partner.text != renamed)
-        step.refuse(Planners::tr("It was changed after it was copied, so both exist now."));
+        step.refuse(
+            Planners::tr("The resource was changed after it was copied, so both the original and the copy exist."));
     else if (isNew && !step.now().etag.isEmpty() && !(isSchema && step.now().text == text))
-        step.refuse(Planners::tr("%1 exists already.").arg(QString::fromLatin1(to.text())));
+        step.refuse(Planners::tr("%1 already exists.").arg(QString::fromLatin1(to.text())));
     else
         step.write(isNew ? renamed : QByteArray());
 }
@@ -230,7 +232,7 @@ Plan deletePlan(const QList<ResourcePath> &paths, const Catalog &catalog)
         else if (step.now().updatedAt == expired.value(step.path()))
             step.removeExpired();
         else
-            step.refuse(Planners::tr("It has come back, and is kept."));
+            step.refuse(Planners::tr("The host has come back, so it is kept."));
     };
     return plan;
 }
@@ -242,7 +244,8 @@ Plan maintenancePlan(const QList<ResourcePath> &hosts, bool takesOut)
                                 : Planners::tr("Put %Ln host(s) back in service", nullptr, count),
               .isIndivisible = count == 1};
     if (takesOut)
-        plan.notes << Planners::tr("Clients no longer find such a host, even if it sends heartbeats or restarts.");
+        plan.notes << Planners::tr(
+            "Clients do not find a host that is out of service, even if it sends heartbeats or restarts.");
     for (const ResourcePath &host : hosts)
         plan.paths << host.part(ResourceKind::Maintenance);
     plan.decide = [takesOut](const PlanStep &step) {
@@ -267,7 +270,7 @@ Plan renamePlan(const ResourcePath &from, const ResourcePath &to)
               .isIndivisible = true};
     if (from.kind() == ResourceKind::Application) {
         plan.paths = {to.part(ResourceKind::Schema), to, from, from.part(ResourceKind::Schema)};
-        plan.notes << Planners::tr("Web-hooks, the rules of tokens and the history stay with the old name.");
+        plan.notes << Planners::tr("Web-hooks, token rules and the history stay with the old name.");
     }
     //: %1: the old name of a resource, %2: the new one.
     QString done = Planners::tr("%1 is now called %2").arg(shownName(from), shownName(to));

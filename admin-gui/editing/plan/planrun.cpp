@@ -177,7 +177,7 @@ QString PlanRun::problemOf(const PlanItem &item) const
     if (m_client.isReadOnly())
         return tr("This connection is read-only.");
     if (!m_client.mayWrite(item.path))
-        return tr("Your token has no right to change it.");
+        return tr("Your token has no write permission on this resource.");
     if (item.path.kind() != ResourceKind::Application || item.text.isNull() || item.text == item.before.text)
         return {};
     const PlanItem *planned = plannedSchemaOf(item);
@@ -284,9 +284,10 @@ void PlanRun::takeOutcome(qsizetype index, const WriteOutcome &outcome)
     if (outcome.kind == Kind::Conflict && item.keepsRevived)
         item.state = State::Unchanged;
     else if (outcome.kind == Kind::Conflict || outcome.kind == Kind::Gone)
-        item.problem = tr("Another user has just changed it.");
+        item.problem = tr("Another user has just changed this resource.");
     else if (outcome.mayBeWritten)
-        item.problem = outcome.reason + u' ' + tr("It is not known whether it was changed: review it again.");
+        item.problem
+            = outcome.reason + u' ' + tr("It is not known whether this resource was changed. Review it again.");
     else
         item.problem = outcome.problem ? problemText(*outcome.problem) : outcome.reason;
     Q_EMIT progressed(++m_done, static_cast<int>(m_selected.size()));

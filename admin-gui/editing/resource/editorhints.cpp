@@ -62,12 +62,12 @@ void EditorHints::readAuthor()
 
 Banner EditorHints::changedBanner() const
 {
-    const QString advice = tr("Your text is kept. Saving shows both, to be merged.");
+    const QString advice = tr("Your text is kept. When you save, you can merge the two versions.");
     const auto takeTheirs = [this] {
         m_session.discard();
         m_session.document().restoreFocus();
     };
-    return {.text = tr("It was changed elsewhere while you edited it"),
+    return {.text = tr("This resource was changed elsewhere while you were editing it"),
             //: %1: name of a token, or an IP address.
             .reason = m_author.isEmpty() ? advice : tr("Changed by %1.").arg(m_author) + u' ' + advice,
             //: Button: shows the difference between two texts.
@@ -82,10 +82,10 @@ Banner EditorHints::goneBanner() const
 {
     if (m_session.state().base->etag.isEmpty())
         return {.text = tr("This application has no schema yet"),
-                .reason = tr("This is a proposal from its present configuration. After you save it, nodes refuse "
-                             "configurations that violate it.")};
+                .reason = tr("This schema is a proposal, based on the current configuration. After you save it, nodes "
+                             "refuse configurations that violate it.")};
     return {.severity = Banner::Severity::Warning,
-            .text = tr("It was deleted elsewhere"),
+            .text = tr("This resource was deleted elsewhere"),
             .reason = tr("What you see here is all that is left of it."),
             .actions = {{tr("Create again…"), [this] { m_session.save(); }, false}}};
 }
@@ -93,14 +93,14 @@ Banner EditorHints::goneBanner() const
 Banner EditorHints::readOnlyBanner() const
 {
     const ClusterClient &client = m_context.client;
-    Banner banner{.text = tr("You can read it, but not change it")};
+    Banner banner{.text = tr("You can read this resource, but not change it")};
     if (client.isReadOnly()) {
         banner.reason = tr("This connection is read-only. To change that, open File → Connections.");
         return banner;
     }
     //: %1: name of a token, %2: path of a resource.
     banner.reason
-        = tr("Your token “%1” has no right to write %2. Ask an administrator for it.")
+        = tr("Your token “%1” has no write permission on %2. Ask an administrator to grant it.")
               .arg(QString::fromUtf8(client.ownToken()->name), QString::fromLatin1(m_session.state().path->text()));
     banner.actions = {{RightsNotice::buttonText(client), [this] { m_context.client.requestSignIn(); }, false}};
     return banner;
@@ -109,11 +109,11 @@ Banner EditorHints::readOnlyBanner() const
 Banner EditorHints::failureBanner() const
 {
     if (!m_session.state().failure)
-        return Banner::failed(tr("It could not be read"), m_session.state().readFailure);
+        return Banner::failed(tr("This resource could not be read"), m_session.state().readFailure);
     const WriteOutcome &failure = *m_session.state().failure;
-    Banner banner
-        = Banner::failed(failure.mayBeWritten ? tr("It is not known whether it was saved") : tr("It was not saved"),
-                         failure.problem ? problemText(*failure.problem) : failure.reason);
+    Banner banner = Banner::failed(failure.mayBeWritten ? tr("It is not known whether your changes were saved")
+                                                        : tr("Your changes were not saved"),
+                                   failure.problem ? problemText(*failure.problem) : failure.reason);
     if (failure.kind == WriteOutcome::Kind::Unreached)
         banner.actions = {{tr("Retry"), [this] { m_session.save(); }, false}};
     return banner;

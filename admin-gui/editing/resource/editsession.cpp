@@ -359,7 +359,7 @@ void EditSession::showChanged()
     dialog->cancelButton().setText(tr("&Close"));
     dialog->resize(960, 600);
     //: Title of the version that the user began to edit.
-    diff->setTitles(tr("When you began"),
+    diff->setTitles(tr("When you started editing"),
                     //: Title of the version that is stored on the server.
                     tr("Now"));
     diff->setDocuments(*m_state.path, m_state.base->text, m_state.theirs->text, m_propose ? QByteArray() : m_partner);

@@ -60,7 +60,7 @@ Result<QByteArray, QString> readFile(const QString &file)
     if (!read.open(QIODevice::ReadOnly))
         return read.errorString();
     if (read.size() > maxUncheckedBytes && !read.peek(exportHeadBytes).contains("\"nesoi_export\""))
-        return FileExchange::tr("It is too large to be an export of Nesoi.");
+        return FileExchange::tr("The file is too large to be a Nesoi export.");
     return read.readAll();
 }
 
@@ -144,7 +144,8 @@ void FileExchange::save(const QString &file, const ExportJob &job)
         banner.severity = Banner::Severity::Warning;
         banner.lifetime = {};
         //: %1: name of a file. %2: a list of paths.
-        banner.reason = tr("%1 lacks what was deleted meanwhile, or what your token may not read: %2")
+        banner.reason = tr("%1 omits resources that were deleted during the export, or that your token does not have "
+                           "permission to read: %2")
                             .arg(file, ImportPlan::shortList(job.leftOut()));
     }
     m_context.banners.post(banner);

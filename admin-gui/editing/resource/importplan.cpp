@@ -48,17 +48,17 @@ Plan ImportPlan::of(const ExportDocument &document)
             return step.refuse(problemText(text.error()));
         if (hasConfigFile(step.path(), *text) && hasFileMismatch(*text) && *text != step.now().text)
             //: Do not translate the words in quotes.
-            step.warn(tr("“config” disagrees with the file, so programs will not get the file. In an export, edit its "
-                         "“text” and remove “config”."));
+            step.warn(tr("“config” does not match the file, so programs will not get the file. In an export, edit the "
+                         "file's “text” and remove “config”."));
         step.write(*text);
     };
     if (!unknown.isEmpty()) {
         //: %1: a list of paths.
-        plan.notes << tr("Left out, because they are no applications, schemas, hosts or web-hooks: %1")
+        plan.notes << tr("Skipped, because they are not applications, schemas, hosts or web-hooks: %1")
                           .arg(shortList(unknown));
     }
     if (document.hasGaps)
-        plan.notes << tr("The file is incomplete: its member “gaps” lists what is missing.");
+        plan.notes << tr("The file is incomplete: its field “gaps” lists what is missing.");
     return plan;
 }
 

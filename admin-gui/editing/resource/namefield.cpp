@@ -40,12 +40,12 @@ QString NameField::problem() const
         //: %1: the name that the user entered for a new resource.
         return m_taken(*path) ? tr("“%1” already exists. Choose another name.").arg(name) : QString();
     if (name.size() > 128)
-        return tr("A name has 128 characters at most.");
+        return tr("A name can have at most 128 characters.");
     if (ResourcePath::isName(name.toUtf8()))
         //: %1: the name that the user entered for a new resource.
         return tr("“%1” is a reserved name. Choose another one.").arg(name);
-    return tr(
-        "A name is made of the letters A to Z and a to z, digits, “.”, “_” and “-”, and is neither “.” nor “..”.");
+    return tr("A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or "
+              "“..”.");
 }
 
 } // namespace nesoi

@@ -258,7 +258,7 @@ void ResourceBrowser::showHint()
     const int count = static_cast<int>(m_list->selected().size());
     const Texts texts = m_texts(count);
     if (count > 1)
-        m_editor->setHint(texts.severalSelected, tr("Select a single one to see what it holds."));
+        m_editor->setHint(texts.severalSelected, tr("Select a single one to see its content."));
     else
         m_editor->setHint(texts.noneSelected, texts.choose);
 }

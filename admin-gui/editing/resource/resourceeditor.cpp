@@ -320,7 +320,7 @@ void ResourceEditor::showNothing()
         m_nothing->setTexts(m_hintTitle, m_hint);
     else if (state.isGone)
         //: %1: path of a resource.
-        m_nothing->setTexts(tr("%1 is not there").arg(textOf(*state.path)), tr("It may have been deleted."));
+        m_nothing->setTexts(tr("%1 does not exist").arg(textOf(*state.path)), tr("It may have been deleted."));
     else if (!isReading)
         //: %1: path of a resource.
         m_nothing->setTexts(tr("%1 could not be read").arg(textOf(*state.path)), state.readFailure);
@@ -364,7 +364,7 @@ void ResourceEditor::retranslate()
     m_saveButton->setToolTip(tr("Shows the difference before anything is sent (%1)")
                                  .arg(QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
     m_discardButton->setText(tr("Discard"));
-    m_discardButton->setToolTip(tr("Goes back to what stands on the node; can be undone"));
+    m_discardButton->setToolTip(tr("Reverts to the version stored on the node. You can undo this."));
     //: Button: opens a menu with more actions.
     m_more->setText(tr("More"));
     m_retry->setText(tr("Retry"));

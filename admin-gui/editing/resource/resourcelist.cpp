@@ -328,7 +328,7 @@ ResourceList::Notice ResourceList::emptyNotice(const Texts &texts) const
     const Readable readable = m_client.readable(texts.scope);
     if (readable == Readable::Nothing)
         return {tr("No access"), RightsNotice::text(m_client, texts.scope), false};
-    return readable == Readable::Some ? Notice{tr("None that you may read")} : texts.nothing;
+    return readable == Readable::Some ? Notice{tr("None that you have permission to read")} : texts.nothing;
 }
 
 void ResourceList::showState()

@@ -36,7 +36,7 @@ void showSecret(const ResourcePath &token, const QString &secret, QWidget *paren
     dialog->setWindowTitle(SecretDialog::tr("New Token"));
     //: %1: name of a token.
     dialog->setText(
-        SecretDialog::tr("Copy the token %1 now. It is never shown again.").arg(QString::fromLatin1(token.name())));
+        SecretDialog::tr("Copy the token %1 now. It will not be shown again.").arg(QString::fromLatin1(token.name())));
     dialog->setInformativeText(secret);
     dialog->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto *copy = dialog->addButton(SecretDialog::tr("&Copy and Close"), QMessageBox::AcceptRole);

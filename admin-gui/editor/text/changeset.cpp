@@ -154,7 +154,7 @@ private:
     {
         QString key = QString::fromStdString(change.key.empty() ? member : change.key);
         if (change.isOrder)
-            return key.isEmpty() ? ChangeSet::tr("Order of the members") : ChangeSet::tr("Order in %1").arg(key);
+            return key.isEmpty() ? ChangeSet::tr("Order of the keys") : ChangeSet::tr("Order in %1").arg(key);
         if (key.isEmpty())
             return ChangeSet::tr("The whole resource");
         if (!m_isApplication || member == "config" || member == "for")
@@ -184,7 +184,7 @@ QString setWholeFile(ConfigValue &document, const ParsedVersion &source)
         return {};
     }
     document.remove("config_file");
-    return ChangeSet::tr("A file and its values must agree. Choose all of their changes, or none.");
+    return ChangeSet::tr("A file and its values must match. Choose either all of their changes or none.");
 }
 
 /// Notes the line of each key below a value. All elements of an array count as the same key.
@@ -206,8 +206,8 @@ QString findStrayKey(const ConfigValue &values, const VersionPair &versions)
     collectLinesOfKeys(values, {}, lines);
     for (const auto &[key, line] : lines) {
         if (!known.contains(key))
-            return ChangeSet::tr("With this choice, line %L1 of the file gets into another section. Choose the changes "
-                                 "around it together.")
+            return ChangeSet::tr("This choice moves line %L1 of the file into another section. Choose the changes "
+                                 "around that line together.")
                 .arg(line);
     }
     return {};
@@ -236,7 +236,8 @@ QString setChosenLines(ConfigValue &document, const VersionPair &versions, std::
         return findStrayKey(*values, versions);
     }
     document.remove("config"); // The cause is not shown, because it may quote a secret.
-    return ChangeSet::tr("With this choice, line %L1 of the file is invalid. Choose the changes around it together.")
+    return ChangeSet::tr(
+               "This choice makes line %L1 of the file invalid. Choose the changes around that line together.")
         .arg(values.error().line);
 }
 

@@ -41,9 +41,9 @@ ResourceList::Texts ApplicationList::texts() const
         .count = tr("%Ln application(s)", nullptr, m_model.rowCount()),
         .nothing = {tr("No applications yet"),
                     tr("An application has a name, and a configuration that its programs read and watch.")},
-        .searched = tr("Only names are searched; in each, all the words have to be found."),
+        .searched = tr("The filter searches only names. A name must contain all the words."),
         .reading = tr("Reading applications…"),
-        .offline = tr("Applications are shown as soon as a node answers."),
+        .offline = tr("Applications appear as soon as a node can be reached."),
         .scope = "/app",
     };
 }

@@ -55,8 +55,9 @@ public:
             row->addLayout(boxColumn(4, {{title, 1}, field}), 1);
         };
         add(m_steps, u"steps"_s, RolloutPlans::tr("Steps"),
-            RolloutPlans::tr("How many instances have the change after each step: growing counts or percentages."));
-        add(m_label, u"label"_s, RolloutPlans::tr("First label"),
+            RolloutPlans::tr(
+                "How many instances have the change after each step, as increasing counts or percentages."));
+        add(m_label, u"label"_s, RolloutPlans::tr("Canary label"),
             RolloutPlans::tr("The instances with this label get the change first."));
         //: How long the instances of a rollout's step must stay healthy.
         add(m_bake, u"bake"_s, RolloutPlans::tr("Bake time in seconds"),
@@ -138,19 +139,19 @@ Plan RolloutPlans::start(const PageContext &context, const ResourcePath &applica
     plan.button = tr("Start Rollout");
     plan.doneText = [](int) { return QString(); };
     plan.options = fields;
-    plan.notes << tr("A few instances get the change first. If one of them fails, the cluster takes it back.");
+    plan.notes << tr("Canary instances get the change first. If an instance fails, the cluster rolls the change back.");
     if (const auto file = storedFile(document); file && file->source != EffectiveFile::Source::File)
-        plan.notes << tr("A rollout carries a file, so the configuration will be stored as a JSON file.");
+        plan.notes << tr("A rollout distributes a file, so the configuration will be stored as a JSON file.");
     plan.decide = [document, seen, hasNoInstance](const PlanStep &step) {
         if (step.now().text != seen.text)
             step.refuse(tr("The application was changed elsewhere. Merge that change in the editor first."));
         else if (const QStringList others = changedOtherMembers(seen.text, document); !others.isEmpty())
             //: %1: names of members of a JSON document.
-            step.refuse(tr("A rollout carries only the configuration. Undo your changes of %1, or save without a "
-                           "rollout.")
-                            .arg(others.join(u", "_s)));
+            step.refuse(
+                tr("A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.")
+                    .arg(others.join(u", "_s)));
         else if (hasNoInstance)
-            step.refuse(tr("No running instance could try the change. Start one, or save without a rollout."));
+            step.refuse(tr("No running instance can try the change. Start one, or save without a rollout."));
         else
             step.write(document);
     };
@@ -172,7 +173,7 @@ Plan RolloutPlans::promote(const Rollout &rollout, const QByteArray &candidate, 
     //: Ends a rollout early and gives its change to all instances.
     plan.button = tr("Promote");
     plan.reaches = [rollout](const HostRow &host) { return !triesCandidate(host, rollout); };
-    plan.notes << tr("All instances get the change at once. It is no longer taken back if one of them fails.");
+    plan.notes << tr("All instances get the change at once. It will no longer be rolled back if one of them fails.");
     return plan;
 }
 
@@ -183,7 +184,7 @@ Plan RolloutPlans::abort(const Rollout &rollout, const QByteArray &candidate, co
     plan.title = tr("Abort the rollout of %1").arg(QString::fromLatin1(rollout.candidate.path.name()));
     plan.button = tr("Abort Rollout");
     plan.reaches = [rollout](const HostRow &host) { return triesCandidate(host, rollout); };
-    plan.notes << tr("Only instances that try the change go back. The application stays as it is.");
+    plan.notes << tr("Only the instances that are trying the change are rolled back. The application stays as it is.");
     return plan;
 }
 

@@ -107,15 +107,16 @@ RolloutTexts rolloutStateTexts(const Rollout &rollout, const SortedTable<HostRow
         return {.state = RolloutView::tr("Promoted"), .details = {RolloutView::tr("The change was stored.")}};
     case RolloutState::TakenBack:
         //: State of a rollout: an instance has failed, so the change was withdrawn.
-        return {
-            RolloutView::tr("Taken back in step %1 of %2").arg(step, steps), takeBackText(rollout, hosts), {unchanged}};
+        return {RolloutView::tr("Rolled back in step %1 of %2").arg(step, steps),
+                takeBackText(rollout, hosts),
+                {unchanged}};
     case RolloutState::Aborted:
         return {.state = RolloutView::tr("Aborted in step %1 of %2").arg(step, steps), .details = {unchanged}};
     case RolloutState::Superseded:
         break;
     }
     return {.state = RolloutView::tr("Superseded in step %1 of %2").arg(step, steps),
-            .details = {RolloutView::tr("Another change of the application has ended the rollout.")}};
+            .details = {RolloutView::tr("Another change to the application has ended the rollout.")}};
 }
 
 RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTable<HostRow> &hosts)
@@ -125,10 +126,11 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
         return {RolloutView::tr("Reading the rollout…")};
     if (reading.status == Unsupported) // Compat(0.1.0): such nodes have neither.
         return {.state = RolloutView::tr("This node is too old for rollouts and schemas"),
-                .details = {RolloutView::tr("Upgrade all members to use them.")}};
+                .details = {RolloutView::tr("Upgrade all nodes to use them.")}};
     if (reading.status != Read)
         return {RolloutView::tr("The rollout cannot be read"),
-                reading.status == Failed ? reading.failure : RolloutView::tr("Your token may not read it.")};
+                reading.status == Failed ? reading.failure
+                                         : RolloutView::tr("Your token does not have permission to read it.")};
     if (!reading.rollout)
         return {.state = RolloutView::tr("No rollout yet"),
                 .details
@@ -261,7 +263,7 @@ void RolloutView::showHint(const QString &state)
     if (state.isEmpty())
         return m_hints->remove(key);
     m_hints->post({.text = state,
-                   .reason = tr("Some instances try another configuration. Saving a change ends the rollout."),
+                   .reason = tr("Some instances are trying another configuration. Saving a change ends the rollout."),
                    .actions = {{tr("Show"), [this] { m_editor.showTab(this); }, false}},
                    .key = key,
                    .dismissible = false});

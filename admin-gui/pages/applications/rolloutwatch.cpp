@@ -59,7 +59,9 @@ void RolloutWatch::processResponse(const ApiResponse &response)
     else if (response.status == 401 || response.status == 403)
         m_reading = {Status::Forbidden};
     else
-        m_reading = {Status::Failed, response.ok() ? tr("It needs a newer console.") : response.reason()};
+        m_reading
+            = {Status::Failed,
+               response.ok() ? tr("Showing this rollout requires a newer release of the console.") : response.reason()};
     Q_EMIT changed();
 }
 

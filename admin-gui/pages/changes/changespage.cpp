@@ -299,8 +299,8 @@ void ChangesPage::undo()
         if (index == changes.size()) {
             changes.append({version.path, version.kind == ShownVersion::Kind::Deleted ? QByteArray() : version.etag});
         } else if (changes[index].before != version.etag) {
-            notes = {
-                tr("Some selected changes are not undone, because later ones of the same resource are not selected.")};
+            notes = {tr("Some selected changes will not be undone, because later changes to the same resource are not "
+                        "selected.")};
             continue;
         }
         changes[index].existed = version.kind != ShownVersion::Kind::Created;
@@ -399,13 +399,13 @@ void ChangesPage::writeFile(const QString &file)
 void ChangesPage::retranslate()
 {
     m_title->setText(tr("Changes"));
-    m_hint->setText(m_pause->isChecked() ? tr("The list does not follow changes at the moment.")
+    m_hint->setText(m_pause->isChecked() ? tr("The list is paused and does not show new changes.")
                                          : tr("Who changed what. Select two versions of a resource to compare them, "
                                               "or several changes to undo them."));
     //: Button: the list no longer follows changes.
     m_pause->setText(m_pause->isChecked() ? tr("Con&tinue") : tr("&Pause"));
     m_export->setText(tr("E&xport…"));
-    m_export->setToolTip(tr("Writes the listed changes to a file, also the older ones"));
+    m_export->setToolTip(tr("Writes the listed changes to a file, including older ones"));
     m_path->setPlaceholderText(tr("Path, such as /app/shop or /srv/"));
     m_path->setAccessibleName(tr("Path"));
     m_filter->setPlaceholderText(tr("Filter by path, author or reason"));
@@ -413,12 +413,12 @@ void ChangesPage::retranslate()
     //: Button: reads the whole history.
     m_loadAll->setText(tr("&Load All"));
     m_hosts->setText(tr("Show h&osts"));
-    m_hosts->setToolTip(tr("Each instance changes its host when it gets a new configuration"));
+    m_hosts->setToolTip(tr("Each instance updates its host record when it gets a new configuration"));
     showSummary();
     m_time->setAccessibleName(tr("Point in time"));
     //: Button beside a point in time.
     m_compareTime->setText(tr("&Compare With Now…"));
-    m_compareTime->setToolTip(tr("Lists what was different at this time, and can bring it back"));
+    m_compareTime->setToolTip(tr("Lists what was different at that time, and lets you restore it"));
     m_other->setAccessibleName(tr("Difference"));
     m_other->setItemText(static_cast<int>(Other::Before), tr("What this change did"));
     m_other->setItemText(static_cast<int>(Other::Now), tr("What is different now"));
@@ -426,7 +426,7 @@ void ChangesPage::retranslate()
     m_merge->setText(tr("&Merge…"));
     //: Brings an old version back.
     m_restore->setText(tr("&Restore…"));
-    m_restore->setToolTip(tr("Brings this version back. Shows the difference before anything is sent."));
+    m_restore->setToolTip(tr("Restores this version. Shows the difference before anything is sent."));
     //: Undoes the selected changes.
     m_undo->setText(tr("&Undo…"));
     m_undo->setToolTip(tr("Undoes the selected changes. Shows the differences before anything is sent."));

@@ -159,7 +159,7 @@ QStringList VersionList::caveats() const
         return member.state == MemberStatus::State::Suspect || member.state == MemberStatus::State::Dead;
     };
     if (const auto silent = std::ranges::count_if(m_client.status().members, isSilent))
-        caveats << tr("%Ln member(s) do not respond, and may have more.", nullptr, static_cast<int>(silent));
+        caveats << tr("%Ln node(s) cannot be reached, and may have more changes.", nullptr, static_cast<int>(silent));
     return caveats;
 }
 

@@ -52,7 +52,7 @@ CompareDialog::CompareDialog(Sides sides, QWidget *parent)
     createLayout();
     connect(m_job, &ComparisonJob::finished, this, [this] {
         m_isRead = true;
-        m_problem->setText(tr("The file is incomplete: its member “gaps” lists what is missing."));
+        m_problem->setText(tr("The file is incomplete: its field “gaps” lists what is missing."));
         m_problem->setVisible(m_job->hasGaps());
         showRows(m_lastRow);
     });
@@ -141,7 +141,7 @@ void CompareDialog::showFailure(size_t side, const QString &reason)
 {
     const ClusterClient *client = m_sides.at(side).content.client;
     const bool lacksRight = client && client->readable("/") != Readable::All && !isOverTime();
-    const QString why = lacksRight ? tr("A comparison needs a token that may read everything.") : reason;
+    const QString why = lacksRight ? tr("A comparison needs a token with read permission on everything.") : reason;
     //: %1: name of a cluster or a file, or a time. %2: a sentence.
     m_problem->setText(tr("%1 could not be read. %2").arg(m_sides.at(side).shown.title, why));
     m_problem->show();
@@ -289,7 +289,7 @@ void CompareDialog::copyTo(size_t to)
     plan.leavesSecretsOut = !isOverTime();
     const QString name = side.shown.title;
     //: Title of a dialog. %1: name of a cluster. %2: a time.
-    plan.title = isOverTime() ? tr("Restore in %1 the State of %2").arg(name, m_sides.at(1 - to).shown.title)
+    plan.title = isOverTime() ? tr("Restore %1 to Its State at %2").arg(name, m_sides.at(1 - to).shown.title)
                               //: Title of a dialog. %1: name of a cluster.
                               : tr("Copy to %1").arg(name);
     plan.doneText = [name, isRestore = isOverTime()](int count) {
@@ -303,7 +303,7 @@ void CompareDialog::copyTo(size_t to)
     plan.finished = [this, doneText = plan.doneText](const PlanResult &result) {
         const auto count = static_cast<int>(std::ranges::count_if(result, &PlanItem::isDone));
         //: %1: what was done.
-        m_copied->setText(tr("%1. The button “Undo” is in the main window.").arg(doneText(count)));
+        m_copied->setText(tr("%1. The “Undo” button is in the main window.").arg(doneText(count)));
         m_copied->setVisible(count > 0);
         read();
     };

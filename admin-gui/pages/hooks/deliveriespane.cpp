@@ -87,7 +87,7 @@ Banner bannerOfTest(const DeliveryAttempt &attempt)
         response = response.first(maxResponseCharacters) + u'…';
     if (!response.isEmpty())
         //: %1: the beginning of the response to a web-hook.
-        banner.reason += u' ' + DeliveriesPane::tr("The answer: “%1”").arg(response);
+        banner.reason += u' ' + DeliveriesPane::tr("Response: “%1”").arg(response);
     return banner;
 }
 
@@ -233,7 +233,7 @@ void DeliveriesPane::read()
         if (attempts)
             m_attempts = attempts;
         else
-            m_failure = response.ok() ? tr("The node's answer is no list of deliveries.") : response.reason();
+            m_failure = response.ok() ? tr("The node's response is not a list of deliveries.") : response.reason();
         m_nextRead.start(deliveriesInterval);
         showAttempts();
     });
@@ -267,8 +267,9 @@ void DeliveriesPane::test()
 
 void DeliveriesPane::showTested(const ApiResponse &response)
 {
-    Banner banner = Banner::failed(tr("The test may not have been sent"),
-                                   response.ok() ? tr("The node's answer is no delivery.") : response.reason());
+    Banner banner
+        = Banner::failed(tr("The test may not have been sent"),
+                         response.ok() ? tr("The node's response does not describe a delivery.") : response.reason());
     if (const auto attempt = response.ok() ? parseDelivery(response.body) : std::nullopt)
         banner = bannerOfTest(masked(*attempt));
     banner.key = u"test"_s;
@@ -312,7 +313,7 @@ QString DeliveriesPane::emptyText() const
         return tr("The last deliveries could not be read. %1").arg(m_failure);
     if (!m_attempts)
         return tr("Reading the last deliveries…");
-    return tr("Nothing was sent lately. Send a test to see whether the receiver answers.");
+    return tr("Nothing was sent recently. Send a test to see whether the receiver responds.");
 }
 
 /// Explains the selected attempt. If none is selected, explains the last one if it has failed.
@@ -324,7 +325,7 @@ void DeliveriesPane::showResponse()
     QString reason = DeliveryModel::reasonText(attempt);
     if (isAny && attempt.response.isEmpty())
         //: The response to a web-hook has no content.
-        reason = QString(reason + u' ' + tr("There is no answer to be shown.")).trimmed();
+        reason = QString(reason + u' ' + tr("There is no response to show.")).trimmed();
     m_reason->setText(reason);
     m_reason->setVisible(!reason.isEmpty());
     if (m_responseView->toPlainText() != attempt.response) // Otherwise, the selected text stays.
@@ -339,7 +340,7 @@ void DeliveriesPane::retranslate()
     m_test->setToolTip(tr("Sends a notification with the event “test” now (%1)")
                            .arg(m_testAction->shortcut().toString(QKeySequence::NativeText)));
     m_table->setAccessibleName(tr("Last deliveries"));
-    m_responseView->setAccessibleName(tr("The receiver's answer"));
+    m_responseView->setAccessibleName(tr("The receiver's response"));
     m_model->retranslate();
     showState();
     showResponse();

@@ -156,16 +156,16 @@ void HookForm::retranslate()
 {
     //: The receiver of a web-hook is a program, and not a chat service such as Slack.
     m_format->setItemText(0, tr("A program"));
-    m_formatField->setTexts(
-        tr("Receiver"),
-        tr("A chat gets messages for people. Its address is a secret, so only its beginning is shown again."));
+    m_formatField->setTexts(tr("Receiver"),
+                            tr("A chat service gets human-readable messages. Its address is a secret, so only the "
+                               "beginning is shown after you save."));
     m_endpointField->setTexts(tr("Address of the receiver"),
-                              tr("Nesoi sends a request to this web address after each change."));
+                              tr("Nesoi sends a request to this URL after each change."));
     m_secretField->setTexts(tr("Secret"),
-                            tr("The receiver checks with it that a notification comes from Nesoi. Copy a new secret "
-                               "before you save: it is not shown again."));
+                            tr("The receiver uses the secret to verify that a notification comes from Nesoi. Copy a "
+                               "new secret before you save: it will not be shown again."));
     //: Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.
-    m_refreshes->setText(tr("Also notify it of heartbeats"));
+    m_refreshes->setText(tr("Also notify on heartbeats"));
     m_refreshesField->setTexts({}, tr("Hosts that send heartbeats cause a notification every few seconds."));
 }
 

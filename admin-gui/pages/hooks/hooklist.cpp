@@ -163,23 +163,23 @@ ResourceList::Texts HookList::texts() const
 {
     Texts texts{
         .name = tr("Web-hooks"),
-        .filter = tr("Filter by what is watched, name or endpoint"),
+        .filter = tr("Filter by watched resource, name or endpoint"),
         .create = tr("New Web-hook…"),
         .count = tr("%Ln web-hook(s)", nullptr, m_hooks.rowCount()),
-        .nothing
-        = {tr("No web-hooks yet"),
-           tr("A web-hook watches an application or a service: at every change of it, Nesoi sends a request to "
-              "a URL that you choose.")},
-        .searched = tr("What is watched, names and endpoints are searched; in each, all the words have to be found."),
+        .nothing = {tr("No web-hooks yet"),
+                    tr("A web-hook watches an application or a service. Whenever that changes, Nesoi sends a request "
+                       "to a URL that you choose.")},
+        .searched
+        = tr("The filter searches watched resources, names and endpoints. A web-hook must contain all the words."),
         .reading = tr("Reading web-hooks…"),
-        .offline = tr("Web-hooks are shown as soon as a node answers."),
+        .offline = tr("Web-hooks appear as soon as a node can be reached."),
         .scope = "/web-hooks",
     };
     if (m_failing->isChecked())
         texts.noneMatching = {tr("No web-hook is failing"), tr("All receivers accept their notifications."), false};
     else if (m_subject)
         texts.noneMatching = {tr("No web-hook watches %1").arg(shown(*m_subject)),
-                              tr("Create one, and Nesoi sends a request to a URL that you choose at every change.")};
+                              tr("Create one, and Nesoi sends a request to a URL of your choice after every change.")};
     if (m_subject)
         texts.nothing.title = tr("No web-hook watches %1").arg(shown(*m_subject));
     return texts;
@@ -196,10 +196,10 @@ void HookList::retranslateFilterButtons()
     const QString path = QString::fromLatin1(m_subject->text());
     m_subjectButton->setToolTip(tr("Show the web-hooks of all applications and services"));
     //: Filter: only web-hooks that watch %1 ("/app/shop").
-    m_subjectButton->setAccessibleName(tr("Only of %1").arg(path));
+    m_subjectButton->setAccessibleName(tr("Only for %1").arg(path));
     m_subjectButton->setAccessibleDescription(m_subjectButton->toolTip());
     const QString elided = fontMetrics().elidedText(path, Qt::ElideMiddle, 28 * fontMetrics().averageCharWidth());
-    m_subjectButton->setText(tr("Only of %1").arg(MemberTexts::isolated(elided)));
+    m_subjectButton->setText(tr("Only for %1").arg(MemberTexts::isolated(elided)));
 }
 
 } // namespace nesoi

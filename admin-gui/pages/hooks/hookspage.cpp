@@ -33,9 +33,9 @@ ResourceBrowser::Texts hookBrowserTexts(int selected)
     return {
         .name = HooksPage::tr("Web-hooks"),
         .create = HooksPage::tr("&New Web-hook…"),
-        .related = HooksPage::tr("Show What It &Watches"),
+        .related = HooksPage::tr("Show &Watched Resource"),
         .noneSelected = HooksPage::tr("No web-hook selected"),
-        .choose = HooksPage::tr("Choose one in the list to see and edit it, and what was sent to it lately."),
+        .choose = HooksPage::tr("Choose one in the list to edit it and to see its recent deliveries."),
         .severalSelected = HooksPage::tr("%Ln web-hook(s) selected", nullptr, selected),
     };
 }

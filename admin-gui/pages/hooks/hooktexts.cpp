@@ -45,18 +45,18 @@ constexpr std::array<HookLook, 6> hookLooks{{
 QString lastAttempt(const QByteArray &status)
 {
     if (status == "timeout")
-        return HookTexts::tr("The last time, no answer came in time.");
+        return HookTexts::tr("The last attempt timed out.");
     if (status == "unreachable")
-        return HookTexts::tr("The last time, the receiver could not be reached.");
+        return HookTexts::tr("The last attempt could not reach the receiver.");
     if (status == "tls")
-        return HookTexts::tr("The last time, the TLS connection failed or was not trusted.");
+        return HookTexts::tr("In the last attempt, the TLS connection failed or was not trusted.");
     if (status == "forbidden")
         //: The operators of a node decide where it may send notifications.
-        return HookTexts::tr("The last time, the node was not allowed to send there.");
+        return HookTexts::tr("In the last attempt, the node was not allowed to send to this address.");
     if (status == "storage")
-        return HookTexts::tr("The last time, nothing was sent, because the leading node could not write to its disk.");
+        return HookTexts::tr("The last attempt sent nothing, because the leader could not write to its disk.");
     //: %1: an HTTP status, such as 503.
-    return HookTexts::tr("The last answer had the status %1.").arg(QString::fromLatin1(status));
+    return HookTexts::tr("The last response had status %1.").arg(QString::fromLatin1(status));
 }
 
 /// Returns what to do after a response with this HTTP status, which is not 2xx.
@@ -65,20 +65,21 @@ QString adviceForStatus(int status)
     if (status >= 300 && status < 400)
         return HookTexts::tr("Redirects are not followed. Enter the new address of the receiver.");
     if (status == 401 || status == 403)
-        return HookTexts::tr("The receiver demands a signature or a password. Compare the secret with the one that the "
-                             "receiver uses, or add a user and a password to the address.");
+        return HookTexts::tr("The receiver requires a signature or a password. Compare the secret with the one that "
+                             "the receiver uses, or add a user and a password to the address.");
     if (status == 404 || status == 405 || status == 410)
-        return HookTexts::tr("The receiver answers, but not at this address. Correct the path in the address.");
-    return HookTexts::tr("The receiver was reached, but had a problem. Look at its answer below, and at its log.");
+        return HookTexts::tr("The receiver responds, but not at this address. Correct the path in the address.");
+    return HookTexts::tr("The receiver was reached, but reported an error. Check its response below, and its log.");
 }
 
 QString nextTry(qint64 time, qint64 now)
 {
     const double seconds = std::ceil(static_cast<double>(time - now) / 1e6);
     if (seconds < 1)
-        return HookTexts::tr("It is tried again any moment.");
+        return HookTexts::tr("The next attempt is about to start.");
     //: When a notification is sent again. %1: a duration, such as "8 s".
-    return HookTexts::tr("Next try in %1.").arg(durationText(seconds < 120 ? seconds : std::ceil(seconds / 60) * 60));
+    return HookTexts::tr("Next attempt in %1.")
+        .arg(durationText(seconds < 120 ? seconds : std::ceil(seconds / 60) * 60));
 }
 
 } // namespace
@@ -107,15 +108,15 @@ QString HookTexts::description(const HookRow &row, qint64 now)
     case State::Unknown:
         break;
     case State::Idle:
-        description << tr("Nothing has been sent to it yet.");
+        description << tr("Nothing has been sent to this web-hook yet.");
         break;
     case State::Healthy:
         description
-            << tr("The last notification was received, %1.", "%1 is how long ago").arg(ageText(row.lastDelivery, now))
+            << tr("The last notification was received %1.", "%1 is how long ago").arg(ageText(row.lastDelivery, now))
             << lastAttempt(row.lastStatus);
         break;
     case State::LastFailed:
-        description << lastAttempt(row.lastStatus) << tr("Nothing waits to be sent.");
+        description << lastAttempt(row.lastStatus) << tr("No notification is pending.");
         break;
     case State::Retrying:
         description << failures << lastAttempt(row.lastStatus);
@@ -124,7 +125,7 @@ QString HookTexts::description(const HookRow &row, qint64 now)
         break;
     case State::Failing:
         //: %1: the resource that a web-hook watches, such as "/app/shop".
-        description << tr("It was given up until %1 changes or a test is received.")
+        description << tr("Deliveries have stopped until %1 changes or a test succeeds.")
                            .arg(MemberTexts::isolated(QString::fromLatin1(row.resourcePath().subject().text())))
                     << failures << lastAttempt(row.lastStatus);
         break;
@@ -138,17 +139,17 @@ QString HookTexts::advice(const HookRow &row)
     if (status.isEmpty() || status.startsWith('2'))
         return {};
     if (status == "timeout")
-        return tr("The receiver must answer first and do slow work afterwards. If it is fast, a firewall may drop the "
-                  "requests.");
+        return tr("The receiver must respond first and do slow work afterwards. If it already does, a firewall may be "
+                  "dropping the requests.");
     if (status == "unreachable")
-        return tr("Check that the receiver runs, that the host and the port in its address are right, and that no "
-                  "firewall is between it and the nodes.");
+        return tr("Check that the receiver is running, that the host and port in its address are correct, and that no "
+                  "firewall blocks the nodes from reaching it.");
     if (status == "tls")
-        return tr("The receiver needs a certificate for its host name that the systems of the nodes trust.");
+        return tr("The receiver needs a certificate for its host name, issued by a CA that the nodes trust.");
     if (status == "forbidden")
-        return tr("Choose another receiver, or allow this one with the option --hook-allow of the nodes.");
+        return tr("Choose another receiver, or allow this one with the --hook-allow option of the nodes.");
     if (status == "storage")
-        return tr("Free space on the disk of the leading node. Its log says more.");
+        return tr("Free up space on the leader's disk. See its log for details.");
     return adviceForStatus(status.toInt());
 }
 

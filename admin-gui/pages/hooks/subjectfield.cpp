@@ -43,7 +43,7 @@ QString SubjectField::problem() const
     if (subject() || "/app/"_L1.startsWith(typed) || "/srv/"_L1.startsWith(typed))
         return {};
     //: Keep "/app/" and "/srv/" as they are. NAME may be translated.
-    return tr("Write /app/NAME for an application, or /srv/NAME for a service.");
+    return tr("Enter /app/NAME for an application, or /srv/NAME for a service.");
 }
 
 void SubjectField::check()

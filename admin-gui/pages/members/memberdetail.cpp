@@ -69,7 +69,7 @@ void MemberDetail::showMember(const MemberStatus &member, const ClusterStatus &c
 
     QStringList more;
     //: Software version of a cluster member.
-    more << tr("Version %1").arg(member.version);
+    more << tr("Release %1").arg(member.version);
     //: Priority of a cluster member in the election of the leader. %1 is a number.
     more << tr("priority %1").arg(locale.toString(member.priority));
     //: How often a cluster member has been started.
@@ -83,7 +83,7 @@ void MemberDetail::showMember(const MemberStatus &member, const ClusterStatus &c
 void MemberDetail::showNone()
 {
     //: Shown instead of the description of a cluster member.
-    m_address->setText(tr("No member selected"));
+    m_address->setText(tr("No node selected"));
     m_state->setText(tr("Choose one on the map or in the table."));
     m_more->hide();
 }

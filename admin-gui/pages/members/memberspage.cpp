@@ -190,8 +190,7 @@ void MembersPage::showLoad()
     const LoadSamples samples = m_recorder.history().loadOf(m_selectedId);
     m_nodePlots->setSamples(samples, QDateTime::currentMSecsSinceEpoch());
     m_detail->setHints(load.metrics ? NodeHints::of(*load.metrics, samples) : QStringList());
-    m_loadState->setText(selectedMember() == nullptr ? tr("Choose a member on the map or in the table.")
-                                                     : load.failure);
+    m_loadState->setText(selectedMember() == nullptr ? tr("Choose a node on the map or in the table.") : load.failure);
     // Without the right, the notice says why there are no plots.
     m_loadState->setVisible(!m_loadState->text().isEmpty() && m_context.client.readable("/metrics") == Readable::All);
 }
@@ -271,7 +270,7 @@ void MembersPage::copy()
 
 void MembersPage::retranslate()
 {
-    m_title->setText(tr("Members"));
+    m_title->setText(tr("Nodes"));
     const ClusterClient &client = m_context.client;
     m_hint->setText(client.status().cluster.isEmpty()
                         ? QString()
@@ -281,8 +280,8 @@ void MembersPage::retranslate()
     //: Connects the console to the selected node of the cluster.
     m_connectHere->setText(tr("Connect to this &Node"));
     m_copyAddress->setText(tr("Copy A&ddress"));
-    m_table->setAccessibleName(tr("Members"));
-    m_plots->setAccessibleName(tr("How the members have been doing"));
+    m_table->setAccessibleName(tr("Nodes"));
+    m_plots->setAccessibleName(tr("Recent measurements of the nodes"));
     //: Title of a tab with plots of the whole cluster.
     m_tabs->setTabText(0, tr("Cluster"));
     //: Title of a tab with plots of the selected node.
@@ -294,7 +293,7 @@ ConsolePage membersPage(const PageContext &context, ClusterRecorder &recorder)
     auto *page = new MembersPage(context, recorder);
     const auto select = [page](const QString &id) { page->select(id); };
     return {
-        {pageId::members, symbol(pageId::members), [] { return MembersPage::tr("Members"); }, page, select},
+        {pageId::members, symbol(pageId::members), [] { return MembersPage::tr("Nodes"); }, page, select},
         {{WindowMenus::Menu::Edit, page->copyAddress()}, {WindowMenus::Menu::Go, page->connectHere()}},
     };
 }

@@ -86,19 +86,18 @@ void FirstSteps::setNode(const NodeAddress &node)
 void FirstSteps::retranslate()
 {
     m_title->setText(tr("Nothing is here yet"));
-    m_hint->setText(
-        tr("Whatever is created at one node is soon on all of them, and shown here at once. Begin with one of "
-           "these, here or with the command."));
+    m_hint->setText(tr("What you create on one node soon reaches all the others, and appears here at once. Start with "
+                       "one of these steps, using its button or its command."));
     m_application.text->setText(
-        tr("An application holds a configuration, which programs read, and are told of when it changes."));
+        tr("An application holds a configuration. Programs read it, and are notified when it changes."));
     m_application.go->setText(tr("Create an Application…"));
     m_service.text->setText(
-        tr("A service lists the hosts that offer something, and where. Hosts register themselves."));
+        tr("A service lists the hosts that provide it, with their addresses. Hosts register themselves."));
     m_service.go->setText(tr("Register a Host…"));
     for (const Step &step : {m_application, m_service}) {
         //: Button: copies the command beside it to the clipboard.
         step.copy->setText(tr("Copy"));
-        step.line->setAccessibleName(tr("The same as a command for a shell"));
+        step.line->setAccessibleName(tr("The equivalent shell command"));
     }
 }
 

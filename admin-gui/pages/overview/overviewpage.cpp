@@ -287,7 +287,7 @@ void OverviewPage::retranslate()
     //: Heading of the list of problems in the cluster.
     m_healthTitle->setText(tr("Health"));
     m_changesTitle->setText(tr("Recent changes"));
-    m_noChanges->setText(tr("Nothing has changed since you connected. What changes, at whichever node, appears here."));
+    m_noChanges->setText(tr("Nothing has changed since you connected. Changes made on any node appear here."));
     //: Heading of a small map of the cluster.
     m_mapTitle->setText(tr("Map"));
     m_table->setAccessibleName(tr("Recent changes"));

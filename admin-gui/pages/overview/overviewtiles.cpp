@@ -71,10 +71,10 @@ void OverviewTiles::showRight(StatTile &tile, Readable readable)
     if (readable == Readable::Nothing) {
         tile.setNumber(u"?"_s);
         //: In place of a number that the user's token may not read.
-        tile.setStatus(Status::Neutral, tr("no right"));
+        tile.setStatus(Status::Neutral, tr("no permission"));
     } else if (readable == Readable::Some) {
         //: Below a number that counts only what the user's token may read.
-        tile.setStatus(Status::Neutral, tr("only a part"));
+        tile.setStatus(Status::Neutral, tr("partial count"));
     }
 }
 
@@ -86,7 +86,7 @@ void OverviewTiles::showMembers()
     };
     const int dead = countOf(State::Dead);
     const int suspect = countOf(State::Suspect);
-    m_members->setTitle(tr("Members"));
+    m_members->setTitle(tr("Nodes"));
     m_members->setNumber(QLocale().toString(m_content.cluster.members.size() - countOf(State::Left)));
     if (dead > 0)
         //: Number of cluster members that are dead.

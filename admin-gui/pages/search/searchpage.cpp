@@ -251,9 +251,9 @@ void SearchPage::showState()
                           tr("%Ln resource(s)", nullptr, static_cast<int>(m_hits->matches().size())));
     if (isSearching && !position.isEmpty())
         //: Progress of a search. %1: path of a resource.
-        state << tr("Searching after %1…").arg(position);
+        state << tr("Searched up to %1…").arg(position);
     if (isStopped && isAny)
-        state << tr("There may be more: the search has ended at %1.").arg(position) << m_job->failure();
+        state << tr("There may be more results: the search stopped at %1.").arg(position) << m_job->failure();
     m_state->setText(state.join(u' '));
     showNothing();
 }
@@ -261,8 +261,9 @@ void SearchPage::showState()
 void SearchPage::showNothing()
 {
     if (m_searched.text.isEmpty())
-        m_nothing->setTexts(tr("Which resources contain a text?"),
-                            tr("Such as a host name. You can replace it everywhere, and undo that."));
+        m_nothing->setTexts(
+            tr("Which resources contain a text?"),
+            tr("Search for a host name, for example. You can replace the text everywhere, and undo the replacement."));
     else if (m_job->isActive())
         m_nothing->setTexts(tr("Searching…"), {});
     else if (!m_job->failure().isEmpty())
@@ -270,7 +271,7 @@ void SearchPage::showNothing()
     else if (!m_job->isComplete())
         m_nothing->setTexts(tr("The search was stopped"), {});
     else if (!m_rights->isHidden())
-        m_nothing->setTexts(tr("Nothing that you may read contains “%1”").arg(m_searched.text), {});
+        m_nothing->setTexts(tr("No resource that you have permission to read contains “%1”").arg(m_searched.text), {});
     else
         m_nothing->setTexts(tr("No resource contains “%1”").arg(m_searched.text),
                             tr("Schemas and the secrets of web-hooks and tokens are not searched."));

@@ -135,10 +135,10 @@ void HostForm::retranslate()
     m_endpointsField->setTexts(tr("Addresses"), tr("Other programs find the host here. Each address has a name."));
     const QStringList names{tr("seconds"), tr("minutes"), tr("hours"), tr("days")};
     //: Followed by a number and a unit, such as "30 seconds".
-    m_ttl->setTexts(tr("Expires without a heartbeat for"), names);
+    m_ttl->setTexts(tr("Expire after no heartbeat for"), names);
     m_ttlField->setTexts({}, tr("The host must register again within this time. Otherwise, it counts as expired."));
     //: Followed by a number and a unit, such as "30 seconds".
-    m_reap->setTexts(tr("Is deleted when expired for"), names);
+    m_reap->setTexts(tr("Delete after being expired for"), names);
     m_reapField->setTexts({}, tr("Without this, an expired host stays in the list."));
     //: Check box: one host of a service can be its master.
     m_master->setText(tr("Is the master of the service"));

@@ -123,21 +123,21 @@ ResourceList::Texts HostList::texts() const
         .create = tr("New Host…"),
         .count = tr("%Ln host(s)", nullptr, m_model.rowCount()),
         .nothing = {m_hadHosts ? tr("%1 has no hosts any more").arg(service) : tr("%1 has no hosts").arg(service),
-                    tr("The service is back as soon as a host registers itself for it, or you create one.")},
-        .searched = tr("Names, labels and endpoints are searched; in each host, all the words have to be found."),
+                    tr("The service reappears as soon as a host registers for it, or you create a host.")},
+        .searched = tr("The filter searches names, labels and endpoints. A host must contain all the words."),
         .reading = tr("Reading hosts…"),
-        .offline = tr("Hosts are shown as soon as a node answers."),
+        .offline = tr("Hosts appear as soon as a node can be reached."),
         .scope = service.isEmpty() ? QByteArray("/srv") : "/srv/" + service.toLatin1(),
     };
     if (m_model.scope().service.isEmpty()) {
         texts.filter = tr("Filter by service, name, label or endpoint");
         texts.searched
-            = tr("Services, names, labels and endpoints are searched; in each host, all the words have to be found.");
+            = tr("The filter searches services, names, labels and endpoints. A host must contain all the words.");
     }
     if (m_model.scope().isExpired) {
         texts.name = tr("Expired hosts");
         texts.count = tr("%Ln expired host(s)", nullptr, m_model.rowCount());
-        texts.nothing = {tr("No host is expired"), tr("No host has missed its heartbeats."), false};
+        texts.nothing = {tr("No host has expired"), tr("No host has missed its heartbeats."), false};
     } else if (const QString application = QString::fromLatin1(m_model.scope().application); !application.isEmpty()) {
         //: The hosts that use an application.
         texts.name = tr("Instances");

@@ -71,10 +71,10 @@ ResourceList::Texts ServiceList::texts() const
         .create = tr("New Service…"),
         .count = tr("%Ln service(s)", nullptr, m_model.rowCount()),
         .nothing = {tr("No services yet"),
-                    tr("A service is there as soon as a host registers itself for it, or you create its first host.")},
-        .searched = tr("Only names of services are searched; in each, all the words have to be found."),
+                    tr("A service appears as soon as a host registers for it, or you create its first host.")},
+        .searched = tr("The filter searches only service names. A name must contain all the words."),
         .reading = tr("Reading services…"),
-        .offline = tr("Services are shown as soon as a node answers."),
+        .offline = tr("Services appear as soon as a node can be reached."),
         .scope = "/srv",
     };
 }

@@ -41,24 +41,24 @@ void AccessCheck::showResult()
 {
     const QByteArray path = m_path->text().trimmed().toUtf8();
     if (!path.startsWith('/')) {
-        m_result->setText(tr("Write a path, such as /app/shop."));
+        m_result->setText(tr("Enter a path, such as /app/shop."));
         return;
     }
     if (m_rules.allows(Right::Write, path))
-        m_result->setText(tr("The token may read and change it."));
+        m_result->setText(tr("The token has read and write permission on this path."));
     else if (m_rules.allows(Right::Read, path))
-        m_result->setText(tr("The token may read it, but not change it."));
+        m_result->setText(tr("The token has read permission on this path, but no write permission."));
     else if (m_rules.allowsSomeBelow(path, Right::Read))
-        m_result->setText(tr("The token sees only a part of what is below."));
+        m_result->setText(tr("The token can read only some of the resources below this path."));
     else
-        m_result->setText(tr("The token may not even read it."));
+        m_result->setText(tr("The token has no permission on this path."));
 }
 
 void AccessCheck::retranslate()
 {
     m_question->setTextFormat(Qt::AutoText); // Plain text shows no mnemonic.
     //: Label of a field for a path. The text below answers the question.
-    m_question->setText(tr("&What may this token do at"));
+    m_question->setText(tr("&What can this token do at this path?"));
     showResult();
 }
 

@@ -72,20 +72,20 @@ void TokenForm::retranslate()
 {
     m_rules->setTexts({
         .name = tr("Path"),
-        .value = tr("Right"),
+        .value = tr("Permission"),
         .add = tr("Add Rule"),
         .remove = tr("Remove this rule"),
         //: What a token may do at a path.
         .values = {tr("read"),
                    //: What a token may do at a path.
-                   tr("read and change"),
+                   tr("read and write"),
                    //: What a token may do at a path.
-                   tr("nothing")},
+                   tr("none")},
     });
     //: Heading of a list of rules.
-    m_rulesField->setTexts(tr("What the token may do"),
-                           tr("A rule also holds for everything below its path. If several rules fit, the longest "
-                              "path decides."));
+    m_rulesField->setTexts(tr("Permissions"),
+                           tr("A rule also applies to everything below its path. If several rules match, the one with "
+                              "the longest path wins."));
     //: Check box, followed by a time.
     m_expires->setText(tr("Expires on"));
     m_expiry->setAccessibleName(tr("Time of expiry"));

@@ -100,8 +100,9 @@ private:
     {
         setLabel(TokensPage::tr("For the &application"));
         m_unknown->setText(TokensPage::tr("The console knows no application with this name. Check the spelling."));
-        m_hint->setText(TokensPage::tr("The token may then read this application with its history, schema, rollout and "
-                                       "web-hooks, and change nothing. Leave this empty to choose other rules."));
+        m_hint->setText(
+            TokensPage::tr("The token can then read this application with its history, schema, rollout and web-hooks, "
+                           "but cannot change anything. Leave this empty to choose other rules."));
     }
 
     Label *m_hint;
@@ -303,20 +304,20 @@ void TokensPage::showState()
                         : QString());
     if (isOpen)
         m_nothing->setTexts(
-            tr("This cluster is open to everybody"),
-            tr("Everybody who reaches a node may read and change everything, without a token. To protect "
-               "the cluster, start its nodes with a cluster key: nesoid --new-cluster-key FILE makes "
-               "one."));
+            tr("This cluster is open to everyone"),
+            tr("Anyone who can reach a node can read and change everything, without a token. To protect the cluster, "
+               "start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE."));
     else if (isForbidden)
-        m_nothing->setTexts(tr("No access"), tr("Your token may not read tokens. An administrator’s token may."));
+        m_nothing->setTexts(tr("No access"),
+                            tr("Your token does not have permission to read tokens. Use an administrator’s token."));
     else if (!m_problem.isEmpty())
         m_nothing->setTexts(tr("The tokens cannot be shown"), m_problem);
     else if (!m_isRead)
         m_nothing->setTexts(tr("Reading tokens…"), {});
     else
         m_nothing->setTexts(tr("There are no tokens yet"),
-                            tr("Create one for each application or person. It says what its owner may read and "
-                               "change."));
+                            tr("Create one for each application or person. A token defines what its owner has "
+                               "permission to read and change."));
     m_stack->setCurrentIndex(!isOpen && (m_list->topLevelItemCount() > 0 || m_editor->path()) ? 1 : 0);
     showCurrent();
 }

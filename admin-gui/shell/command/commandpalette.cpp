@@ -227,7 +227,7 @@ void CommandPalette::retranslate()
     setAccessibleName(tr("Command palette"));
     m_query->setPlaceholderText(tr("Find an application, a service, a command…"));
     m_query->setAccessibleName(tr("Find"));
-    m_list->setAccessibleName(tr("What was found"));
+    m_list->setAccessibleName(tr("Results"));
     //: Shown in the command palette if no command and no resource matches the text.
     m_noMatches->setText(tr("No matches. Try fewer letters."));
 }

@@ -88,7 +88,7 @@ Result<QStringList, AddressError> parseAddresses(const QString &text)
             addresses << *address;
     }
     if (addresses.isEmpty())
-        return AddressError{Texts::tr("Give the address of at least one node.")};
+        return AddressError{Texts::tr("Enter the address of at least one node.")};
     return addresses;
 }
 

@@ -108,7 +108,7 @@ void ConnectionDialog::createLayout()
         button->setAutoDefault(false);
 
     const QString hint = tr(
-        "One is enough: the console saves the addresses of the other members, and uses them while this one is down.");
+        "One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.");
     auto *fields = boxColumn(
         16,
         {//: Name of a connection.

@@ -123,7 +123,7 @@ void WelcomePage::connectTo()
 void WelcomePage::retranslate()
 {
     m_title->setText(tr("Welcome to Nesoi"));
-    m_text->setText(tr("Connect to any node of your cluster: the console learns of the others from it."));
+    m_text->setText(tr("Connect to any node of your cluster. The console discovers the other nodes automatically."));
     m_addressLabel->setText(tr("A&ddress of a node"));
     //: Button: connects to a cluster.
     m_connect->setText(tr("&Connect"));
@@ -131,9 +131,8 @@ void WelcomePage::retranslate()
     //: Button: opens the list of saved connections.
     m_manage->setText(tr("&Manage connections…"));
     m_tryTitle->setText(tr("No cluster yet?"));
-    m_tryText->setText(
-        tr("Start three nodes on this machine with this command, in the folder of Nesoi's sources. Then connect to "
-           "the address above."));
+    m_tryText->setText(tr("To start three nodes on this machine, run this command in Nesoi's source folder. Then "
+                          "connect to the address above."));
     m_command->setAccessibleName(tr("Command that starts a cluster"));
     //: Button: copies a command to the clipboard.
     m_copy->setText(tr("C&opy"));

@@ -352,7 +352,7 @@ void MainWindow::openAbout()
     box->setIconPixmap(logo().pixmap(QSize(96, 96), devicePixelRatioF()));
     const QStringList paragraphs{
         //: %1 is this program's version, %2 that of the Qt library.
-        tr("Version %1, with Qt %2").arg(QApplication::applicationVersion(), QLatin1StringView(qVersion())),
+        tr("Release %1, with Qt %2").arg(QApplication::applicationVersion(), QLatin1StringView(qVersion())),
         tr("Shows and edits what a Nesoi cluster holds: applications and their configuration, services and their "
            "hosts, web-hooks. Nesoi is Greek for islands."),
         tr("Free software under the Apache License 2.0.")};
@@ -418,7 +418,7 @@ void MainWindow::retranslate()
     else if (m_state.phase == ShownConnection::Phase::Offline)
         //: %1 is a connection's name or an address.
         m_waiting->setTexts(tr("%1 can't be reached").arg(m_state.title),
-                            m_state.reason.isEmpty() ? tr("It is tried again by itself.") : m_state.reason);
+                            m_state.reason.isEmpty() ? tr("The console keeps trying to connect.") : m_state.reason);
     else
         //: %1 is a connection's name or an address.
         m_waiting->setTexts(tr("Connecting to %1…").arg(m_state.title), m_state.reason);

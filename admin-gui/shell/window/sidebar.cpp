@@ -86,7 +86,7 @@ void Sidebar::showToken()
         text = tr("Anonymous");
     m_token->setText(fontMetrics().elidedText(text, Qt::ElideMiddle, 22 * fontMetrics().averageCharWidth()));
     m_token->setAccessibleName(text);
-    m_token->setToolTip(m_state.isOpen ? tr("Everybody who reaches a node may read and change everything.") : text);
+    m_token->setToolTip(m_state.isOpen ? tr("Anyone who can reach a node can read and change everything.") : text);
 }
 
 void Sidebar::paintEvent(QPaintEvent * /*event*/)
