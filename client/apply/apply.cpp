@@ -109,10 +109,11 @@ bool rulesAllowWrite(const ConfigValue &rules, const std::string &path)
 class PlanWriter
 {
 public:
-    PlanWriter(Nodes &nodes, Plan &plan, const ApplyOptions &options)
+    PlanWriter(Nodes &nodes, Plan &plan, const ApplyOptions &options, bool printsJson)
         : m_nodes(nodes)
         , m_changes(plan.changes)
         , m_options(options)
+        , m_printsJson(printsJson)
     {
     }
 
@@ -141,7 +142,7 @@ public:
             if (!(next && !next->bridge.empty() ? writeOverBridge(change, *next) : writeOrRollOut(change)))
                 break;
             ++m_written;
-            if (!m_options.printsJson)
+            if (!m_printsJson)
                 printPlanLine(verbOf(change.action) + "d " + change.path);
             std::fflush(stdout); // The output is true even if this process is killed.
             if (change.leavesJson) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
@@ -181,7 +182,7 @@ private:
     {
         if (!m_options.rollout || !change.format || change.action != PlannedAction::Replace)
             return write(change);
-        if (!m_options.printsJson)
+        if (!m_printsJson)
             printPlanLine("Rollout of " + change.path + ':');
         const RolloutResult result = startRollout(
             m_nodes, {nameInPath(change.path), change.body, change.format, change.etag}, *m_options.rollout);
@@ -245,6 +246,7 @@ private:
     Nodes &m_nodes;
     std::vector<PlannedChange> &m_changes;
     const ApplyOptions &m_options;
+    bool m_printsJson;
     EventLoop m_loop;
     std::size_t m_written = 0;
     int m_exitCode = Success;
@@ -263,32 +265,32 @@ std::optional<std::string> parsePrunedPrefix(std::string_view text)
     return isName(text) ? std::optional<std::string>(text) : std::nullopt;
 }
 
-int diffFolder(Nodes &nodes, const ApplyOptions &options)
+int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
 {
     const Plan plan = planFolder(nodes, options);
     if (plan.exitCode != Success)
         return plan.exitCode == NoNode ? NoNode : WrongUsage;
-    if (options.printsJson)
+    if (printsJson)
         printChangesAsJson(plan, plan.changes.size());
     else if (!plan.changes.empty())
         printPlan(plan);
     return plan.changes.empty() ? 0 : 1;
 }
 
-int applyFolder(Nodes &nodes, const ApplyOptions &options)
+int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
 {
     Plan plan = planFolder(nodes, options);
-    PlanWriter writer(nodes, plan, options);
+    PlanWriter writer(nodes, plan, options, printsJson);
     if (plan.exitCode == Success && !plan.changes.empty() && !writer.checkRights())
         plan.exitCode = Failure;
-    if (plan.exitCode == Success && !options.printsJson)
+    if (plan.exitCode == Success && !printsJson)
         printPlan(plan);
     if (plan.exitCode != Success || std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
         log("Nothing was written.");
         return plan.exitCode != Success ? plan.exitCode : Failure;
     }
     const int exitCode = writer.run();
-    if (options.printsJson)
+    if (printsJson)
         printChangesAsJson(plan, writer.written());
     return exitCode;
 }

@@ -18,16 +18,15 @@ struct ApplyOptions {
     std::string folder;
     PlanOptions plan;
     std::optional<RolloutOptions> rollout; ///< Nothing: changes are written at once.
-    bool printsJson = false;
 };
 
 /// Returns the beginning of names for a value of --prune such as /app/shop-. Returns nothing if it is invalid.
 std::optional<std::string> parsePrunedPrefix(std::string_view text);
 
 /// Prints how a folder differs from the cluster. Returns 0 if it does not, 1 if it does, and more after an error.
-int diffFolder(Nodes &nodes, const ApplyOptions &options);
+int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson);
 
 /// Checks all files of a folder, and then writes those that differ. Returns the exit code.
-int applyFolder(Nodes &nodes, const ApplyOptions &options);
+int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson);
 
 } // namespace nesoi

@@ -20,11 +20,11 @@ struct ApplyArguments {
 
 int runApply(CommonOptions &common, ApplyArguments &options)
 {
-    options.apply.printsJson = options.rollout.printsJson = common.printsJson;
+    options.rollout.printsJson = common.printsJson;
     options.rollout.showsSecrets = options.apply.plan.showsSecrets;
     if (options.rollsOut)
         options.apply.rollout = options.rollout;
-    return applyFolder(common.nodes, options.apply);
+    return applyFolder(common.nodes, options.apply, common.printsJson);
 }
 
 } // namespace

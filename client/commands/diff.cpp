@@ -21,10 +21,7 @@ Command makeDiffCommand(CommonOptions &common)
         {"Also show the applications that have no file", "nesoi diff config --prune /app/"},
     };
     command.outputFailure = WrongUsage; // 1 means that something differs.
-    command.run = [options, &common] {
-        options->printsJson = common.printsJson;
-        return diffFolder(common.nodes, *options);
-    };
+    command.run = [options, &common] { return diffFolder(common.nodes, *options, common.printsJson); };
     return command;
 }
 

@@ -34,7 +34,6 @@ struct EditOptions {
     std::string path;
     std::string format; ///< Empty: the present one
     std::string keptFile; ///< The text of an earlier attempt; may be empty
-    bool printsJson = false;
     std::string application; ///< Follows from the path
     bool isSchema = false; ///< The schema of the application is edited, not its configuration.
 };
@@ -78,8 +77,8 @@ std::string quotedForShell(const std::string &word)
 class EditCommand
 {
 public:
-    EditCommand(Nodes nodes, const EditOptions &options)
-        : m_nodes(std::move(nodes))
+    EditCommand(CommonOptions &common, const EditOptions &options)
+        : m_common(common)
         , m_options(options)
         , m_path("/app/" + options.application + (options.isSchema ? "/schema" : ""))
         , m_draftName(options.application + (options.isSchema ? ".schema" : ""))
@@ -103,7 +102,7 @@ private:
     [[nodiscard]] bool hasFile() const { return m_current.source != EffectiveFile::Source::Config; }
 
     EventLoop m_loop;
-    Nodes m_nodes;
+    CommonOptions &m_common;
     EditOptions m_options;
     std::string m_path;
     std::string m_draftName; ///< Name of the edited file without its extension
@@ -175,7 +174,7 @@ HttpResponse EditCommand::send(HttpRequest request)
     result.error = "A signal has interrupted the request.";
     request.timeout = commandTimeout;
     request.maxResponse = maxBodyBytes;
-    NodeRequest nodeRequest(m_loop, m_nodes);
+    NodeRequest nodeRequest(m_loop, m_common.nodes);
     nodeRequest.send(std::move(request), [&](HttpResponse response) { result = std::move(response); });
     while (nodeRequest.isInFlight() && m_signal == 0)
         m_loop.processEvents();
@@ -184,7 +183,7 @@ HttpResponse EditCommand::send(HttpRequest request)
 
 int EditCommand::fail(const HttpResponse &response) const
 {
-    if (m_options.printsJson)
+    if (m_common.printsJson)
         printBody(response.body);
     logRefusal(response);
     if (m_signal != 0)
@@ -270,7 +269,7 @@ HttpRequest EditCommand::writeRequest(const std::string &text, const ConfigValue
         request.url = m_path;
         request.body = printCompact(document);
     }
-    request.url = withCopies(request.url, m_nodes);
+    request.url = withCopies(request.url, m_common.nodes);
     return request;
 }
 
@@ -299,7 +298,7 @@ int EditCommand::store(const std::string &text)
         hasCurrentVersion = response.status == 412 && fetch() == Success;
     }
     if (response.status == 412) {
-        if (m_options.printsJson)
+        if (m_common.printsJson)
             printBody(response.body);
         log(m_path + " has changed while you were editing, so the node has refused your text.");
         if (hasCurrentVersion)
@@ -308,17 +307,17 @@ int EditCommand::store(const std::string &text)
     }
     if (response.status / 100 != 2)
         return fail(response);
-    printBody(m_options.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
+    printBody(m_common.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
     if (m_options.isSchema)
-        return confirmCopies(response, m_nodes) ? Success : Failure;
+        return confirmCopies(response, m_common.nodes) ? Success : Failure;
     if (isFile && !m_draft.isFile)
         log("The text is no strict JSON, so the application has a file now. Change it through " + m_path + "/config.");
     // Compat(0.1.0): Its `nesoi run` delivers only JSON, and its nodes sort the keys.
     if (isFile)
-        warnOfOldHosts(m_loop, m_nodes, m_options.application);
+        warnOfOldHosts(m_loop, m_common.nodes, m_options.application);
     else if (printCompact(memberOf(parseResponse(response.body), "config")) != printCompact(*json))
         log("Warning: the node has sorted the keys, as version 0.1.0 does. To keep their order, use a newer node.");
-    return confirmCopies(response, m_nodes) ? Success : Failure;
+    return confirmCopies(response, m_common.nodes) ? Success : Failure;
 }
 
 /// Shows the user the version that was written meanwhile. The next attempt may replace this version.
@@ -360,10 +359,7 @@ Command makeEditCommand(CommonOptions &common)
         {"Begin a new one in YAML", "nesoi edit /app/mail --format yaml"},
     };
     command.check = [options] { return checkEdit(*options); };
-    command.run = [options, &common] {
-        options->printsJson = common.printsJson;
-        return EditCommand(common.nodes, *options).run();
-    };
+    command.run = [options, &common] { return EditCommand(common, *options).run(); };
     return command;
 }
 

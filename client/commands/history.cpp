@@ -27,15 +27,14 @@ struct HistoryOptions {
     int limit = 20; ///< Upper limit for the number of versions
     bool showsDifferences = false;
     bool showsSecrets = false;
-    bool printsJson = false;
 };
 
 /// Prints the latest changes, the newest first. An entry is an element of the node's list of versions.
 class HistoryCommand
 {
 public:
-    HistoryCommand(Nodes &nodes, const HistoryOptions &options)
-        : m_nodes(nodes)
+    HistoryCommand(CommonOptions &common, const HistoryOptions &options)
+        : m_common(common)
         , m_options(options)
         , m_isSingle(hasOwnHistory(options.path))
     {
@@ -47,7 +46,10 @@ private:
     /// The texts before and after a change. Null stands for a resource that does not exist.
     using Texts = std::pair<ConfigValue, ConfigValue>;
 
-    HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_nodes, commandRequest("GET", path)); }
+    HttpResponse get(const std::string &path)
+    {
+        return sendAndWait(m_loop, m_common.nodes, commandRequest("GET", path));
+    }
     [[nodiscard]] std::string listPath(const std::string &parameters) const;
     std::optional<ConfigValue> fetchVersion(const std::string &path, const std::string &etag);
     std::optional<Texts> fetchTexts(const ConfigValue &entry);
@@ -55,7 +57,7 @@ private:
     void printEntries(const ConfigValue &entries);
     void printDifferences(const ConfigValue &entries);
 
-    Nodes &m_nodes;
+    CommonOptions &m_common;
     const HistoryOptions &m_options;
     bool m_isSingle; ///< The path names one resource.
     EventLoop m_loop;
@@ -176,7 +178,8 @@ void HistoryCommand::printDifferences(const ConfigValue &entries)
             printLines({"  The differences are unknown, because a text is missing."});
             continue;
         }
-        const ResourceChanges &ofPath = changes.try_emplace(path, m_nodes, path, m_options.showsSecrets).first->second;
+        const ResourceChanges &ofPath
+            = changes.try_emplace(path, m_common.nodes, path, m_options.showsSecrets).first->second;
         for (const std::string &line : ofPath.describe(texts->first, texts->second))
             printLines({"  " + line});
     }
@@ -186,13 +189,13 @@ int HistoryCommand::run()
 {
     const HttpResponse response = get(listPath("limit=" + std::to_string(m_options.limit)));
     if (response.status != 200)
-        return reportRefusal(response, m_options.printsJson);
+        return reportRefusal(response, m_common.printsJson);
     const ConfigValue entries = parseResponse(response.body);
     if (entries.type != ConfigValue::Type::Array) {
         log("The response is no history. Check --node, and proxies in front of the node.");
         return Failure;
     }
-    if (m_options.printsJson)
+    if (m_common.printsJson)
         printBody(response.body);
     else if (entries.children.empty())
         log("No change of " + m_options.path + " is known.");
@@ -233,10 +236,7 @@ Command makeHistoryCommand(CommonOptions &common)
         {"Show the last change in full", "nesoi history /app/shop --diff --limit 1"},
     };
     command.check = [options] { return normalizeResourcePath("history", options->path); };
-    command.run = [options, &common] {
-        options->printsJson = common.printsJson;
-        return HistoryCommand(common.nodes, *options).run();
-    };
+    command.run = [options, &common] { return HistoryCommand(common, *options).run(); };
     return command;
 }
 

@@ -32,10 +32,7 @@ Command makeRestoreCommand(CommonOptions &common)
         {"Restore one application", "nesoi restore /var/backups/nesoi /app/shop"},
     };
     command.check = [options, &common] { return checkInput(common, options->backup, "BACKUP"); };
-    command.run = [options, &common] {
-        options->printsJson = common.printsJson;
-        return restoreBackup(common.nodes, *options);
-    };
+    command.run = [options, &common] { return restoreBackup(common.nodes, *options, common.printsJson); };
     return command;
 }
 

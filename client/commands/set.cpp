@@ -25,7 +25,6 @@ struct SetOptions {
     std::vector<std::string> texts;
     std::vector<Assignment> assignments; ///< Parsed from the texts
     bool showsSecrets = false;
-    bool printsJson = false;
 };
 
 std::optional<Error> checkSet(SetOptions &options)
@@ -61,12 +60,13 @@ Result<ConfigValue, Error> patchOf(const SetOptions &options, const ConfigValue 
 }
 
 /// Sends the assignments as one PATCH. Returns the exit code.
-int setValues(Nodes &nodes, const SetOptions &options)
+int setValues(CommonOptions &common, const SetOptions &options)
 {
+    Nodes &nodes = common.nodes;
     EventLoop loop;
     const HttpResponse current = sendAndWait(loop, nodes, commandRequest("GET", options.path));
     if (current.status != 200)
-        return reportRefusal(current, options.printsJson);
+        return reportRefusal(current, common.printsJson);
     const ConfigValue before = parseResponse(current.body);
     const Result<ConfigValue, Error> patch = patchOf(options, before);
     if (!patch) {
@@ -79,8 +79,8 @@ int setValues(Nodes &nodes, const SetOptions &options)
     request.body = printCompact(*patch);
     const HttpResponse response = sendAndWait(loop, nodes, std::move(request));
     if (response.status != 200)
-        return reportRefusal(response, options.printsJson);
-    if (options.printsJson) {
+        return reportRefusal(response, common.printsJson);
+    if (common.printsJson) {
         printBody(response.body);
     } else {
         ConfigValue after = before; // The response may also have the changes of other clients.
@@ -119,10 +119,7 @@ Command makeSetCommand(CommonOptions &common)
         {"Replace a text by a number", "nesoi set /app/shop port:=80"},
     };
     command.check = [options] { return checkSet(*options); };
-    command.run = [options, &common] {
-        options->printsJson = common.printsJson;
-        return setValues(common.nodes, *options);
-    };
+    command.run = [options, &common] { return setValues(common, *options); };
     return command;
 }
 

@@ -24,7 +24,6 @@ struct UndoOptions {
     std::string version; ///< As versionName() returns it; empty for the last text that differs from the current one
     bool isDryRun = false;
     bool showsSecrets = false;
-    bool printsJson = false;
 };
 
 std::optional<Error> checkUndo(UndoOptions &options)
@@ -48,8 +47,8 @@ std::optional<Error> checkUndo(UndoOptions &options)
 class UndoCommand
 {
 public:
-    UndoCommand(Nodes nodes, const UndoOptions &options)
-        : m_nodes(std::move(nodes))
+    UndoCommand(CommonOptions &common, const UndoOptions &options)
+        : m_common(common)
         , m_options(options)
         , m_path(options.path)
     {
@@ -58,7 +57,10 @@ public:
     int run();
 
 private:
-    HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_nodes, commandRequest("GET", path)); }
+    HttpResponse get(const std::string &path)
+    {
+        return sendAndWait(m_loop, m_common.nodes, commandRequest("GET", path));
+    }
     [[nodiscard]] bool hasEarlierText(const HttpResponse &current) const;
     [[nodiscard]] int reportMissingVersion(bool exists) const;
     HttpResponse write(const HttpResponse &current);
@@ -66,7 +68,7 @@ private:
     void printResult(const HttpResponse &response, bool isNew);
 
     EventLoop m_loop;
-    Nodes m_nodes;
+    CommonOptions &m_common;
     const UndoOptions &m_options;
     std::string m_path;
     HttpResponse m_earlier; ///< Has the version that is written again
@@ -78,7 +80,7 @@ int UndoCommand::run()
     const HttpResponse current = get(m_path);
     const bool exists = current.status == 200;
     if (!exists && current.status != 404)
-        return reportRefusal(current, m_options.printsJson);
+        return reportRefusal(current, m_common.printsJson);
     m_earlier = get(m_path + "/history/" + (m_options.version.empty() ? "previous" : m_options.version));
     if (m_earlier.status != 200)
         return reportMissingVersion(exists);
@@ -87,16 +89,16 @@ int UndoCommand::run()
         return Failure;
     }
     if (hasEarlierText(current)) {
-        printBody(m_options.printsJson ? current.body : "Nothing differs.\n");
+        printBody(m_common.printsJson ? current.body : "Nothing differs.\n");
         return Success;
     }
-    if (!m_options.printsJson) {
-        printLines(ResourceChanges(m_nodes, m_path, m_options.showsSecrets)
+    if (!m_common.printsJson) {
+        printLines(ResourceChanges(m_common.nodes, m_path, m_options.showsSecrets)
                        .describe(exists ? parseResponse(current.body) : ConfigValue(), parseResponse(m_earlier.body)));
     }
     if (!m_options.isDryRun)
         return store(current);
-    printBody(m_options.printsJson ? m_earlier.body : "Nothing is written, because this is a dry run.\n");
+    printBody(m_common.printsJson ? m_earlier.body : "Nothing is written, because this is a dry run.\n");
     return Success;
 }
 
@@ -115,22 +117,22 @@ int UndoCommand::reportMissingVersion(bool exists) const
         advice = "With nesoi: nesoi history " + m_path + ". The version of a deletion has no text.";
     else if (m_earlier.status == 404 && exists)
         advice = "To undo its creation: nesoi delete " + m_path;
-    return reportRefusal(m_earlier, m_options.printsJson, advice);
+    return reportRefusal(m_earlier, m_common.printsJson, advice);
 }
 
 HttpResponse UndoCommand::write(const HttpResponse &current)
 {
-    HttpRequest request = commandRequest("PUT", withCopies(m_path, m_nodes));
+    HttpRequest request = commandRequest("PUT", withCopies(m_path, m_common.nodes));
     request.fields = {current.status == 200 ? "If-Match: " + current.etag : "If-None-Match: *"};
     request.body = m_earlier.body;
-    return sendAndWait(m_loop, m_nodes, std::move(request));
+    return sendAndWait(m_loop, m_common.nodes, std::move(request));
 }
 
 int UndoCommand::store(const HttpResponse &current)
 {
-    if (m_nodes.reason.empty()) {
+    if (m_common.nodes.reason.empty()) {
         const std::optional<std::string> version = versionName(m_earlier.etag);
-        m_nodes.reason = version ? "Undo: back to " + *version : "Undo";
+        m_common.nodes.reason = version ? "Undo: back to " + *version : "Undo";
     }
     HttpResponse response = write(current);
     if (response.status == 412 && response.isRepeated) {
@@ -139,26 +141,26 @@ int UndoCommand::store(const HttpResponse &current)
             response = write(latest);
     }
     if (response.status == 412) {
-        if (m_options.printsJson)
+        if (m_common.printsJson)
             printBody(response.body);
         log(m_path + " has changed meanwhile, so the node has refused the undo. See: nesoi history " + m_path);
         return Failure;
     }
     if (response.status / 100 != 2) {
         return reportRefusal(
-            response, m_options.printsJson,
+            response, m_common.printsJson,
             response.isRepeated ? "The undo may be stored, and a second one would undo it. See: nesoi history " + m_path
                                 : "");
     }
     printResult(response, current.status != 200);
-    return confirmCopies(response, m_nodes) ? Success : Failure;
+    return confirmCopies(response, m_common.nodes) ? Success : Failure;
 }
 
 void UndoCommand::printResult(const HttpResponse &response, bool isNew)
 {
-    printBody(m_options.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
+    printBody(m_common.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
     const ConfigValue stored = parseResponse(response.body);
-    if (!m_options.printsJson && matchesPath(m_path, {"/tokens/*"}) && stored.find("token") != nullptr)
+    if (!m_common.printsJson && matchesPath(m_path, {"/tokens/*"}) && stored.find("token") != nullptr)
         printLines({"Its new token, which is shown only now: " + memberOf(stored, "token").text});
     if (isNew && matchesPath(m_path, {"/*/*/web-hooks/*"}))
         log("Warning: a web-hook comes back without its secret. If it had one, set a new one.");
@@ -191,10 +193,7 @@ Command makeUndoCommand(CommonOptions &common)
         {"Undo the last change", "nesoi undo /app/shop --reason \"pool too large\""},
     };
     command.check = [options] { return checkUndo(*options); };
-    command.run = [options, &common] {
-        options->printsJson = common.printsJson;
-        return UndoCommand(common.nodes, *options).run();
-    };
+    command.run = [options, &common] { return UndoCommand(common, *options).run(); };
     return command;
 }
 

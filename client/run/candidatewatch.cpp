@@ -19,6 +19,11 @@ namespace
 constexpr std::chrono::seconds refusedRolloutPause{15};
 constexpr double maxRolloutTimeout = 1e7;
 
+std::string hostPath(const HostOptions &host)
+{
+    return "/srv/" + host.service + '/' + host.name;
+}
+
 } // namespace
 
 CandidateWatch::CandidateWatch(EventLoop &loop, Nodes &nodes, const std::string &application, const RunOptions &options,
@@ -26,13 +31,12 @@ CandidateWatch::CandidateWatch(EventLoop &loop, Nodes &nodes, const std::string 
     : m_loop(loop)
     , m_nodes(nodes)
     , m_path(application + "/rollout")
-    , m_host("/srv/" + options.host->service + '/' + options.host->name)
     , m_instance(options.instance)
     , m_changed(std::move(changed))
     , m_pause(loop, [this] { start(); })
     , m_lossTimer(loop, [this] { processLoss(); })
-    , m_lastFailure("rollout", {CacheEntry(application + m_host, nodes.urls).path()})
-    , m_rule(m_host, m_lastFailure.read().value_or(""))
+    , m_lastFailure("rollout", {CacheEntry(application + hostPath(*options.host), nodes.urls).path()})
+    , m_rule(hostPath(*options.host), m_lastFailure.read().value_or(""))
 {
 }
 

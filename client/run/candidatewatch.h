@@ -39,7 +39,6 @@ private:
     EventLoop &m_loop;
     Nodes &m_nodes;
     std::string m_path; ///< "/app/NAME/rollout"
-    std::string m_host; ///< "/srv/SERVICE/HOST"
     const Instance &m_instance;
     std::function<void()> m_changed;
     std::optional<ResourceWatch> m_watch;

@@ -220,7 +220,7 @@ int sendAndReport(Nodes &nodes, const UploadFile &file, Upload upload, RestoreRe
 
 } // namespace
 
-int restoreBackup(Nodes nodes, const RestoreOptions &options)
+int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
 {
     constexpr std::size_t maxListedOnTerminal = 20;
     UploadFile file;
@@ -228,14 +228,14 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options)
         log(problem->text);
         return WrongUsage;
     }
-    Upload upload{.target = restoreTarget(options), .isDryRun = true, .printsJson = options.printsJson, .changed = {}};
+    Upload upload{.target = restoreTarget(options), .isDryRun = true, .printsJson = printsJson, .changed = {}};
     const int terminal = options.isDryRun || options.isConfirmed ? -1 : openTerminal(options);
     if (terminal >= 0) {
         RestoreReport preview(stderr, maxListedOnTerminal);
         if (const int exitCode = sendAndReport(nodes, file, upload, preview); exitCode != Success)
             return exitCode;
         if (!preview.hasWrites()) {
-            if (options.printsJson)
+            if (printsJson)
                 std::puts("{}");
             return Success;
         }
@@ -245,7 +245,7 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options)
         }
     }
     upload.isDryRun = options.isDryRun;
-    if (options.printsJson)
+    if (printsJson)
         return sendAndPrintChanges(nodes, file, upload);
     const bool repeatsPreview = terminal >= 0 && isatty(STDOUT_FILENO) != 0;
     RestoreReport report = repeatsPreview ? RestoreReport(stdout, maxListedOnTerminal) : RestoreReport(stdout);

@@ -17,10 +17,9 @@ struct RestoreOptions {
     bool isDryRun = false;
     bool prunes = false; ///< Also deletes what is not in the backup
     bool isConfirmed = false; ///< Does not ask on a terminal
-    bool printsJson = false;
 };
 
 /// `nesoi restore`. Returns the exit code.
-int restoreBackup(Nodes nodes, const RestoreOptions &options);
+int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson);
 
 } // namespace nesoi
