@@ -63,7 +63,7 @@ Result<ClusterKeys, QString> KeyFile::read(const QString &file)
         return *advice;
     auto keys = ClusterKeys::parse(withoutKeyComments(*text));
     if (!keys)
-        return u"The cluster key file %1 is faulty: %2"_s.arg(file, keys.error());
+        return u"The cluster key file %1 is not valid: %2"_s.arg(file, keys.error());
     return keys;
 }
 
@@ -71,7 +71,7 @@ std::optional<QString> KeyFile::create(const QString &file)
 {
     QFile keyFile(file);
     const QByteArray line = ClusterKeys::newLine();
-    const QString failure = u"The cluster key file %1 cannot be made: %2."_s;
+    const QString failure = u"The cluster key file %1 cannot be created: %2."_s;
     if (!keyFile.open(QFile::WriteOnly | QFile::NewOnly, QFile::ReadOwner | QFile::WriteOwner))
         return failure.arg(file, keyFile.errorString());
     const bool isWritten = keyFile.write(line) == line.size() && keyFile.flush();

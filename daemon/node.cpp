@@ -240,8 +240,7 @@ Result<quint16, QString> Node::start()
         d->workers[i]->start(static_cast<int>(i));
     if (d->security.keys()->isEmpty() && !d->options.address.isLoopback())
         qCWarning(lcNode,
-                  "This node is open: everybody who can reach it may read and change all data. See "
-                  "--cluster-key-file.");
+                  "This node is open: anyone who can reach it may read and change all data. See --cluster-key-file.");
     qCInfo(lcNode, "Node %s serves %s://%s, data file %ls.", d->writer->nodeId().toHex().constData(),
            d->scheme().constData(), d->context->address.constData(), qUtf16Printable(d->options.dataFile));
     return d->listener->port();
@@ -253,7 +252,7 @@ void Node::Private::makeWorkers()
     budget.isPrivate = !security.keys()->isEmpty();
     budget.limits.maxConnections = affordableConnections(options.limits.maxConnections);
     if (budget.limits.maxConnections < options.limits.maxConnections)
-        qCInfo(lcNode, "At most %d connections, not %d: the limit on open files allows no more.",
+        qCInfo(lcNode, "This node accepts at most %d connections, not %d: the limit on open files allows no more.",
                budget.limits.maxConnections, options.limits.maxConnections);
 
     std::vector<HttpWorker *> those;
@@ -372,8 +371,8 @@ std::optional<QString> Node::Private::listenForDns()
     if (const auto error = dns->listen(options.address, port))
         return u"Cannot answer DNS on %1: %2. Choose another --dns-port."_s.arg(endpoint, *error);
     qCInfo(lcNode,
-           "DNS answers on %ls for %s. Everybody who reaches this port learns the names, addresses and ports of live "
-           "hosts.",
+           "DNS answers on %ls for %s. Anyone who can reach this port can look up the names, addresses and ports of "
+           "live hosts.",
            qUtf16Printable(endpoint), options.dnsDomain.constData());
     return std::nullopt;
 }
@@ -476,7 +475,7 @@ void Node::stop()
         view->members, [&view](const Member &member) { return member.id != view->self && member.isLive(); });
     if (isAlone)
         return close();
-    qCInfo(lcNode, "Stopping: waiting until another member has the last writes.");
+    qCInfo(lcNode, "Stopping: waiting until another node has the last writes.");
     connect(d->gossip.get(), &GossipService::handedOver, this, &Node::close);
     d->writer->refuseWrites(); // Writes after leaving would reach no other node.
     d->gossip->handOver();

@@ -43,7 +43,7 @@ QString suggestion(const QString &unknown, const QStringList &known)
     for (const QString &name : known)
         candidates.push_back(name.toStdString());
     const std::vector<std::string> similar = similarNames(unknown.toLatin1().toStdString(), candidates);
-    return similar.empty() ? u"; nesoid --help lists what there is."_s
+    return similar.empty() ? u"; nesoid --help lists all settings."_s
                            : u"; did you mean %1?"_s.arg(QString::fromStdString(similar.front()));
 }
 
@@ -104,12 +104,12 @@ std::optional<QString> commandLineFault(const QCommandLineParser &parser)
 {
     if (const QStringList unknown = parser.unknownOptionNames(); !unknown.isEmpty()) {
         const QString name = (unknown.first().size() == 1 ? "-"_L1 : "--"_L1) + unknown.first();
-        return u"%1 is no option of nesoid"_s.arg(name) + suggestion(name, names(&Setting::optionName, isOption));
+        return u"%1 is not an option of nesoid"_s.arg(name) + suggestion(name, names(&Setting::optionName, isOption));
     }
     if (!parser.errorText().isEmpty())
         return parser.errorText();
     if (const QStringList rest = parser.positionalArguments(); !rest.isEmpty())
-        return u"%1 is no option: all options of nesoid begin with --."_s.arg(quoted(rest.first()));
+        return u"%1 is not an option: all options of nesoid begin with --."_s.arg(quoted(rest.first()));
     return std::nullopt;
 }
 
@@ -151,7 +151,7 @@ Result<Source, QString> fromEnvironment(const QProcessEnvironment &environment)
     const QStringList variables = environment.keys();
     for (const QString &variable : variables) {
         if (variable.startsWith("NESOI_"_L1) && !known.contains(variable) && !ofClient.contains(variable))
-            return u"%1 is no variable of nesoid"_s.arg(variable) + suggestion(variable, known);
+            return u"%1 is not a variable of nesoid"_s.arg(variable) + suggestion(variable, known);
     }
     Source source;
     for (const Setting &setting : settings()) {
@@ -171,7 +171,7 @@ std::optional<QString> addKey(Source &source, const SettingsEntry &entry, const 
     const auto known = std::find_if(settings().begin(), settings().end(),
                                     [&](const Setting &setting) { return isKey(setting) && setting.name == name; });
     if (name.contains(u'/'))
-        return u"%1 is in the section [%2]; settings stand at the top or in the section [nesoi]."_s.arg(
+        return u"%1 is in the section [%2]; settings belong at the top of the file or in the section [nesoi]."_s.arg(
             place, name.section(u'/', 0, 0));
     if (known == settings().end()) {
         const QStringList keys = names([](const Setting &setting) { return QString(setting.name); }, isKey);
@@ -198,8 +198,8 @@ Result<Source, QString> fromFile(const QString &file)
             file, text.error());
     const auto entries = parseSettingsFile(QString::fromUtf8(*text));
     if (!entries)
-        return uR"(%1 is no INI file: line %2 must be "key = value", "[nesoi]" or a comment that begins with # or ;.)"_s
-            .arg(file, QString::number(entries.error()));
+        return uR"(%1 is not an INI file: line %2 must be "key = value", "[nesoi]" or a comment after # or ;.)"_s.arg(
+            file, QString::number(entries.error()));
 
     Source source;
     QSet<QString> keys;
@@ -211,7 +211,7 @@ Result<Source, QString> fromFile(const QString &file)
     for (const Setting &setting : settings()) {
         const Given given = source.value(setting.name).value(0);
         if (!isList(setting) && given.texts.size() > 1)
-            return u"%1 must stand in double quotes because it holds a comma. %2"_s.arg(given.where, given.warning)
+            return u"%1 must be in double quotes because it contains a comma. %2"_s.arg(given.where, given.warning)
                 .trimmed();
     }
     return source;
@@ -283,7 +283,7 @@ Result<Options, QString> read(const Source &source)
     if (options.tlsCertificate.isEmpty() != options.tlsKey.isEmpty())
         return u"--tls-cert and --tls-key must be given together."_s;
     if (!options.tlsCertificate.isEmpty() && options.clusterKeyFile.isEmpty())
-        return u"--tls-cert needs --cluster-key-file: without a key, everybody may read and change all data. Make one "
+        return u"--tls-cert needs --cluster-key-file: without a key, anyone may read and change all data. Make one "
                "with --new-cluster-key."_s;
     return options;
 }

@@ -386,8 +386,8 @@ const std::vector<Setting> &settings()
          " but this."_s,
          seedAddress(), Repeatable},
         {"Cluster"_L1, "begin-alone"_L1, "WHEN"_L1,
-         u"Whether a node without the cluster's data may begin a cluster if it finds no member with data: never,"
-         " if-empty, or always (also with a part of the data)."_s,
+         u"Whether a node without the cluster's data may bootstrap a cluster if it finds no other node with data: "
+         "never, if-empty, or always (even with only a part of the data)."_s,
          choice(&Options::beginAlone,
                 {{u"never"_s, BeginAlone::Never},
                  {u"if-empty"_s, BeginAlone::IfEmpty},
@@ -411,25 +411,27 @@ const std::vector<Setting> &settings()
          Optional,
          Scope::CommandLine},
         {"Cluster"_L1, "priority"_L1, "N"_L1,
-         u"The live node with the highest priority becomes the leader; -1000: never."_s,
+         u"The live node with the highest priority becomes the leader. A node with -1000 never does."_s,
          number(-1000, 1000, of(&Options::priority))},
         {"Cluster"_L1, "copies"_L1, "N"_L1,
-         u"Number of disks that must have a write without ?copies, or majority. Not for heartbeats."_s, copiesValue()},
+         u"Number of nodes, or majority, that must have a write on disk unless the request has ?copies. Does not "
+         "apply to heartbeats of instances."_s,
+         copiesValue()},
         {"Cluster"_L1, "gossip-interval"_L1, "MS"_L1, u"Milliseconds between two rounds of gossip."_s,
          number(50, 60'000, of(&Options::gossipIntervalMs))},
         {"Cluster"_L1, "gossip-mtu"_L1, "BYTES"_L1, u"Maximum size of a gossip datagram."_s,
          number(512, 65'000, of(&Options::gossipMtu))},
         {"Cluster"_L1, "cut-off-hold"_L1, "SECONDS"_L1,
-         u"A node that sees no majority expires no host for this time; 0: it expires them as usual."_s,
+         u"How long a node that sees no majority keeps hosts from expiring; with 0, they expire as usual."_s,
          number(0, 86'400, of(&Options::cutOffHoldSeconds))},
         {"Cluster"_L1, "leave-from"_L1, "NETWORK"_L1,
          u"Accept POST /cluster/leave from this network, besides loopback. May be given several times."_s,
          network(&Options::leaveFrom), Repeatable},
 
-        {"Web-hooks"_L1, "hook-timeout"_L1, "SECONDS"_L1, u"Maximum time of a whole delivery."_s,
+        {"Web-hooks"_L1, "hook-timeout"_L1, "SECONDS"_L1, u"Maximum time for delivering one notification."_s,
          decimalSeconds(0.1, 60, of(&Options::hookTimeoutMs))},
         {"Web-hooks"_L1, "hook-connect-timeout"_L1, "SECONDS"_L1,
-         u"Part of it for looking up the receiver's name and connecting."_s,
+         u"Maximum part of that time for looking up the receiver's name and connecting."_s,
          decimalSeconds(0.1, 60, of(&Options::hookConnectTimeoutMs))},
         {"Web-hooks"_L1, "hook-allow"_L1, "NETWORK"_L1,
          u"Deliver only to receivers in this network. By default, all addresses are allowed except link-local ones and"
@@ -454,8 +456,8 @@ const std::vector<Setting> &settings()
          origin(), Repeatable},
 
         {"Discovery"_L1, "dns-port"_L1, "PORT"_L1,
-         u"Answer DNS questions about services on this port, over UDP and TCP; 0: do not. DNS knows no tokens:"
-         " everybody who reaches the port learns the names, addresses and ports of live hosts."_s,
+         u"Answer DNS queries about services on this port, over UDP and TCP; 0 turns DNS off. DNS needs no token: "
+         "anyone who can reach the port can look up the names, addresses and ports of live hosts."_s,
          number(0, 65535, of(&Options::dnsPort))},
         {"Discovery"_L1, "dns-domain"_L1, "NAME"_L1, u"Domain of all services."_s, domain()},
 
@@ -466,8 +468,8 @@ const std::vector<Setting> &settings()
          size(0, 1024 * gibi, of(&Options::historyBytes))},
 
         {"Backups"_L1, "backup-dir"_L1, "FOLDER"_L1,
-         u"Write checked copies of the data file to this folder. Several nodes can share it. By default, the node makes"
-         " no backups."_s,
+         u"Write verified copies of the data file to this folder. Several nodes can share it. By default, the node "
+         "makes no backups."_s,
          folderPath(&Options::backupDir)},
         {"Backups"_L1, "backup-every"_L1, "TIME"_L1, u"Time between two backups, such as 90s, 30m, 6h or 1d."_s,
          duration(&Options::backupEverySeconds)},
@@ -476,7 +478,7 @@ const std::vector<Setting> &settings()
 
         {"Limits"_L1, "threads"_L1, "N"_L1, u"Number of HTTP worker threads; 0 is one per processor core."_s,
          number(0, 1024, of(&Options::threads))},
-        {"Limits"_L1, "max-head"_L1, "SIZE"_L1, u"Maximum size of the request line and header fields together."_s,
+        {"Limits"_L1, "max-head"_L1, "SIZE"_L1, u"Maximum size of the request line and the headers together."_s,
          size(256, mebi, of(&HttpLimits::maxHead))},
         {"Limits"_L1, "max-body"_L1, "SIZE"_L1,
          u"Maximum size of a configuration file, or of the compact JSON of a document without one."_s,
@@ -509,15 +511,17 @@ const std::vector<Setting> &settings()
         {"Other"_L1, "config"_L1, "FILE"_L1, u"Read settings from this INI file."_s, settingsFilePath(), Optional,
          Scope::NotInFile},
         {"Other"_L1, "check"_L1, ""_L1,
-         u"Check the settings, keys, certificate, data file and backup folder. Changes nothing; the node may be running."_s,
+         u"Check the settings, keys, certificate, data file and backup folder. Changes nothing; the node may be "
+         "running."_s,
          actionSwitch(Action::Check), Optional, Scope::CommandLine},
         {"Other"_L1, "new-cluster-key"_L1, "FILE"_L1,
-         u"Make a file with a new cluster key. An existing file is never overwritten."_s, newClusterKeyPath(), Optional,
-         Scope::CommandLine},
+         u"Create a file with a new cluster key. An existing file is never overwritten."_s, newClusterKeyPath(),
+         Optional, Scope::CommandLine},
         {"Other"_L1, "admin-token"_L1, ""_L1,
-         u"Print the administrator's token, which follows from the first key of --cluster-key-file."_s,
+         u"Print the administrator's token, which is derived from the first key of --cluster-key-file."_s,
          actionSwitch(Action::ShowAdminToken), Optional, Scope::CommandLine},
-        {"Other"_L1, "help"_L1, ""_L1, u"Print this."_s, actionSwitch(Action::ShowHelp), Optional, Scope::CommandLine},
+        {"Other"_L1, "help"_L1, ""_L1, u"Print this help."_s, actionSwitch(Action::ShowHelp), Optional,
+         Scope::CommandLine},
         {"Other"_L1, "version"_L1, ""_L1, u"Print the version."_s, actionSwitch(Action::ShowVersion), Optional,
          Scope::CommandLine},
 

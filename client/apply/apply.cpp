@@ -44,7 +44,7 @@ Plan planFolder(Nodes &nodes, const ApplyOptions &options)
     for (const std::string &entry : folder.ignored)
         ignored.append(ignored.empty() ? "" : ", ").append(entry);
     if (!ignored.empty())
-        log("Ignored, because they are hidden, folders, or no configuration files: " + ignored);
+        log("Ignored, because they are hidden, are folders, or are not configuration files: " + ignored);
 
     const std::optional<std::string> &prefix = options.plan.prunedPrefix;
     const auto isBelowPrefix = [&](const auto &entry) { return entry.first.starts_with(*prefix); };
@@ -125,8 +125,8 @@ public:
         bool hasAll = true;
         for (const PlannedChange &change : m_changes) {
             if (rules && !rulesAllowWrite(*rules, change.path)) {
-                log("The token " + memberOf(memberOf(index, "token"), "name").text + " needs `write` on " + change.path
-                    + '.');
+                log("The token " + memberOf(memberOf(index, "token"), "name").text + " has no write permission on "
+                    + change.path + '.');
                 hasAll = false;
             }
         }
@@ -187,7 +187,7 @@ private:
         const RolloutResult result = startRollout(
             m_nodes, {nameInPath(change.path), change.body, change.format, change.etag}, *m_options.rollout);
         if (result.lacksInstances)
-            log("nesoi apply without --rollout also stores it without a trial.");
+            log("To store it without trying it on instances first, run nesoi apply without --rollout.");
         m_exitCode = result.exitCode;
         m_isUnknown = m_exitCode > WrongUsage; // The rollout may go on without this process.
         return m_exitCode == Success;

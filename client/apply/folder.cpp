@@ -67,10 +67,10 @@ Result<std::string, Error> readFolderEntry(const FilePath &path, const FilePath 
         return Error{path.string() + " cannot be read: " + error.message() + '.'};
     const FilePath relative = target.lexically_relative(workingTree);
     if (std::ranges::any_of(relative, [](const FilePath &part) { return part == ".." || part == ".git"; }))
-        return Error{path.string() + " is a link that leaves the files of " + workingTree.string()
+        return Error{path.string() + " is a link that points outside the files of " + workingTree.string()
                      + ". Copy its target into the folder."};
     if (!std::filesystem::is_regular_file(target, error))
-        return Error{path.string() + " is no regular file. Remove or rename it."};
+        return Error{path.string() + " is not a regular file. Remove or rename it."};
     return readFile(path.string(), maxFileDocumentBytes);
 }
 
@@ -89,12 +89,14 @@ void addFolderFile(Folder &folder, const FilePath &path, ConfigFormat format, co
     const std::string name = (isSchema ? path.stem().stem() : path.stem()).string();
     const auto refuse = [&](const std::string &why) { folder.unusable.push_back({path.string() + ": " + why}); };
     if (!isName(name))
-        return refuse("The name of an application has 1 to 128 of the characters 0-9A-Za-z._-. Rename the file.");
+        return refuse(
+            "The name of an application must consist of 1 to 128 of the characters 0-9A-Za-z._-. Rename the file.");
     if (isSchema && format != ConfigFormat::Json && format != ConfigFormat::Yaml)
         return refuse("A schema must be JSON or YAML, such as " + name + ".schema.json.");
     FolderFile &file = isSchema ? folder.applications[name].schema : folder.applications[name].config;
     if (file.exists())
-        return refuse(file.path + " is also /app/" + name + (isSchema ? "/schema" : "") + ". Remove or rename one.");
+        return refuse(file.path + " also defines /app/" + name + (isSchema ? "/schema" : "")
+                      + ". Remove or rename one of the two files.");
     file = {.path = path.string(), .format = format};
 
     Result<std::string, Error> bytes = readFolderEntry(path, workingTree);

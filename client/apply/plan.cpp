@@ -107,7 +107,8 @@ private:
                 fail("--prune", response);
                 return {};
             }
-            log("/app cannot be exported, so --prune misses schemas without an application, and what you cannot read.");
+            log("/app cannot be exported, so --prune will miss schemas that have no application, and resources that "
+                "you have no permission to read.");
             for (const ConfigValue &application : list.children)
                 names.insert(application.key);
         }
@@ -201,8 +202,8 @@ private:
         } else if (configFirst.status != 200) {
             const ConfigValue bridge = bridgeSchemas(application.storedSchema.value, application.schema);
             const std::string subject = schema.path
-                + " needs a step between it and the old schema; apply one that allows the old and the new "
-                  "configuration first";
+                + " needs an intermediate step; first apply a schema that allows both the old and the new "
+                  "configuration";
             if (!accept(subject, checkSchema(application.name, bridge))
                 || !accept(subject, checkBoth(application, bridge)))
                 return;
@@ -254,7 +255,7 @@ private:
         change.differences
             = describeSchemaDifferences(application.storedSchema.value, application.schema, m_options.showsSecrets);
         if (change.differences.empty())
-            change.differences.emplace_back("Only the order of members or the spelling of numbers differs.");
+            change.differences.emplace_back("Only the order of keys or the spelling of numbers differs.");
         return change;
     }
 
@@ -269,7 +270,8 @@ private:
         resource.etag = std::move(response.etag);
         if (resource.exists() && !resource.etag.empty())
             return true;
-        fail(resource.path + ": The response is no JSON with an ETag. Check --node and proxies.");
+        fail(resource.path
+             + ": The response is not JSON with an ETag. Check --node, and any proxy in front of the node.");
         m_isHopeless = true;
         return false;
     }
@@ -325,7 +327,7 @@ private:
         // All other files would fail in the same way.
         m_isHopeless = response.status == 0 || response.status == 401 || isUnknownRoute(response);
         if (isUnknownRoute(response)) // Compat(0.1.0): These nodes have neither schemas nor checks.
-            return fail("The node is too old for schemas and checks, which this command needs. Upgrade nesoid.");
+            return fail("The node is too old for schemas and validation, which this command needs. Upgrade nesoid.");
         if (!m_isHopeless)
             log(subject + ':');
         m_plan.exitCode = static_cast<ExitCode>(logRefusal(response));

@@ -31,7 +31,7 @@ void applyPatches(Configuration &configuration, const std::vector<const ConfigVa
         return;
     if (configuration.format != ConfigFormat::Json) {
         configuration.warning += configuration.warning.empty() ? "" : " ";
-        configuration.warning += "The member `for` is ignored, because it patches JSON only. Remove it.";
+        configuration.warning += "The field `for` is ignored, because its patches apply only to JSON. Remove it.";
         return;
     }
     const std::string before = printCompact(configuration.values);
@@ -51,7 +51,7 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
     const std::optional<EffectiveFile> effective = effectiveFile(*document);
     const ConfigValue *values = document->find("config");
     if (!effective || values == nullptr)
-        return Error{"The document has no member `config`."};
+        return Error{"The document has no `config` field."};
 
     Configuration configuration{.bytes = effective->file.bytes(),
                                 .format = effective->file.format,

@@ -108,7 +108,7 @@ void appendFileDifferences(std::vector<std::string> &lines, const EffectiveFile 
         = [](const ConfigFile &file) { return file.text.find("\r\n") == std::string::npos ? "LF" : "CRLF"; };
     append("The format", formatName(before.file.format), formatName(after.file.format));
     append("The encoding", encodingName(before.file.encoding), encodingName(after.file.encoding));
-    append("The end of lines", lineEnds(before.file), lineEnds(after.file));
+    append("The line ending", lineEnds(before.file), lineEnds(after.file));
     if (lines.empty() && before.file.text != after.file.text)
         lines.emplace_back("Only comments or layout differ.");
 }

@@ -158,7 +158,7 @@ Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, s
 
     error = overwriteInPlace(path, bytes);
     if (error == 0)
-        return path.string() + " is overwritten and not replaced in one step, because " + reason + '.';
+        return path.string() + " is overwritten in place instead of being replaced atomically, because " + reason + '.';
     if (error != EACCES || replaceInOneStep(path, bytes, Ownership::MayChange) != 0)
         return writeProblem(path, error);
     return path.string() + " was not writable, so it is now a new file of this user. Check its group and permissions.";

@@ -86,7 +86,7 @@ Result<Assignment, Error> Assignment::parse(const std::string &argument)
     assignment.isJson = argument[end] == ':';
     assignment.value = argument.substr(argument.find('=', end) + 1);
     if (assignment.isJson && !parseStrictJson(assignment.value))
-        return Error{"The value after " + key + ":= must be JSON. For a text, use " + key + "=VALUE."};
+        return Error{"The value after " + key + ":= must be JSON. For a string, use " + key + "=VALUE."};
     return assignment;
 }
 
@@ -99,8 +99,8 @@ std::optional<Error> Assignment::addTo(ConfigValue &patch, const ConfigValue &cu
     for (std::span<const std::string> rest = keys; !rest.empty();) {
         hasParent = old->type == ValueType::Object;
         if (!hasParent && old->type != ValueType::Null)
-            return Error{place.empty() ? "The configuration is no object, so it has no keys. Use nesoi edit."
-                                       : place + " is no object, so it has no keys. Set it as a whole."};
+            return Error{place.empty() ? "The configuration is not an object, so it has no keys. Use nesoi edit."
+                                       : place + " is not an object, so it has no keys. Set it as a whole."};
         names.push_back(takeMemberName(rest, *old));
         place += (place.empty() ? "" : ".") + names.back();
         old = &memberOf(*old, names.back());
@@ -108,7 +108,7 @@ std::optional<Error> Assignment::addTo(ConfigValue &patch, const ConfigValue &cu
     const ConfigValue parsed = isJson ? *parseStrictJson(value) : valueOfText(value, *old);
     if (hasNullMember(parsed))
         return Error{"The value of " + place
-                     + " has a member that is null, which a patch cannot store. Use nesoi edit."};
+                     + " has a key whose value is null, which a patch cannot store. Use nesoi edit."};
     if (parsed.type == ValueType::Null && !hasParent)
         return std::nullopt; // The patch would create the parents.
 

@@ -139,7 +139,7 @@ Command makeCompletionCommand(CommonOptions & /*common*/)
     const auto shell = std::make_shared<std::string>();
     Command command;
     command.name = "completion";
-    command.summary = "Prints the script with which a shell completes commands, options and paths";
+    command.summary = "Prints a shell script that completes commands, options and paths";
     command.options = {{"SHELL", shell.get(), "bash, zsh or fish", {Completion::Kind::Words, {"bash", "zsh", "fish"}}}};
     command.examples = {{"Add it to the start-up file of bash", "nesoi completion bash >>~/.bashrc"}};
     command.usesNodes = false;

@@ -34,7 +34,7 @@ Command makeDisableCommand(CommonOptions &common)
     const auto path = std::make_shared<std::string>();
     Command command;
     command.name = "disable";
-    command.summary = "Takes a host out of service, whatever its heartbeats say";
+    command.summary = "Takes a host out of service, regardless of its heartbeats";
     command.options
         = {pathArgument(*path, "Such as /srv/shop/web1", {"/srv/*/*"}), reasonOption(common), copiesOption(common)};
     command.examples = {{"Keep requests away from a host", "nesoi disable /srv/shop/web1 --reason \"new disk\""}};

@@ -64,7 +64,7 @@ Result<Draft, Error> Draft::open(const std::string &file)
     const std::optional<ConfigFormat> format = parseFormat(name);
     if (!folder.filename().string().starts_with(draftFolderPrefix) || !state || !format
         || draft.file.stem() != draft.application)
-        return Error{file + " is no text that `nesoi edit` has kept. Send other files with `nesoi put`."};
+        return Error{file + " is not a file that `nesoi edit` has kept. Send other files with `nesoi put`."};
     draft.format = *format;
     return draft;
 }

@@ -141,7 +141,7 @@ int EditCommand::run()
     if (code == Success || (!isEdited && !m_draft.hasEditorFiles()))
         m_draft.remove();
     else
-        log("Your text is kept. To go on: nesoi edit " + m_path + " --resume " + quotedForShell(m_draft.file));
+        log("Your text is kept. To continue: nesoi edit " + m_path + " --resume " + quotedForShell(m_draft.file));
     return code;
 }
 
@@ -206,7 +206,7 @@ int EditCommand::fetch()
         ? EffectiveFile{.file = {.text = response.body}, .source = EffectiveFile::Source::File}
         : effectiveFile(m_document);
     if (exists && (!current || m_etag.empty())) {
-        log("The response is no application with an ETag. Check --node, and proxies in front of the node.");
+        log("The response is not an application with an ETag. Check --node, and any proxy in front of the node.");
         return Failure;
     }
     m_current = current.value_or(EffectiveFile());
@@ -248,8 +248,8 @@ int EditCommand::runEditor()
         return 128 + m_signal;
     if (status == 0)
         return Success;
-    log("Nothing is stored, because the editor has ended with exit code " + std::to_string(exitCode(status))
-        + ". VISUAL or EDITOR names the editor.");
+    log("Nothing was stored, because the editor exited with code " + std::to_string(exitCode(status))
+        + ". To use another editor, set VISUAL or EDITOR.");
     return Failure;
 }
 
@@ -311,12 +311,13 @@ int EditCommand::store(const std::string &text)
     if (m_options.isSchema)
         return confirmCopies(response, m_common.nodes) ? Success : Failure;
     if (isFile && !m_draft.isFile)
-        log("The text is no strict JSON, so the application has a file now. Change it through " + m_path + "/config.");
+        log("The text is not strict JSON, so it was stored as a configuration file. Change it through " + m_path
+            + "/config.");
     // Compat(0.1.0): Its `nesoi run` delivers only JSON, and its nodes sort the keys.
     if (isFile)
         warnOfOldHosts(m_loop, m_common.nodes, m_options.application);
     else if (printCompact(memberOf(parseResponse(response.body), "config")) != printCompact(*json))
-        log("Warning: the node has sorted the keys, as version 0.1.0 does. To keep their order, use a newer node.");
+        log("Warning: the node has sorted the keys, as release 0.1.0 does. To keep their order, use a newer node.");
     return confirmCopies(response, m_common.nodes) ? Success : Failure;
 }
 
@@ -324,7 +325,7 @@ int EditCommand::store(const std::string &text)
 void EditCommand::explainConflict()
 {
     if (m_etag.empty()) {
-        log("It was deleted. If you go on, it is created again.");
+        log("It was deleted. If you continue, it will be created again.");
     } else if (const Result<std::string, Error> other = m_draft.saveOtherVersion(m_current.file.bytes())) {
         log("Its current text is in " + *other + ". Copy the changes into your text, which will replace it.");
     } else {
@@ -346,17 +347,17 @@ Command makeEditCommand(CommonOptions &common)
     command.summary = "Opens the configuration of an application in $VISUAL or $EDITOR";
     command.options = {
         pathArgument(options->path, "Such as /app/shop, or /app/shop/schema", {"/app/*", "/app/*/schema"}),
-        formatOption(options->format, "the present one, or else json"),
+        formatOption(options->format, "the current one, or else json"),
         {"--resume FILE",
          &options->keptFile,
-         "Goes on with a text that could not be stored",
+         "Continues with a text that could not be stored",
          {Completion::Kind::Files}},
         reasonOption(common),
         copiesOption(common),
     };
     command.examples = {
         {"Edit a configuration", "nesoi edit /app/shop"},
-        {"Begin a new one in YAML", "nesoi edit /app/mail --format yaml"},
+        {"Create a new one in YAML", "nesoi edit /app/mail --format yaml"},
     };
     command.check = [options] { return checkEdit(*options); };
     command.run = [options, &common] { return EditCommand(common, *options).run(); };

@@ -175,7 +175,7 @@ void HistoryCommand::printDifferences(const ConfigValue &entries)
             printLines({"Reason: " + entryText(entry, "reason")});
         const std::optional<Texts> texts = fetchTexts(entry);
         if (!texts) {
-            printLines({"  The differences are unknown, because a text is missing."});
+            printLines({"  The differences are unknown, because one of the two versions is missing."});
             continue;
         }
         const ResourceChanges &ofPath
@@ -192,7 +192,7 @@ int HistoryCommand::run()
         return reportRefusal(response, m_common.printsJson);
     const ConfigValue entries = parseResponse(response.body);
     if (entries.type != ConfigValue::Type::Array) {
-        log("The response is no history. Check --node, and proxies in front of the node.");
+        log("The response is not a history. Check --node, and any proxy in front of the node.");
         return Failure;
     }
     if (m_common.printsJson)
@@ -204,13 +204,13 @@ int HistoryCommand::run()
     else
         printEntries(entries);
     if (response.lacksHistory)
-        log("Warning: some versions are missing, because no node that has responded keeps them.");
+        log("Warning: some versions are missing, because none of the nodes that responded has them.");
     if (std::cmp_equal(entries.children.size(), m_options.limit)) {
         const std::string oldest = originOf(entries.children.back())[1];
         if (!parseResponse(get(listPath("limit=1&before=" + oldest)).body).children.empty())
             log("There are older versions. --limit shows up to 1000.");
     }
-    return m_failure ? logRefusal(*m_failure, "So not all changes are described.") : Success;
+    return m_failure ? logRefusal(*m_failure, "Some changes are therefore shown without details.") : Success;
 }
 
 } // namespace

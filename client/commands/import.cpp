@@ -23,14 +23,14 @@ Command makeImportCommand(CommonOptions &common)
     const auto options = std::make_shared<ImportArguments>();
     Command command;
     command.name = "import";
-    command.summary = "Writes what differs in an export of Nesoi or of Consul's keys";
+    command.summary = "Imports an export of Nesoi or of Consul's keys, and writes what differs";
     command.options = {
         {"FILE",
          &options->file,
-         "A file of nesoi export or of consul kv export;\n- is the standard input",
+         "A file from nesoi export or consul kv export;\n- is the standard input",
          {Completion::Kind::Files}},
         dryRunOption(options->isDryRun),
-        {"--partial", &options->isPartial, "Leaves out Consul's keys that cannot be kept"},
+        {"--partial", &options->isPartial, "Skips the Consul keys that cannot be imported"},
         {"--replace", &options->replaces,
          "Lets Consul's keys replace a configuration even\nif it loses keys, types or its file"},
         reasonOption(common),
@@ -38,7 +38,7 @@ Command makeImportCommand(CommonOptions &common)
     };
     command.examples = {
         {"Show what an import would change", "nesoi import all.json --dry-run"},
-        {"Import those of Consul's keys that can be kept", "nesoi import consul.json --partial"},
+        {"Import Consul's keys, and skip those that cannot be imported", "nesoi import consul.json --partial"},
     };
     command.run
         = [options, &common] { return importResources(common.nodes, options->file, *options, common.printsJson); };

@@ -75,16 +75,16 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
         return requester.exitCode();
     }
     if (losesValues)
-        log("Warning: the name " + file
-            + " makes it a text, so `config` has lost its keys. To keep them, use --format.");
+        log("Warning: because of its name, " + file
+            + " was stored as plain text, so `config` has lost its keys. To keep them, use --format.");
     if (body->empty() && isNamelessFile(file) && isConfigPath(path))
         log("Warning: the input was empty. The earlier file is in /app/" + nameInPath(path)
             + "/config/history/previous.");
     if (isConfigPath(path)) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
         warnOfOldHosts(requester.loop(), common.nodes, nameInPath(path));
     if (requester.isRepeated() && requester.status() == 200 && matchesPath(path, {"/tokens/*"}))
-        log("Warning: the response of a node was lost, and with it the secret if the token is new. In that case, "
-            "delete the token and create it again.");
+        log("Warning: the response of a node was lost. If the token is new, its secret was lost too: delete the token "
+            "and create it again.");
     if (common.printsJson) {
         printBody(*text);
         return requester.exitCode();
@@ -109,13 +109,13 @@ Command makePutCommand(CommonOptions &common)
                      "Such as /app/shop for a JSON document, or\n/app/shop/config for a configuration file",
                      resourcePatterns()),
         {"[FILE]", &options->file, "The new text. Default: the standard input", {Completion::Kind::Files}},
-        formatOption(options->format, "by the name of FILE; for the standard\ninput, the present format"),
+        formatOption(options->format, "by the name of FILE; for the standard\ninput, the current format"),
         reasonOption(common),
         copiesOption(common),
     };
     command.examples = {
         {"Store a configuration file", "nesoi put /app/shop/config application.yml"},
-        {"Store a schema on most nodes", "nesoi put /app/shop/schema shop.schema.json --copies majority"},
+        {"Store a schema on a majority of the nodes", "nesoi put /app/shop/schema shop.schema.json --copies majority"},
     };
     command.check = [options, &common] { return checkPut(common, *options); };
     command.run

@@ -18,7 +18,7 @@ Command makeRestoreCommand(CommonOptions &common)
     command.options = {
         {"BACKUP",
          &options->backup,
-         "A backup, a folder for its newest backup, or - for\nthe standard input",
+         "A backup file, a folder (its newest backup is\nused), or - for the standard input",
          {Completion::Kind::Files}},
         pathsArgument(options->paths),
         dryRunOption(options->isDryRun),

@@ -55,7 +55,7 @@ Command makeRolloutCommand(CommonOptions &common)
     const auto options = std::make_shared<RolloutArguments>();
     Command command;
     command.name = "rollout";
-    command.summary = "Changes a configuration in steps, and takes it back if an instance fails";
+    command.summary = "Changes a configuration in steps, and rolls back if an instance fails";
     command.options = joinOptions({
         {
             pathArgument(options->path, "Such as /app/shop", {"/app/*"}),
@@ -75,7 +75,7 @@ Command makeRolloutCommand(CommonOptions &common)
              .excludes = {"FILE"}},
             {.synopsis = "--abort",
              .target = &options->aborts,
-             .help = "Takes the change back",
+             .help = "Rolls back the change",
              .excludes = {"FILE", "--promote"}},
             reasonOption(common), // There is no --copies: the leader writes the application, and not this client.
             showSecretsOption(options->rollout.showsSecrets),

@@ -92,7 +92,8 @@ int setValues(CommonOptions &common, const SetOptions &options)
     if (!response.warning.empty())
         log("Warning: " + response.warning);
     if (options.path.starts_with("/srv/") && before.find("ttl") != nullptr)
-        log("Warning: the host has a ttl. If its next heartbeat is a PUT, as from nesoi run, that undoes this change.");
+        log("Warning: the host has a ttl. If it sends its heartbeats with PUT, as nesoi run does, the next one will "
+            "undo this change.");
     return confirmCopies(response, nodes) ? Success : Failure;
 }
 
@@ -107,8 +108,10 @@ Command makeSetCommand(CommonOptions &common)
     command.options = {
         pathArgument(options->path, "Such as /app/shop or /srv/shop/web1", {"/app/*", "/srv/*/*"}),
         {"ASSIGNMENT", &options->texts,
-         "KEY=VALUE, such as pool.max=30. VALUE is JSON or\ntext; a text stays a text. KEY:=JSON changes the\n"
-         "type, and KEY=null removes KEY. \\. is a dot in a\nname"},
+         "KEY=VALUE, such as pool.max=30. VALUE is JSON or\n"
+         "text; a string stays a string. KEY:=JSON changes\n"
+         "the type, and KEY=null removes KEY. Write \\. for\n"
+         "a dot in a name"},
         reasonOption(common),
         copiesOption(common),
         showSecretsOption(options->showsSecrets),
@@ -116,7 +119,7 @@ Command makeSetCommand(CommonOptions &common)
     command.examples = {
         {"Change one value and remove another. For a stored file, use nesoi edit",
          "nesoi set /app/shop pool.max=30 debug=null"},
-        {"Replace a text by a number", "nesoi set /app/shop port:=80"},
+        {"Replace a string with a number", "nesoi set /app/shop port:=80"},
     };
     command.check = [options] { return checkSet(*options); };
     command.run = [options, &common] { return setValues(common, *options); };

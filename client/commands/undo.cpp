@@ -85,7 +85,7 @@ int UndoCommand::run()
     if (m_earlier.status != 200)
         return reportMissingVersion(exists);
     if (exists && current.etag.empty()) {
-        log("The response has no ETag. Check --node, and proxies in front of the node.");
+        log("The response has no ETag. Check --node, and any proxy in front of the node.");
         return Failure;
     }
     if (hasEarlierText(current)) {
@@ -114,7 +114,8 @@ int UndoCommand::reportMissingVersion(bool exists) const
 {
     std::string advice;
     if (m_earlier.status == 404 && (!m_options.version.empty() || hasProblemType(m_earlier, "incomplete")))
-        advice = "With nesoi: nesoi history " + m_path + ". The version of a deletion has no text.";
+        advice = "To list the versions: nesoi history " + m_path
+            + ". A version that records a deletion has no content to restore.";
     else if (m_earlier.status == 404 && exists)
         advice = "To undo its creation: nesoi delete " + m_path;
     return reportRefusal(m_earlier, m_common.printsJson, advice);
@@ -143,14 +144,15 @@ int UndoCommand::store(const HttpResponse &current)
     if (response.status == 412) {
         if (m_common.printsJson)
             printBody(response.body);
-        log(m_path + " has changed meanwhile, so the node has refused the undo. See: nesoi history " + m_path);
+        log(m_path + " has changed in the meantime, so the node has refused the undo. See: nesoi history " + m_path);
         return Failure;
     }
     if (response.status / 100 != 2) {
         return reportRefusal(
             response, m_common.printsJson,
-            response.isRepeated ? "The undo may be stored, and a second one would undo it. See: nesoi history " + m_path
-                                : "");
+            response.isRepeated
+                ? "The undo may have been stored, and a second undo would reverse it. See: nesoi history " + m_path
+                : "");
     }
     printResult(response, current.status != 200);
     return confirmCopies(response, m_common.nodes) ? Success : Failure;
@@ -163,7 +165,7 @@ void UndoCommand::printResult(const HttpResponse &response, bool isNew)
     if (!m_common.printsJson && matchesPath(m_path, {"/tokens/*"}) && stored.find("token") != nullptr)
         printLines({"Its new token, which is shown only now: " + memberOf(stored, "token").text});
     if (isNew && matchesPath(m_path, {"/*/*/web-hooks/*"}))
-        log("Warning: a web-hook comes back without its secret. If it had one, set a new one.");
+        log("Warning: a web-hook is restored without its secret. If it had one, set a new one.");
     if (!response.warning.empty())
         log("Warning: " + response.warning);
 }
@@ -176,12 +178,12 @@ Command makeUndoCommand(CommonOptions &common)
     Command command;
     command.name = "undo";
     command.synonyms = {"revert", "rollback"};
-    command.summary = "Brings back an earlier version of a resource, also after its deletion";
+    command.summary = "Rolls a resource back to an earlier version, even after its deletion";
     command.options = {
         pathArgument(options->path, "Such as /app/shop", resourcePatterns()),
         {.synopsis = "[VERSION]",
          .target = &options->version,
-         .help = "One that history shows. Default: the previous one",
+         .help = "A version from the history. Default: the previous one",
          .refusesEmptyValue = true},
         dryRunOption(options->isDryRun),
         reasonOption(common),

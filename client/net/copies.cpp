@@ -42,7 +42,7 @@ bool confirmCopies(const HttpResponse &response, const Nodes &nodes)
     // Compat(0.1.0): "Upgrade nesoid" is for these nodes, which ignore ?copies.
     log("The change is stored, but the response does not confirm --copies " + nodes.copies + ". "
         + (response.isRepeated ? "The response of the node that has stored it was lost."
-                               : "Upgrade nesoid, and check that proxies pass on the field Nesoi-Copies."));
+                               : "Upgrade nesoid, and check that proxies pass on the Nesoi-Copies header."));
     return false;
 }
 

@@ -88,7 +88,7 @@ std::string CredentialFile::tokenHint() const
     const std::string place = "line " + std::to_string(line - m_lines.begin() + 1) + " of " + m_path;
     if (line->starts_with("nesoi_") && isName(token()))
         return "The token is from " + place + '.';
-    return "Correct " + place + ": it must be only the token, which begins with nesoi_.";
+    return "Correct " + place + ": it must contain only the token, which begins with nesoi_.";
 }
 
 } // namespace nesoi

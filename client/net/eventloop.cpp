@@ -283,7 +283,7 @@ void HttpTransfer::finish(CURLcode result)
         response.error = "The file cannot be read to its end, or has become shorter. Nothing was written.";
         response.isFinal = true;
     } else if (result == CURLE_SSL_CACERT_BADFILE && m_request.certificates) {
-        response.error = "The file of --ca must have certificates in PEM format";
+        response.error = "The --ca file must contain certificates in PEM format";
     } else if (result == CURLE_WRITE_ERROR) {
         if (response.error.empty())
             response.error = "The response is too large";

@@ -89,7 +89,7 @@ void warnOfOldHosts(EventLoop &loop, Nodes &nodes, const std::string &applicatio
     if (count > maxNamed)
         names += " and " + std::to_string(count - maxNamed) + " more";
     if (count > 0)
-        log("Warning: An old `nesoi run` writes the values as JSON, and not this file. Upgrade nesoi on " + names
+        log("Warning: An old `nesoi run` writes the values as JSON instead of this file. Upgrade nesoi on " + names
             + '.');
 }
 

@@ -184,7 +184,7 @@ void NodeRequest::receive(HttpResponse response)
     if (hasFailed(response) && response.isFinal) {
         if (!response.hasUnreadableFile)
             response.error = "The response of " + withoutPassword(m_nodes.urls[m_node])
-                + describeProxy(m_nodes.urls[m_node]) + " has broken off: " + response.error + '.';
+                + describeProxy(m_nodes.urls[m_node]) + " was interrupted: " + response.error + '.';
         finish(std::move(response));
     } else if (hasFailed(response) || response.status == 401
                || (isConfigPath(m_request.url) && isUnknownRoute(response))) { // Compat(0.1.0): No /config there.
@@ -228,10 +228,11 @@ void NodeRequest::skipNode(HttpResponse response)
         m_nodes.localAddress = result.localAddress;
     } else if (m_hasMetOldNode) { // Compat(0.1.0): These nodes know no configuration files.
         result.status = 501; // Not 404, which would mean that the application does not exist.
-        result.error = "No node knows configuration files (" + m_errors
+        result.error = "No node supports configuration files (" + m_errors
             + "). Upgrade nesoid, or use the JSON document /app/" + nameInPath(m_request.url) + '.';
     } else {
-        result.error = (m_hasMetUnavailableNode ? "No node is available (" : "No node responds (") + m_errors + ").";
+        result.error
+            = (m_hasMetUnavailableNode ? "No node is available (" : "Cannot reach any node (") + m_errors + ").";
     }
     finish(std::move(result));
 }
@@ -301,7 +302,7 @@ void NodeRequest::accept(HttpResponse response)
     if (response.isCutOff != std::exchange(m_nodes.hasWarnedOfCutOff, response.isCutOff)) {
         log(response.isCutOff ? "Warning: " + cutOffText(url)
                     + ". Its data may be out of date, and changes reach the other nodes only later."
-                              : withoutPassword(url) + " is used, and it is not cut off.");
+                              : withoutPassword(url) + " is now in use, and it is not cut off.");
     }
     finish(std::move(response));
 }

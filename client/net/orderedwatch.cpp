@@ -162,10 +162,11 @@ void OrderedWatch::finishRound()
             m_blocked();
     } else if (!m_olderSince) {
         m_olderSince = Clock::now();
-        logOnce("All nodes have an older version of " + m_path + ". It is used if it stays for " + delay + '.');
+        logOnce("All nodes have an older version of " + m_path + ". It will be used if they keep it for " + delay
+                + '.');
     } else if (Clock::now() - *m_olderSince >= olderVersionDelay) {
         log("The older version of " + m_path + " is used, because all nodes have kept it for " + delay
-            + ", as after a restore.");
+            + ", which can happen after a restore.");
         m_position = WatchPosition(m_path);
         passOn(m_nodes.current, *m_round.older, m_position.versionsIn(*m_round.older));
         resume();

@@ -49,7 +49,8 @@ ResourceChanges::ResourceChanges(Nodes &nodes, std::string path, bool showsSecre
     if (response.status == 200)
         m_options.schemas.push_back(parseResponse(response.body));
     else if (response.status != 404)
-        log("Warning: only names tell which values are secret, because the schema is unknown. " + problemOf(response));
+        log("Warning: the schema is unknown, so secret values are recognized only by the names of their keys. "
+            + problemOf(response));
 }
 
 std::vector<std::string> ResourceChanges::describe(const ConfigValue &before, const ConfigValue &after) const

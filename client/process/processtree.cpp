@@ -184,7 +184,8 @@ void ProcessTree::terminateProcess(const ProcessTable &table, pid_t process)
 void ProcessTree::terminateNext()
 {
     if (m_terminated.empty()) {
-        log("The program has ended, so its other processes are stopped. A server must stay in the foreground.");
+        log("The program has exited, so its remaining processes are being stopped. A server must stay in the "
+            "foreground.");
         terminate();
         return;
     }
@@ -211,12 +212,12 @@ void ProcessTree::killAll()
 {
     m_terminationTimer.stop();
     if (m_killRounds++ == 0)
-        log(m_keeper.process != 0 ? "Processes of the program have not ended in time. They are killed."
-                                  : "The process run-keeper was killed, so the program is killed, too.");
+        log(m_keeper.process != 0 ? "Some processes of the program did not exit in time, and are being killed."
+                                  : "The process run-keeper was killed, so the program is being killed too.");
     if (m_keeper.process == 0 && roots(ProcessTable()).empty()) {
         finish();
     } else if (m_killRounds > maxKillRounds) {
-        log("Some processes of the program cannot be killed. They may belong to another user. End them yourself.");
+        log("Some processes of the program cannot be killed. They may belong to another user. Stop them yourself.");
         finish();
     } else {
         sendToAll(SIGKILL);

@@ -98,7 +98,7 @@ int reportRefusedStart(const HttpResponse &response, const std::string &path, co
     }
     std::string advice;
     if (hasProblemType(response, "no-instances"))
-        advice = "nesoi put stores a file without a trial.";
+        advice = "To store a file without trying it on instances first, use nesoi put.";
     else if (hasProblemType(response, "rollout-running"))
         advice = "To follow it: nesoi rollout " + path + ". To end it, add --abort or --promote.";
     return reportRefusal(response, options.printsJson, advice);
@@ -108,7 +108,7 @@ int reportRefusedStart(const HttpResponse &response, const std::string &path, co
 int reportMissingRollout(const RolloutFollower &follower, const HttpResponse &response, const RolloutOptions &options)
 {
     if (response.status / 100 == 2) {
-        log("The response is no rollout. Check --node, and proxies in front of the node.");
+        log("The response is not a rollout. Check --node, and any proxy in front of the node.");
         return Failure;
     }
     const int code = reportRefusal(response, options.printsJson);
@@ -152,7 +152,7 @@ RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const Rollo
     if (!isUnclear && response.status / 100 != 2)
         return {reportRefusedStart(response, path, options), hasProblemType(response, "no-instances")};
     const int code = logRefusal(response);
-    log("The rollout may have started nevertheless. To find out: nesoi rollout " + path);
+    log("The rollout may have started anyway. To find out: nesoi rollout " + path);
     return {follower.interruption() != 0 ? follower.interruption() : code};
 }
 
@@ -168,7 +168,7 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     const std::string path = "/app/" + application;
     const HttpResponse current = sendAndWait(loop, nodes, commandRequest("GET", path));
     if (current.status == 404) {
-        log(path + " does not exist, so there is no version to go back to. Create it with: nesoi put " + path
+        log(path + " does not exist, so there is no version to roll back to. Create it with: nesoi put " + path
             + "/config FILE");
         return Failure;
     }
@@ -184,7 +184,7 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     // The message of a node about a syntax error may quote a secret.
     const Result<ConfigValue, Error> after = withConfigFile(before, candidate.bytes, *format);
     if (!after) {
-        log(file + " is no valid " + std::string(formatName(*format)) + ": " + after.error().text
+        log(file + " is not valid " + std::string(formatName(*format)) + ": " + after.error().text
             + " If it has another format, use --format.");
         return Failure;
     }

@@ -287,7 +287,7 @@ int RolloutFollower::finish(const Recovery &recovery)
 
 void RolloutFollower::logHowToGoOn() const
 {
-    log("The rollout goes on in the cluster. To follow it: nesoi rollout " + m_application
+    log("The rollout continues in the cluster. To follow it: nesoi rollout " + m_application
         + ". To end it, add --abort or --promote.");
 }
 

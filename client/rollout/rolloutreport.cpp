@@ -17,8 +17,10 @@ namespace
 std::string describeFailure(const RolloutRecord::HostCause &failure)
 {
     static const std::map<std::string, std::string> phrases{
-        {"verify", "its --verify command refuses the change"}, {"exit", "its program has ended since the change"},
-        {"check", "its check fails since the change"},         {"write", "it cannot write the new file"},
+        {"verify", "its --verify command refuses the change"},
+        {"exit", "its program has exited since the change"},
+        {"check", "its health check has been failing since the change"},
+        {"write", "it cannot write the new file"},
         {"expired", "it has expired since the change"},
     };
     const auto found = phrases.find(failure.cause);
@@ -34,7 +36,7 @@ std::string describeSkipping(const std::string &cause)
 {
     static const std::map<std::string, std::string> phrases{
         {"old-client", "nesoi is too old for rollouts"}, // Compat(0.1.0): Its `nesoi run` tries no candidates.
-        {"no-reload", "the program gets no changes while it runs"},
+        {"no-reload", "the program does not reload its configuration"},
         {"dead", "not alive"},
         {"maintenance", "out of service"},
     };
@@ -125,11 +127,11 @@ std::string RolloutReport::endLine(const Recovery &recovery) const
     const std::size_t others = m_instances - m_state.reachedHosts().size();
     const std::string share = ' ' + std::to_string(others) + " of " + std::to_string(m_instances) + " instances ";
     if (m_state.phase == Promoted)
-        return "Promoted. The change is stored." + (others > 0 ? share + "did not try it before." : "");
+        return "Promoted. The change is stored." + (others > 0 ? share + "did not try it first." : "");
     const std::string spared = others > 0 ? share + "never got the change." : "";
     if (m_state.phase == Superseded)
         return "Superseded by another change of the application." + spared;
-    return (m_state.phase == Aborted ? "Aborted." : "Taken back.") + healthOf(recovery) + spared;
+    return (m_state.phase == Aborted ? "Aborted." : "Rolled back.") + healthOf(recovery) + spared;
 }
 
 } // namespace nesoi

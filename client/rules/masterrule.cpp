@@ -49,7 +49,7 @@ JsonMembers MasterRule::attributes() const
 void MasterRule::advanceTo(Time now)
 {
     if (m_self.state != State::Standby && now >= m_leaseEnd)
-        resign("Its check fails, or no node has confirmed a heartbeat in time.");
+        resign("Its health check is failing, or no node has confirmed a heartbeat in time.");
 }
 
 void MasterRule::confirmHeartbeat(Time sentAt, const std::string &updatedAt, Time now)
@@ -112,7 +112,7 @@ void MasterRule::programStops(Time now)
 {
     if (isMaster()) // Otherwise a program that is restarted again and again could win each election.
         holdBack(now);
-    resign("The program stops.");
+    resign("The program is stopping.");
 }
 
 void MasterRule::declineRole(std::string reason, Time now)

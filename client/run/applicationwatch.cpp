@@ -68,7 +68,7 @@ void ApplicationWatch::receive(const HttpResponse &response)
     else if (response.status == 404)
         log("The application " + m_path + " does not exist yet. The program starts when it is created.");
     else if (isAvailable())
-        log("Changes of " + m_path + " are not noticed at the moment: " + problemOf(response));
+        log("Changes to " + m_path + " cannot be received at the moment: " + problemOf(response));
     else
         useLocalCopy("cannot be read: " + problemOf(response));
 }
@@ -157,7 +157,7 @@ void ApplicationWatch::processAccepted(const Offer &offer)
 void ApplicationWatch::refuseApplication(const RefusedVersion &refusal)
 {
     const bool isNew = m_rule.refuseApplication(refusal);
-    const std::string reason = "of " + refusal.version + " is refused: " + refusal.detail;
+    const std::string reason = "(version " + refusal.version + ") is refused: " + refusal.detail;
     if (isNew && m_rule.good())
         log(m_path + ' ' + reason + " The program keeps its configuration.");
     else if (isNew)
@@ -169,7 +169,7 @@ void ApplicationWatch::refuseApplication(const RefusedVersion &refusal)
 void ApplicationWatch::refuseCandidate(const RefusedVersion &refusal)
 {
     if (m_rule.refuseCandidate(refusal))
-        log("The rollout of " + m_path + " of " + refusal.version + " is refused: " + refusal.detail
+        log("The rollout of " + m_path + " (version " + refusal.version + ") is refused: " + refusal.detail
             + " The program gets the last good version.");
 }
 
@@ -191,7 +191,7 @@ std::optional<Error> ApplicationWatch::apply(bool isStart)
     std::optional<Error> problem = write(isStart);
     if (!problem) {
         if (chosen->isCandidate() && chosen != m_rule.current())
-            log("The program tries the rollout of " + m_path + " of " + chosen->version() + '.');
+            log("The program is trying the rollout of " + m_path + " (version " + chosen->version() + ").");
         m_rule.confirmDelivery(isStart, Clock::now());
         return std::nullopt;
     }

@@ -55,8 +55,8 @@ void Environment::add(const std::string &application, const Configuration &confi
     if (configuration.values.type == ConfigValue::Type::Object)
         addMembers(application, configuration.storedFormat, configuration.values, {});
     else
-        log("--env passes nothing of " + application
-            + ", because its configuration has no keys at the top: it is a text, a list, or YAML with several "
+        log("--env passes no variables for " + application
+            + ", because its configuration has no top-level keys: it is plain text, a list, or YAML with several "
               "documents.");
 }
 
@@ -92,7 +92,7 @@ std::vector<std::string> Environment::variablesFor(const std::vector<std::string
         if (variable->text.find('\0') != std::string::npos)
             cause = "it contains a NUL character";
         else if (size > maxSize)
-            cause = "a variable can have " + std::to_string(maxSize) + " bytes";
+            cause = "a variable can have at most " + std::to_string(maxSize) + " bytes";
         else if (size + bytesPerWord > freeBytes)
             cause = "the variables together are too large";
 

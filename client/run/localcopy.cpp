@@ -49,7 +49,7 @@ void LocalCopy::cache(const Offer &application)
         std::ignore = m_cachedPosition.write(application.position);
     else if (!std::exchange(m_hasWarned, true))
         log("No copy of /app/" + m_name
-            + " is kept for a start without nodes. For that, set XDG_CACHE_HOME to a folder of "
+            + " can be kept for a start while no node is reachable. To keep one, set XDG_CACHE_HOME to a folder of "
               "this user with free space, or use --app NAME=FILE.");
 }
 

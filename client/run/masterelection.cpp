@@ -90,7 +90,8 @@ void MasterElection::checkRights()
         if (response.status == 404)
             requestHosts();
         else if (response.status == 403)
-            processFailure("--elect needs a token that may read all of " + m_service + ". Add this right to it.");
+            processFailure("--elect needs a token with read permission on all of " + m_service
+                           + ". Add this permission to the token.");
         else
             processFailure(problemOf(response));
     });
@@ -119,7 +120,7 @@ void MasterElection::processHosts(const HttpResponse &response, Clock::time_poin
     if (response.status == 200) {
         const ConfigValue hosts = parseResponse(response.body);
         if (hosts.type != ConfigValue::Type::Object) {
-            processFailure("The response is no list of hosts. Check --node.");
+            processFailure("The response is not a list of hosts. Check --node.");
             return;
         }
         m_etag = response.etag;

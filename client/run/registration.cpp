@@ -193,7 +193,7 @@ void Registration::processCheck(const HttpResponse &response)
         sendHeartbeat();
     const bool isStarting = !m_mayBeRegistered && Clock::now() - m_startedAt < 3 * m_interval;
     if (!isHealthy && !isStarting)
-        logProblem("The check " + withoutPassword(m_options.check) + " fails: "
+        logProblem("The health check " + withoutPassword(m_options.check) + " is failing: "
                    + (response.error.empty() ? "HTTP status " + std::to_string(response.status) : response.error)
                    + '.');
     // While the program starts, checks come more often, so that it is available soon.
@@ -284,8 +284,8 @@ void Registration::processEntry(const HttpResponse &response)
     } else if (belongsToOtherInstance(entryOf(response))) {
         m_mayBeRegistered = false;
         logProblem("Another instance has registered " + m_path
-                   + ". This one is not listed until that one ends. "
-                     "Give each its own name with --srv SERVICE/HOST.");
+                   + ". This instance is not listed until the other one exits. Give each instance its own name with "
+                     "--srv SERVICE/HOST.");
     } else {
         m_otherWrittenAt.clear();
         m_etag.clear();

@@ -205,15 +205,17 @@ void Supervisor::terminate()
 void Supervisor::processEndOfProgram(int code)
 {
     if (m_restartRule.isRunning() && m_changeSignal.mayHaveCaused(code)) {
-        log("The signal for the change has ended the program, so it is restarted. Use --on-change restart for it.");
+        log("The program exited on the --on-change signal, so it is restarted. Use --on-change restart for this "
+            "program.");
         m_restartRule.restart();
     } else if (m_restartRule.isRunning() && m_roleSignal.mayHaveCaused(code)) {
-        log("The signal for the role has ended the program, so it is restarted. Handle it, or omit --on-role.");
+        log("The program exited on the --on-role signal, so it is restarted. Handle the signal in the program, or omit "
+            "--on-role.");
         m_restartRule.restart();
     } else if (m_restartRule.blamesConfiguration()
                && m_applications.refuseTriedCandidates(
                    // Compat(0.2.0): Released and present programs match "with exit code N." at the end.
-                   {"exit", "The program has ended with exit code " + std::to_string(code) + '.'})) {
+                   {"exit", "The program exited with exit code " + std::to_string(code) + '.'})) {
         m_restartRule.restart();
     }
     m_programExitCode = code;
@@ -282,7 +284,7 @@ void Supervisor::processFailedTrial()
 {
     m_trialRule->setCandidate(nullptr, Clock::now());
     if (m_restartRule.blamesConfiguration()
-        && m_applications.refuseTriedCandidates({"check", "The check fails since the change."}))
+        && m_applications.refuseTriedCandidates({"check", "The health check has been failing since the change."}))
         applyChange();
 }
 

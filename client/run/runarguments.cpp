@@ -155,7 +155,7 @@ std::optional<Error> readApplications(const std::vector<std::string> &texts, Run
         return Error{std::string("--env and --on-change need an application: add --app NAME=FILE.")
                      + (run.elects ? " For a change of the role, use --on-role." : "")};
     if (!prefix.empty() && (!isName(prefix) || prefix.find_first_of(".-") != std::string::npos || prefix[0] <= '9'))
-        return Error{"--env must be the beginning of a variable's name, such as SHOP_, not \"" + prefix + "\"."};
+        return Error{"--env must be a prefix for variable names, such as SHOP_, not \"" + prefix + "\"."};
     return std::nullopt;
 }
 
@@ -173,7 +173,8 @@ Result<std::map<std::string, std::vector<std::string>>, Error> parseVerifyComman
         if (!words)
             return words.error();
         if (!commands.emplace(name, *std::move(words)).second)
-            return Error{"An application can have only one --verify. Name each: --verify 'shop=COMMAND'."};
+            return Error{"An application can have only one --verify. Name the application in each one: --verify "
+                         "'shop=COMMAND'."};
     }
     return commands;
 }

@@ -46,12 +46,12 @@ void Verifier::start(std::string_view bytes, std::vector<std::string> variables)
                              .endsWithParent = true};
     const Result<Keeper, StartFailure> keeper = startCommandKeeper(start, path);
     if (!keeper) {
-        failAfter({}, {"verify", "The command of --verify cannot be started."});
+        failAfter({}, {"verify", "The --verify command cannot be started."});
         return;
     }
     m_keeper = *keeper;
     failAfter(std::chrono::duration_cast<Clock::duration>(m_timeout),
-              {"verify", "The command of --verify has not ended in time."});
+              {"verify", "The --verify command did not finish in time."});
 }
 
 void Verifier::cancel()
@@ -77,7 +77,7 @@ void Verifier::collectResult()
     else
         finish(
             // Compat(0.2.0): Released and present programs match "with exit code N." at the end.
-            RefusedVersion{"verify", "The command of --verify has ended with exit code " + std::to_string(code) + '.'});
+            RefusedVersion{"verify", "The --verify command failed with exit code " + std::to_string(code) + '.'});
 }
 
 void Verifier::failAfter(Clock::duration delay, RefusedVersion refusal)

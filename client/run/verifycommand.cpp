@@ -46,7 +46,7 @@ Result<std::vector<std::string>, Error> splitCommandWords(std::string_view text)
             words.back() += c;
     }
     if (quote != '\0')
-        return Error{std::string("The command of --verify lacks a closing ") + quote + '.'};
+        return Error{std::string("The --verify command lacks a closing ") + quote + '.'};
     return words;
 }
 
@@ -61,7 +61,7 @@ Result<std::vector<std::string>, Error> parseVerifyCommand(std::string_view text
         return Error{"--verify needs a command, such as 'nginx -t -c'."};
     const auto hasBraces = [](const std::string &word) { return word.find("{}") != std::string::npos; };
     if (std::ranges::any_of(*words, hasBraces) && std::ranges::none_of(*words, isPathPlaceholder))
-        return shellProblem("{} inside a text");
+        return shellProblem("{} inside a longer argument");
     return words;
 }
 

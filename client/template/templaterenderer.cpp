@@ -207,7 +207,8 @@ Result<std::string, Error> renderTemplate(const Template &source, const Template
         return *std::move(problem);
     if (std::optional<std::string> bytes = encodeText(renderer.text(), source.encoding))
         return *std::move(bytes);
-    return Error{source.path + " is no UTF-8, and Latin-1 lacks a character of a value. Save the template as UTF-8."};
+    return Error{source.path
+                 + " is not UTF-8, and a value has a character that Latin-1 lacks. Save the template as UTF-8."};
 }
 
 } // namespace nesoi

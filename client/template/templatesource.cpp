@@ -94,7 +94,7 @@ void TemplateSource::receiveHosts(const std::string &body)
 {
     std::optional<ConfigValue> hosts = m_hostReader.read(body);
     if (!hosts) {
-        fail(Failure, "The response is no list of hosts. Check --node.");
+        fail(Failure, "The response is not a list of hosts. Check --node.");
         return;
     }
     m_receivedHosts = *std::move(hosts);
@@ -125,7 +125,7 @@ void TemplateSource::processRights(const HttpResponse &response, const ConfigVal
         m_lackedRights |= isForbidden;
         m_checkAgain.start(std::chrono::seconds(2));
         fail(failureOfResponse(response),
-             isForbidden ? "The token must be allowed to read all of its hosts. Add this right to it."
+             isForbidden ? "The token needs read permission on all of its hosts. Add this permission to the token."
                          : problemOf(response));
     } else if (std::exchange(m_lackedRights, false)) { // Reads the hosts again, with the new rights.
         m_checkAgain.stop();

@@ -78,7 +78,7 @@ Result<ConsulKey, Error> parseConsulEntry(const ConfigValue &entry)
     if (key == nullptr || key->type != Type::String || value == nullptr
         || (value->type != Type::String && value->type != Type::Null))
         return Error{"The entry in line " + std::to_string(entry.line)
-                     + " needs the strings `key` and `value`. Name a file of `nesoi export` or `consul kv export`."};
+                     + " needs the strings `key` and `value`. Name a file from `nesoi export` or `consul kv export`."};
     std::optional<std::string> bytes = decodeBase64(value->text);
     if (!bytes)
         return Error{"The value of " + key->text.substr(0, 200) + " in line " + std::to_string(value->line)

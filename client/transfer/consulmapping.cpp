@@ -163,7 +163,7 @@ void KeyMapper::add(ConsulKey key)
     if (key.hasFlags)
         m_refused["Nesoi has no flags. If no program needs them, set `flags` to 0 in the file"].push_back(key.name);
     else if (key.hasNamespace)
-        m_refused["Nesoi has no namespaces and partitions. Remove these members from the file"].push_back(key.name);
+        m_refused["Nesoi has no namespaces and partitions. Remove these fields from the file"].push_back(key.name);
     else if (!isName(name))
         m_refused["The name of an application must have 1 to 128 letters, digits, dots, hyphens or underscores. Rename "
                   "the first part of the key, or the part after config/ or app/"]
@@ -289,7 +289,7 @@ std::vector<std::string> MappedApplication::lossesOf(const ConfigValue &document
     if (hasFile && !getsFile)
         losses.emplace_back("its file");
     if (!hasFile && getsFile && oldFile != nullptr)
-        losses.emplace_back("its member config_file");
+        losses.emplace_back("its field config_file");
     if (!getsFile && !hasOnlyStrings(memberOf(document, "config")))
         losses.emplace_back("the types of its values, which become strings");
     const KeyValues kept = shownValues(members);

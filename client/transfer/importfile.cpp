@@ -20,7 +20,7 @@ int importResources(Nodes &nodes, const std::string &path, const ImportOptions &
     if (!problem && isConsulExport(file))
         return importConsulExport(nodes, file, options, printsJson);
     if (!problem && (options.isPartial || options.replaces))
-        problem = {"--partial and --replace are only for a file of `consul kv export`."};
+        problem = {"--partial and --replace are only for a file from `consul kv export`."};
     if (problem) {
         log(problem->text);
         return WrongUsage;

@@ -41,7 +41,7 @@ constexpr std::array<ChangeKind, 7> changeKinds{{
     {"replaced", "", true},
     {"deleted", ": not in the backup", true},
     {"kept", ": not in the backup, or hosts that are alive", false},
-    {"revoked", ": tokens that do not return", false},
+    {"revoked", ": tokens that stay deleted", false},
     {"expired", ": hosts whose ttl has passed", false},
     {"other", "", true}, // Those of a newer node
 }};
@@ -104,8 +104,8 @@ void RestoreReport::finish(bool isPreview)
     }
     if (m_unlisted > 0)
         std::fprintf(m_output, "and %zu more%s\n", m_unlisted, isPreview ? ", which --dry-run lists" : "");
-    printSection("Tokens that return:", m_returningTokens);
-    printSection("Tokens that do not return, because they were deleted:", m_revokedTokens);
+    printSection("Tokens that are restored:", m_returningTokens);
+    printSection("Tokens that are not restored, because they were deleted:", m_revokedTokens);
     printSection("Tokens that are not in the backup:", m_otherTokens);
     std::string summary;
     for (std::size_t kind = 0; kind < changeKinds.size(); ++kind) {

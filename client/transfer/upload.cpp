@@ -33,7 +33,8 @@ namespace
 
 constexpr std::size_t maxSortedChanges = 1U << 17U; ///< Longer lists are sorted in parts of this size.
 constexpr std::string_view linesType = "application/x-ndjson";
-constexpr std::string_view repeatHint = "A part may have been written. Repeat the command to write the rest.";
+constexpr std::string_view repeatHint
+    = "Some of the changes may have been written. Repeat the command to write the rest.";
 
 /// While it exists, a signal that ends this process first says that the command can be repeated.
 class InterruptionNotice
@@ -182,7 +183,7 @@ HttpResponse UploadResponse::resultOf(HttpResponse response)
         response.copies = memberOf(*m_lastLine, "copies").text; // The fields were sent before the first write.
     } else if (!m_object.isComplete()) {
         response = {};
-        response.error = "The response has ended before its result.";
+        response.error = "The response ended before the result was sent.";
     }
     if (response.status / 100 == 2)
         passOnChanges();
@@ -264,7 +265,7 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
         const HttpResponse &response = attempt.response;
         if (response.status / 100 == 2) {
             if (mayHaveWritten)
-                log("Warning: the list lacks what the first attempt has written, if anything.");
+                log("Warning: the list does not include changes that the first attempt may have written.");
             upload.finished();
             return upload.isDryRun || confirmCopies(response, nodes) ? Success : Failure;
         }

@@ -50,7 +50,7 @@ Result<ClusterKeys, QString> ClusterKeys::parse(QByteArrayView text)
             continue;
         const auto key = parseKey(line.trimmed());
         if (!key)
-            return u"Line %1 is no key: a key is 32 bytes in base64."_s.arg(number);
+            return u"Line %1 is not a key: a key is 32 bytes in base64."_s.arg(number);
         keys.m_keys.push_back(
             {.name = qFromBigEndian<quint32>(derive(*key, "nesoi name").data()),
              .encryption = derive(*key, "nesoi node"),

@@ -193,7 +193,7 @@ bool JsonScanner::takeWord(std::string_view word)
 {
     next();
     if (!m_json.substr(m_position).starts_with(word))
-        return fail("a value is missing; a text needs double quotes");
+        return fail("a value is missing; a string needs double quotes");
     m_position += word.size();
     return true;
 }

@@ -188,7 +188,7 @@ private:
     {
         const auto found = m_anchors.find(m_source.anchor(m_event, m_event.data.alias.anchor));
         if (found == m_anchors.end())
-            return fail("no anchor before this alias has its name; a text that begins with * needs quotes");
+            return fail("no anchor before this alias has its name; a string that begins with * needs quotes");
         const YamlNode *node = found->second;
         if (node->isOpen)
             return fail("this alias is inside of its own anchor");

@@ -23,7 +23,7 @@ constexpr qsizetype maxNamedMembers = 5;
 
 QByteArray describeMember(const Member &member)
 {
-    QByteArrayList facts{member.id.toHex(), member.version.isEmpty() ? "unknown version" : "version " + member.version};
+    QByteArrayList facts{member.id.toHex(), member.version.isEmpty() ? "unknown release" : "release " + member.version};
     if (member.state == MemberState::Dead)
         facts.append("dead");
     return member.address.port == 0 ? facts.join(", ") : member.address.toText() + " (" + facts.join(", ") + ')';
@@ -67,7 +67,7 @@ std::optional<Problem> checkLevel(std::span<const Member> members, int level, QB
         return std::nullopt;
     const QByteArray more = count > names.size() ? " and " + QByteArray::number(count - names.size()) + " more" : "";
     return Problem{409, "old-member",
-                   feature.toByteArray() + " needs a newer nesoid on all members: upgrade " + names.join(", ") + more
+                   feature.toByteArray() + " needs a newer nesoid on all nodes: upgrade " + names.join(", ") + more
                        + '.'};
 }
 

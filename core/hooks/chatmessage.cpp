@@ -107,9 +107,10 @@ private:
         const QString names = note.names.empty() ? QString() : u": "_s + namesOf(note);
         switch (note.kind) {
         case Unknown:
-            return u"%1 has changed, but the single changes are not known. The history has them."_s.arg(m_subject);
+            return u"%1 has changed, but the individual changes are not known. See the history for them."_s.arg(
+                m_subject);
         case RolloutTakenBack:
-            return u"Taken back: the rollout of %1 by %2%3."_s.arg(
+            return u"Rolled back: the rollout of %1 by %2%3."_s.arg(
                 m_subject, authorOf(note), names.isEmpty() ? names : u", because "_s + namesOf(note) + failureOf(note));
         default:
             return u"%1 %2 %3%4."_s.arg(authorOf(note), verbOf(note), m_subject, names);
@@ -131,8 +132,8 @@ private:
     {
         return note.cause == "verify" ? u" has refused the file"_s
             : note.cause == "write"   ? u" cannot write the file"_s
-            : note.cause == "exit"    ? u" has ended"_s
-            : note.cause == "check"   ? u" fails its check"_s
+            : note.cause == "exit"    ? u" has exited"_s
+            : note.cause == "check"   ? u" is failing its health check"_s
             : note.cause == "expired" ? u" has expired"_s
                                       : u" has not become healthy"_s;
     }
@@ -166,7 +167,7 @@ QByteArray headlineOf(const ChatMessage &message)
 {
     const bool isOfService = message.subject.kind() == ResourceKind::Service;
     if (std::ranges::any_of(message.notes.notes, &ChatNote::isAlarm))
-        return isOfService ? "Nesoi: hosts have expired" : "Nesoi: a rollout was taken back";
+        return isOfService ? "Nesoi: hosts have expired" : "Nesoi: a rollout was rolled back";
     if (message.notes.notes.empty())
         return "Nesoi: a test";
     return isOfService ? "Nesoi: a service has changed" : "Nesoi: an application has changed";

@@ -99,7 +99,7 @@ Result<FileMembers, Problem> parseMarkedFile(const ConfigValue &member, const Js
     if (config && !haveSameValues(*values, *parseStrictJson(asStd(config->text))))
         return Problem{400, "file-mismatch",
                        "`config` differs from the values in `config_file`. To keep the file, change its `text` and "
-                       "leave out `config`, or use `nesoi edit`. To give up the file, leave out `config_file`.",
+                       "leave out `config`, or use `nesoi edit`. To discard the file, leave out `config_file`.",
                        "/config"};
     return makeFileMembers(*file, *values, limits);
 }
@@ -154,7 +154,7 @@ Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayV
         return printDocument(path, *std::move(object));
     if (!file)
         // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
-        return Problem{400, "missing-member", "Add the member `config`: any JSON, such as {}.", ""};
+        return Problem{400, "missing-member", "Add the field `config`: any JSON, such as {}.", ""};
     const auto members = parseMarkedFile(*file, config, limits);
     if (!members)
         return members.error();
@@ -180,8 +180,8 @@ Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArray
     if (object->find("config_file") && !markedFile(*object))
         return Problem{409, "conflict",
                        path.text()
-                           + " has a member `config_file` of its own, and Nesoi needs this name to store a file: "
-                             "rename that member first."};
+                           + " has its own field named `config_file`, and Nesoi needs this name to store a file: "
+                             "rename that field first."};
     object->set({"name", JsonMember::Type::String, jsonString(path.name())});
     return printWithFile(path, *std::move(object), members);
 }

@@ -133,7 +133,7 @@ bool Reader::beginValue(Type type)
     }
     m_indentation += 2 * m_frames.size();
     if (m_indentation > std::max(maxIndentation, asStd(m_json).size())) // A large export is already indented.
-        return fail("too-deep", "Nest less: indented, this would be several times as long as it is.");
+        return fail("too-deep", "Use less nesting: with indentation, this document would be several times as long.");
     const Frame &frame = m_frames.back();
     if (m_frames.size() == 1)
         m_object.members.back().type = type;
@@ -368,16 +368,16 @@ bool Reader::failNumber(std::string_view letters)
 {
     if (isJsonInteger(letters))
         return fail("bad-number",
-                    "Use an integer from -9223372036854775808 to 18446744073709551615, or put it into a string: "
-                    "this one would come back different.");
+                    "Use an integer from -9223372036854775808 to 18446744073709551615, or put it into a string: this "
+                    "number cannot be stored exactly.");
     return fail("bad-number",
                 "Use a decimal that a double (IEEE 754, 64 bits) holds to the digits given, or put it into a string: "
-                "this one would come back different.");
+                "this number cannot be stored exactly.");
 }
 
 bool Reader::failDuplicate(std::string_view key)
 {
-    m_problem = Problem{400, "duplicate-key", "Give each member of an object a key of its own: this one occurs twice.",
+    m_problem = Problem{400, "duplicate-key", "The keys of an object must be unique: this one occurs twice.",
                         pointer(false) + pointerStep(toByteArray(key))};
     return false;
 }

@@ -28,7 +28,7 @@ using Type = JsonMember::Type;
 Problem missingMember(QByteArrayView key, QByteArrayView what)
 {
     // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
-    return {400, "missing-member", "Add the member `" + key.toByteArray() + "`: " + what.toByteArray() + ".", ""};
+    return {400, "missing-member", "Add the field `" + key.toByteArray() + "`: " + what.toByteArray() + ".", ""};
 }
 
 Problem wrongType(QByteArrayView key, QByteArrayView what)
@@ -62,7 +62,7 @@ std::optional<Problem> checkEndpoints(const CanonicalObject &object, const Docum
     if (wrong == entries->members.end())
         return std::nullopt;
     // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
-    return Problem{400, "wrong-type", "Every member of `endpoints` must be a string.",
+    return Problem{400, "wrong-type", "Every value in `endpoints` must be a string.",
                    "/endpoints" + pointerStep(wrong->key)};
 }
 
@@ -117,8 +117,8 @@ std::optional<Problem> checkSecret(const CanonicalObject &object)
     const JsonMember *secret = object.find("secret");
     if (!secret || secret->type == Type::Boolean || (secret->type == Type::String && signingKey(secret->string)))
         return std::nullopt;
-    return badSecret("\"whsec_\" and base64 of 24 to 64 bytes, or a text of 16 to 256 characters; true keeps the "
-                     "current one, false is none");
+    return badSecret("\"whsec_\" and base64 of 24 to 64 bytes, or a string of 16 to 256 characters; true keeps the "
+                     "current secret, and false means no secret");
 }
 
 /// Replaces a client's `secret` by the text to store.
@@ -132,7 +132,7 @@ std::optional<Problem> resolveSecret(CanonicalObject &object, const QByteArray &
         return std::nullopt;
     }
     if (currentSecret.isEmpty() || isChatSecret(currentSecret))
-        return badSecret("a text, because the web-hook has none yet: true keeps the current one");
+        return badSecret("a string, because the web-hook has no secret yet that true could keep");
     object.set({"secret", Type::String, jsonString(currentSecret), currentSecret});
     return std::nullopt;
 }
@@ -144,7 +144,7 @@ std::optional<Problem> hideChatUrl(CanonicalObject &object, ChatAddress address,
     if (secret && secret->type == Type::String)
         return badSecret("left out, because chat services check no signatures: their address is the secret");
     if (const JsonMember *refreshes = object.find("refreshes"); refreshes && refreshes->text == "true")
-        return wrongType("refreshes", "left out, because people get no messages for heartbeats");
+        return wrongType("refreshes", "left out, because no chat messages are sent for heartbeats");
     const QByteArray shown = address.shownEndpoint();
     if (address.isOriginOnly())
         address.url = address.urlIn(currentSecret);
@@ -211,7 +211,7 @@ Result<Document, Problem> parseDocument(const ResourcePath &path, QByteArrayView
     if (const auto object = parseNamed(path, body, limits); !object)
         return object.error();
     return Problem{400, "not-a-document",
-                   "Write to an application, a host or a web-hook: " + path.text() + " is none."};
+                   "Write to an application, a host or a web-hook: " + path.text() + " is none of these."};
 }
 
 Result<Document, Problem> parseHostDocument(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,

@@ -85,9 +85,9 @@ Result<ResourceKind, Problem> kindAt(QByteArrayView path)
         const QByteArrayView name = takeSegment(path).sliced(1);
         const auto below = kindBelow(traitsOf(kind), name);
         if (!below || name.isEmpty())
-            return unknownPath("the paths are /app/NAME, /srv/NAME, /srv/NAME/HOST, and below an "
-                               "application or a service web-hooks and web-hooks/HOOK; /web-hooks has them all; "
-                               "/tokens/NAME.");
+            return unknownPath(
+                "the paths are /app/NAME, /srv/NAME, /srv/NAME/HOST, and below an application or a service, web-hooks "
+                "and web-hooks/HOOK. /web-hooks lists all web-hooks, and tokens are at /tokens/NAME.");
         kind = *below;
         hasGoodNames = hasGoodNames && ResourcePath::isName(name);
     }
@@ -172,7 +172,7 @@ Result<ResourcePath, Problem> ResourcePath::member(QByteArrayView name) const
     if (!isName(name))
         return badName();
     if (!traits().member)
-        return Problem{400, "not-a-collection", "Name a collection: " + m_text + " has no members of its own."};
+        return Problem{400, "not-a-collection", "Name a collection: " + m_text + " is not one."};
     if (traits().hasHooks && name == hooksSegment)
         return reservedHostName();
     QByteArray text = joined(m_text, name);

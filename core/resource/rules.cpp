@@ -73,11 +73,11 @@ Result<AccessRules, Problem> AccessRules::parse(const JsonMember &allow)
         const bool isPrefix = member.key.endsWith('*');
         const QByteArray path = isPrefix ? member.key.chopped(1) : member.key;
         if (!isRulePath(path, isPrefix))
-            return Problem{400, "bad-rules",
-                           "A path in `allow` must be that of a resource or a collection below /app or /srv, such as "
-                           "/app/shop, or the beginning of one and \"*\", such as /app/shop*, or \"/\", /metrics or "
-                           "/tokens.",
-                           "/allow" + pointerStep(member.key)};
+            return Problem{
+                400, "bad-rules",
+                "A path in `allow` must be that of a resource or a collection below /app or /srv, such as /app/shop, "
+                "or a prefix followed by \"*\", such as /app/shop*, or \"/\", /metrics or /tokens.",
+                "/allow" + pointerStep(member.key)};
         const std::optional<Right> right = parseRight(member.string);
         if (!right)
             return Problem{400, "bad-rules", "A path in `allow` must have the value \"read\", \"write\" or \"none\".",

@@ -133,7 +133,7 @@ Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped
         const char *why = host.cause == "dead" ? " has expired"
             : host.cause == "maintenance"      ? " is out of service"
             : host.cause == "old-client"       ? " has an older nesoi"
-                                               : " gets no changes while it runs";
+                                               : " does not reload its configuration";
         names += (names.isEmpty() ? " (" : ", ") + host.path + why;
     }
     if (skipped.size() > maxNamed)

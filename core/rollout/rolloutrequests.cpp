@@ -45,7 +45,7 @@ Problem applicationHasChanged(const ResourcePath &application, bool isConditiona
 {
     if (isConditional)
         return preconditionFailed(application);
-    return {409, "conflict", application.text() + " has changed meanwhile: start the rollout again."};
+    return {409, "conflict", application.text() + " has changed in the meantime: start the rollout again."};
 }
 
 /// Returns why a rollout of this base cannot replace the previous one.
@@ -57,7 +57,7 @@ std::optional<Problem> checkPreviousRollout(const Record &previous, const Record
     const std::optional<Rollout> rollout = Rollout::parse(previous);
     const bool isBaseCurrent = rollout && base <= rollout->base;
     if (isBaseCurrent && state == RolloutState::Promoted)
-        return Problem{409, "rollout-running", path + " is just being promoted: try again in a moment."};
+        return Problem{409, "rollout-running", path + " is being promoted right now: try again in a moment."};
     if (isOfLaterRelease ? topLevelMember(previous.body(), "ended_at").isNull() : isBaseCurrent && !rollout->hasEnded())
         return Problem{409, "rollout-running", path + " has not ended yet: wait for it, promote it or abort it."};
     return std::nullopt;
@@ -92,7 +92,9 @@ Result<Document, Problem> withRequestedState(const ResourcePath &path, const Rec
         return rolloutHasEnded(path, "not the latest one");
     if (rollout->state == state || (state == RolloutState::Promoting && rollout->state == RolloutState::Promoted))
         return Problem{409, asRequestedType.toByteArray(),
-                       "An earlier request has done this: see " + path.text() + '.'};
+                       "An earlier request has already done this: see " + path.text() + '.'};
+    if (rollout->state == RolloutState::TakenBack)
+        return rolloutHasEnded(path, "rolled back");
     if (rollout->hasEnded())
         return rolloutHasEnded(path, rolloutStateName(rollout->state));
     rollout->state = state;
@@ -106,7 +108,7 @@ std::optional<Problem> checkBaseOfRollout(const Document &document, const Batch 
     const RecordPointer application = batch.current(document.path.subject());
     const std::optional<RecordVersion> base = rolloutBaseOf(document.text);
     if (application && base && application->version() > *base)
-        return rolloutHasEnded(document.path, "over since its application has changed");
+        return rolloutHasEnded(document.path, "superseded by a change of its application");
     return std::nullopt;
 }
 

@@ -402,7 +402,7 @@ private:
                 while (!path.back().schema->reference)
                     path.pop_back();
                 return fail(*references[path.back().schema].place, "$ref",
-                            "is part of an endless loop: a schema may refer to itself only for a member or an item");
+                            "is part of an endless loop: a schema may refer to itself only for a property or an item");
             }
         }
     }

@@ -294,7 +294,7 @@ private:
         const bool isDependency = !schema.requiredBy.empty();
         return std::ranges::all_of(schema.required, [&](std::string_view name) {
             const auto reason = [&] {
-                return "must have the member " + quote(name)
+                return "must have the key " + quote(name)
                     + (isDependency ? ", because it has " + schema.requiredBy : "");
             };
             return spendOnSearch(name, present.size(), place)

@@ -161,7 +161,8 @@ private:
                    || (name.starts_with('c') && startsWithOneOf(name.substr(1), wordCharacters))) {
             copy(2);
         } else {
-            m_error = "ECMA-262 has no \\" + std::string(1, name.front()) + "; the ends of a text are ^ and $";
+            m_error = "ECMA-262 has no \\" + std::string(1, name.front())
+                + "; use ^ and $ for the start and the end of a string";
         }
     }
 

@@ -19,18 +19,18 @@ constexpr qsizetype updatedAtSize = 26; ///< Document::stamp().
 
 Problem nothingToDelete(const ResourcePath &path)
 {
-    return {404, "not-found", path.text() + " is not there, so it cannot be deleted."};
+    return {404, "not-found", path.text() + " does not exist, so it cannot be deleted."};
 }
 
 Problem conflict(const ResourcePath &path)
 {
-    return {409, "conflict", path.text() + " is there already: use PUT to replace it, or take another name."};
+    return {409, "conflict", path.text() + " already exists: use PUT to replace it, or choose another name."};
 }
 
 Problem storageFull()
 {
     return {507, "storage-full",
-            "The stored data has reached --max-storage: delete what is not needed, or allow more on every node."};
+            "The stored data has reached --max-storage: delete what is not needed, or raise the limit on every node."};
 }
 
 Problem tokensNotAccepted()

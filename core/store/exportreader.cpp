@@ -125,8 +125,7 @@ std::optional<ExportError> ExportReader::readMember(const ReadValue &readValue, 
     if (m_findsDuplicates)
         keys.insert(qHash(key, m_seed));
     if (m_findsDuplicates && keys.size() == known)
-        return syntaxError({400, "duplicate-key",
-                            "Give each member of an object a key of its own: this one occurs twice.",
+        return syntaxError({400, "duplicate-key", "The keys of an object must be unique: this one occurs twice.",
                             m_pointer + pointerStep(key)});
     return skipSpace(false) < 0 ? badJsonHere("a value is missing") : readValue(key);
 }
@@ -226,7 +225,7 @@ bool ExportReader::fill()
     if (m_buffer.size() > m_maxMemberBytes && !m_inputProblem)
         m_inputProblem
             = Problem{413, "body-too-large",
-                      "The member at " + m_position.toText() + " has more than " + QByteArray::number(m_maxMemberBytes)
+                      "The entry at " + m_position.toText() + " has more than " + QByteArray::number(m_maxMemberBytes)
                           + " bytes, or a bracket or quote is missing: correct it, or leave it out."};
     while (m_at == m_buffer.size() && !m_inputProblem) {
         const QByteArray bytes = m_input();

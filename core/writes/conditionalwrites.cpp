@@ -28,7 +28,7 @@ MonotonicMs patienceOf(const WriteRequest &request)
 
 Problem contended(const ResourcePath &path)
 {
-    return {503, "overloaded", "Nothing was stored, because " + path.text() + " changes all the time: try again."};
+    return {503, "overloaded", "Nothing was stored, because " + path.text() + " keeps changing: try again."};
 }
 
 } // namespace

@@ -28,9 +28,9 @@ void WriteCoordinator::write(WriteRequest &&request, Finished finished)
 {
     const qint64 bytes = request.document.text.size();
     if (m_writes.size() >= maxCoordinatedWrites || m_bytes + bytes > maxCoordinatedBytes)
-        return finished(
-            {.token = request.token,
-             .problem = Problem{503, "overloaded", "Too many writes wait for other members: try again in a second."}});
+        return finished({.token = request.token,
+                         .problem = Problem{503, "overloaded",
+                                            "Too many writes are waiting for other nodes: try again in a second."}});
     const quint64 id = ++m_lastId;
     m_bytes += bytes;
     m_writes.emplace(id,

@@ -56,7 +56,7 @@ Result<int, Problem> WriteRoster::require(Copies copies) const
     if (required <= available)
         return required;
     // Compat(0.1.0): Names the members that cannot count.
-    const QByteArray old = oldMembers > 0 ? " Members of version 0.1.0 confirm no copies: upgrade them." : "";
+    const QByteArray old = oldMembers > 0 ? " Nodes of release 0.1.0 do not confirm copies: upgrade them." : "";
     return Problem{503, "too-few-members",
                    "Nothing was stored. The write needs " + QByteArray::number(required)
                        + " copies, but this node can get only " + QByteArray::number(available)
@@ -67,14 +67,14 @@ Problem tooFewCopies(int confirmed, int required)
 {
     return {500, "too-few-copies",
             "Only " + QByteArray::number(confirmed) + " of " + QByteArray::number(required)
-                + " disks have confirmed the write. It is not undone, and may still reach all members: see /cluster, "
+                + " disks have confirmed the write. It is not undone, and may still reach all nodes: see /cluster, "
                   "then read the resource or repeat the write."};
 }
 
 Problem notStoredHere(const Problem &reason)
 {
     return {500, "too-few-copies",
-            "Other members may have stored the write, but this node has not: read the resource on another node. "
+            "Other nodes may have stored the write, but this node has not: read the resource on another node. "
                 + reason.detail};
 }
 

@@ -39,7 +39,7 @@ std::optional<QString> BackupFolder::check(const QString &folder)
     while (!nearest.exists() && !nearest.isSymLink() && !nearest.isRoot())
         nearest.setFile(nearest.path());
     if (!nearest.isDir())
-        return u"%1 is no folder. Choose another --backup-dir."_s.arg(nearest.filePath());
+        return u"%1 is not a folder. Choose another --backup-dir."_s.arg(nearest.filePath());
     if (access(QFile::encodeName(nearest.filePath()).constData(), R_OK | W_OK | X_OK) != 0)
         return u"This user cannot write to %1. Change its owner, allow it with ReadWritePaths= in a systemd unit, or "
                "choose another --backup-dir."_s.arg(nearest.filePath());

@@ -127,7 +127,8 @@ std::optional<QString> checkCopy(const QString &partial)
             .arg(partial);
     noteBackupProgress();
     if (const auto error = readBackup(partial, {}))
-        return u"The copy has not passed its check. Check both disks, and run nesoid --check. "_s + error->sentence;
+        return u"The copy has failed its integrity check. Check both disks, and run nesoid --check. "_s
+            + error->sentence;
     return std::nullopt;
 }
 

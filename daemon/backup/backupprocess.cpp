@@ -86,10 +86,10 @@ BackupReport BackupProcess::readReport(int status) const
     if (const auto report = BackupReport::parse(text))
         return *report;
     if (!WIFSIGNALED(status))
-        return {.error = u"Its process has ended with code %1."_s.arg(WEXITSTATUS(status))};
+        return {.error = u"Its process exited with code %1."_s.arg(WEXITSTATUS(status))};
     if (WTERMSIG(status) == SIGALRM)
-        return {.error = u"A disk has not responded for minutes. Check that of --backup-dir."_s};
-    return {.error = u"Signal %1 has ended its process."_s.arg(WTERMSIG(status))};
+        return {.error = u"A disk has not responded for minutes. Check the disk of --backup-dir."_s};
+    return {.error = u"Its process was killed by signal %1."_s.arg(WTERMSIG(status))};
 }
 
 void BackupProcess::abort()

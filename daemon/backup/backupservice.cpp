@@ -88,7 +88,7 @@ void BackupService::poll()
     if (!report->file.isEmpty())
         noteGood(*report);
     else if (m_isAborted)
-        noteFailed(u"The disk of the data file is nearly full. Free some space, and check that of --backup-dir."_s);
+        noteFailed(u"The disk of the data file is nearly full. Free some space, and check the disk of --backup-dir."_s);
     else if (!report->error.isEmpty())
         noteFailed(report->error);
 }

@@ -32,7 +32,7 @@ const char *reasonOf(EnvelopeError error)
 {
     switch (error) {
     case EnvelopeError::Malformed:
-        return "it is damaged, or not from a nesoid of this version";
+        return "it is damaged, or not from a nesoid of this release";
     case EnvelopeError::NotEncrypted:
         return "it is not encrypted: that node runs without --cluster-key-file";
     case EnvelopeError::Encrypted:
@@ -71,17 +71,16 @@ void ClusterLogger::noteData(const ClusterView &view, MonotonicMs now)
         if (view.gossip.comparisons > 0)
             qCInfo(lcGossip, "This node has copied the cluster's data.");
         else
-            qCInfo(lcGossip, "This node has found no member with data, and begins a cluster.");
+            qCInfo(lcGossip, "This node has found no other node with data, so it bootstraps a new cluster.");
     } else if (!m_warnsOfDataAt) {
         m_warnsOfDataAt = now + firstDataWarning;
     } else if (now >= *m_warnsOfDataAt
                && std::ranges::count(view.members, 0, &Member::partsToCompare) == std::ssize(view.members)) {
         m_warnsOfDataAt = now + dataWarningPause;
-        qCWarning(
-            lcGossip,
-            "This node lacks the cluster's data and refuses requests. Check that it reaches a member with data by "
-            "UDP and TCP. If there is none, start it once with --begin-alone if-empty, or with always if all complete "
-            "copies are lost.");
+        qCWarning(lcGossip,
+                  "This node lacks the cluster's data and refuses requests. Check that it can reach a node with data "
+                  "over UDP and TCP. If there is none, bootstrap the cluster: start this node once with --begin-alone "
+                  "if-empty, or with --begin-alone always if all complete copies are lost.");
     }
 }
 
@@ -99,20 +98,20 @@ void ClusterLogger::noteState(const Member &member)
     switch (member.state) {
     case MemberState::Alive:
         if (isNew)
-            qCInfo(lcGossip, "Member %s is alive.", nameOf(member).constData());
+            qCInfo(lcGossip, "Node %s is alive.", nameOf(member).constData());
         else if (before == MemberState::Suspect)
-            qCDebug(lcGossip, "Member %s is no longer suspected.", nameOf(member).constData());
+            qCDebug(lcGossip, "Node %s is no longer suspected.", nameOf(member).constData());
         else
-            qCInfo(lcGossip, "Member %s is back.", nameOf(member).constData());
+            qCInfo(lcGossip, "Node %s is back.", nameOf(member).constData());
         break;
     case MemberState::Suspect:
-        qCDebug(lcGossip, "Member %s has been silent for longer than usual.", nameOf(member).constData());
+        qCDebug(lcGossip, "Node %s has been silent for longer than usual.", nameOf(member).constData());
         break;
     case MemberState::Dead:
-        qCWarning(lcGossip, "Member %s is considered dead.", nameOf(member).constData());
+        qCWarning(lcGossip, "Node %s is considered dead.", nameOf(member).constData());
         break;
     case MemberState::Left:
-        qCInfo(lcGossip, "Member %s has left.", nameOf(member).constData());
+        qCInfo(lcGossip, "Node %s has left.", nameOf(member).constData());
         break;
     }
 }
@@ -123,12 +122,11 @@ void ClusterLogger::noteClock(const Member &member)
         return;
     const double offset = *member.clockOffsetMs;
     if (std::abs(offset) > wrongClockMs && m_wrongClocks.insert(member.id).second)
-        qCWarning(
-            lcGossip,
-            "The clock of member %s is %.1f s %s this node's. The newest write wins, so synchronize both with NTP.",
-            nameOf(member).constData(), std::abs(offset) / 1000, offset > 0 ? "ahead of" : "behind");
+        qCWarning(lcGossip,
+                  "The clock of node %s is %.1f s %s this node's. The newest write wins, so synchronize both with NTP.",
+                  nameOf(member).constData(), std::abs(offset) / 1000, offset > 0 ? "ahead of" : "behind");
     else if (std::abs(offset) < wrongClockMs / 2 && m_wrongClocks.erase(member.id) > 0)
-        qCInfo(lcGossip, "The clock of member %s is right again.", nameOf(member).constData());
+        qCInfo(lcGossip, "The clock of node %s is correct again.", nameOf(member).constData());
 }
 
 /// At most once a minute, because any host can send datagrams.
@@ -143,12 +141,12 @@ void ClusterLogger::noteRefused(const GossipNode::Statistics &gossip, MonotonicM
     };
     const bool hasSkipped = gossip.skippedRecords > m_refused.skippedRecords;
     if (hasSkipped)
-        qCWarning(lcGossip, "Skipped %llu records of other members that this version cannot store. Upgrade this node.",
+        qCWarning(lcGossip, "Skipped %llu records from other nodes that this release cannot store. Upgrade this node.",
                   qulonglong(gossip.skippedRecords - m_refused.skippedRecords));
     const bool isNew[] = {
         hasSkipped,
         warn(m_refused.refusedCluster, gossip.refusedCluster, "their senders have another --cluster"),
-        warn(m_refused.refusedVersion, gossip.refusedVersion, "their senders run another version of nesoid"),
+        warn(m_refused.refusedVersion, gossip.refusedVersion, "their senders run another release of nesoid"),
         warn(m_refused.refusedMalformed, gossip.refusedMalformed, "they are damaged, or not from a nesoid"),
     };
     if (std::ranges::find(isNew, true) == std::end(isNew))
@@ -174,10 +172,10 @@ void ClusterLogger::noteMajority(const ClusterView &view)
     if (isCutOff && !m_isCutOff) {
         const auto live = std::ranges::count_if(view.members, &Member::isLive);
         qCWarning(lcGossip,
-                  "This node is cut off: it sees %d of the %d members that make a majority.%s Check the network and "
-                  "the other nodes. Remove members that will not return with DELETE /cluster/members/ID.",
+                  "This node is cut off: it sees %d of the %d nodes that make a majority.%s Check the network and the "
+                  "other nodes. Remove nodes that will not return with DELETE /cluster/members/ID.",
                   int(live), view.majority,
-                  view.horizon.isHeld ? " No host expires here for the time of --cut-off-hold." : "");
+                  view.horizon.isHeld ? " No host expires on this node until --cut-off-hold has passed." : "");
     } else if (isCutOff && m_isHeld && !view.horizon.isHeld) {
         qCWarning(lcGossip, "This node is still cut off, and --cut-off-hold has passed: hosts expire again.");
     } else if (!isCutOff && m_isCutOff) {
@@ -197,7 +195,8 @@ void UnreadableLogger::note(const NetworkAddress &from, EnvelopeError error)
         m_minuteBegan = now;
     }
     if (m_logged.size() < maxSenders && m_logged.insert({from.ip, 0}).second)
-        qCWarning(lcGossip, "Refused a message of %ls: %s. Further ones from there are not logged for a minute.",
+        qCWarning(lcGossip,
+                  "Refused a message from %ls: %s. Further messages from this address are not logged for a minute.",
                   qUtf16Printable(toHostAddress(from).toString()), reasonOf(error));
 }
 

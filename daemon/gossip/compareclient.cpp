@@ -52,7 +52,7 @@ std::optional<CompareResponse> CompareClient::read(const Result<QByteArray, QStr
     }
     auto decoded = decodeCompareResponse(*response, m_cluster);
     if (!decoded)
-        qCWarning(lcGossip, "%s responded to a comparison in a way that this version does not understand.",
+        qCWarning(lcGossip, "%s responded to a comparison in a way that this release does not understand.",
                   member.toText().constData());
     return decoded;
 }

@@ -48,8 +48,8 @@ void Format1Detector::report(const NetworkAddress &node)
     std::erase_if(m_loggedAt, [now](const auto &logged) { return now - logged.second >= format1Pause; });
     if (m_loggedAt.size() < maxFormat1Nodes && m_loggedAt.emplace(node, now).second)
         qCWarning(lcGossip,
-                  "The node at %s speaks wire format 1, so it cannot form a cluster with this node. Stop all nodes "
-                  "of that version, and upgrade them together.",
+                  "The node at %s speaks wire format 1, so it cannot form a cluster with this node. Stop all nodes of "
+                  "that release, and upgrade them together.",
                   node.toText().constData());
 }
 

@@ -135,8 +135,8 @@ void GossipLoop::finish()
     saveRoster();
     if (m_gossip->hasLoneWrites())
         qCWarning(lcGossip,
-                  "No other member is known to have the last writes of this node. Keep its data file, and start it "
-                  "again where it reaches the cluster: otherwise these writes may be lost.");
+                  "No other node is known to have the last writes of this node. Keep its data file, and start it again "
+                  "where it can reach the cluster: otherwise these writes may be lost.");
 }
 
 void GossipLoop::advanceHorizon()
@@ -244,7 +244,8 @@ void GossipLoop::changeId()
     m_client->stop();
     m_gossip = newNode();
     useSeeds();
-    qCWarning(lcGossip, "Another node runs with a copy of this node's data file. This node continues as member %s.",
+    qCWarning(lcGossip,
+              "Another node runs with a copy of this node's data file. This node continues with the new id %s.",
               m_id.toHex().constData());
 }
 

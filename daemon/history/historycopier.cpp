@@ -68,7 +68,7 @@ void HistoryCopier::chooseSource()
         return m_timer.start(m_pollMs);
     }
     if (!std::exchange(m_hasBegun, true) && m_isFirstCopy)
-        qCInfo(lcStorage, "Copying the history of the other members.");
+        qCInfo(lcStorage, "Copying the history of the other nodes.");
     if (!m_knowsOwnVersions)
         return beginSource(std::nullopt);
 
@@ -108,7 +108,7 @@ void HistoryCopier::watchForOlderCluster()
 void HistoryCopier::beginSource(const std::optional<Member> &member)
 {
     if (member && m_progress[member->id].attempts++ == attemptsBeforeWarning && m_isFirstCopy)
-        qCWarning(lcStorage, "The history of member %s is not copied yet. This node keeps trying.",
+        qCWarning(lcStorage, "The history of node %s is not copied yet. This node keeps trying.",
                   member->address.toText().constData());
     std::ranges::sort(m_known);
     m_sortedKnown = m_known.size();
@@ -227,11 +227,11 @@ void HistoryCopier::finish()
             return retryLater();
         for (const Member &member : m_access.members().dead) {
             if (!m_progress[member.id].isDone)
-                qCWarning(lcStorage, "Member %s is dead: versions that only it has were not copied.",
+                qCWarning(lcStorage, "Node %s is dead: versions that only it has were not copied.",
                           member.address.toText().constData());
         }
         const auto members = std::ranges::count_if(m_progress, [](const auto &entry) { return entry.second.isDone; });
-        qCInfo(lcStorage, "Copied the history: %lld versions from %lld members.", m_copied, qlonglong(members));
+        qCInfo(lcStorage, "Copied the history: %lld versions from %lld nodes.", m_copied, qlonglong(members));
         m_isCopied = true;
         if (m_access.writer.historyBounds().knowsFirstWrite())
             retryLater();

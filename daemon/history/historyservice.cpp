@@ -23,7 +23,7 @@ constexpr qint64 maxReservedBytes = 64 * 1024 * 1024; ///< For all states in fli
 
 Problem tooManyReaders()
 {
-    return {503, "overloaded", "Too many clients read the history: try again in a second."};
+    return {503, "overloaded", "Too many clients are reading the history: try again in a second."};
 }
 
 } // namespace

@@ -254,7 +254,7 @@ std::vector<GeneralGap> StateSearch::generalGaps() const
     if (m_bounds.lostAfter < m_query.at && m_query.at < m_bounds.lostUntil)
         return {{"/", "not-restored",
                  "The data was restored from a backup at " + m_bounds.lostUntil.toUpdatedAt()
-                     + ", and this has not brought back the state of that time."}};
+                     + ", and the restore did not bring back the state at the requested time."}};
     if (isBeforeFirstWrite())
         return {};
     if (mayBeForgotten(m_bounds.forgotten, grace.grace))
@@ -273,7 +273,7 @@ Problem StateSearch::refusal() const
     for (const GeneralGap &gap : m_plan->gaps)
         sentences.append(gap.sentence);
     if (!m_silent.isEmpty())
-        sentences.append("These members have not responded: " + listSome(m_silent, m_silent.size()) + '.');
+        sentences.append("These nodes have not responded: " + listSome(m_silent, m_silent.size()) + '.');
     const bool isTemporary = !m_silent.isEmpty() || !m_isReady;
     sentences.append(QByteArray(isTemporary ? "Try again, or add" : "Add")
                      + " &partial=true to get the rest with a list of the gaps.");

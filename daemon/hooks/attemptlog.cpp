@@ -60,7 +60,8 @@ void HookLogger::note(const Record &hook, const std::optional<HookState> &before
     const char *path = text.constData();
     const QByteArray receiver = receiverOf(parseHook(hook.body()).endpoint);
     if (isGivenUp)
-        qCWarning(lcHooks, "%s has failed for a day (%s: %ls). It is tried again when its subject changes.", path,
+        qCWarning(lcHooks,
+                  "%s has failed for a day (%s: %ls). It is tried again when its application or service changes.", path,
                   receiver.constData(), qUtf16Printable(response.reason));
     else if (isFailed)
         qCWarning(lcHooks, "%s was not received by %s: %ls It is tried again for a day.", path, receiver.constData(),

@@ -193,9 +193,9 @@ void HookSender::send(const HookRequest &request, Answered answered)
     const auto key = signingKey(request.secret);
     const auto target = parseTarget(request.endpoint);
     if (!target || (!request.secret.isEmpty() && !key)) {
-        const QString reason = target ? u"The hook's secret cannot be used to sign; nothing was sent."_s
+        const QString reason = target ? u"The web-hook's secret cannot be used to sign; nothing was sent."_s
             : request.endpoint.isEmpty()
-            ? u"The web-hook lacks the address of its chat: register it again with all of it."_s
+            ? u"The web-hook lacks the address of its chat: register it again with the full address."_s
             : u"The endpoint is not an http or https URI with a host; nothing was sent."_s;
         Private::answer(exchange, {.kind = HookResponse::Kind::Forbidden, .reason = reason});
         return;

@@ -70,7 +70,7 @@ void HookTunnel::connectToAllowed(const QList<QHostAddress> &addresses)
             m_addresses.append(address);
     }
     connectNext(HookResponse::Kind::Forbidden,
-                u"Hooks may not be sent to an address of %1 (--hook-allow, --hook-deny)."_s.arg(m_host));
+                u"Web-hooks may not be sent to an address of %1 (--hook-allow, --hook-deny)."_s.arg(m_host));
 }
 
 /// Tries the next address, or fails as the arguments say if there is none. Each address gets an equal share of the

@@ -434,7 +434,7 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
             },
             std::move(upload));
         if (!m_responder) {
-            refuse({431, "head-too-large", "A header field may hold at most 100 KiB, and all together 256 KiB."},
+            refuse({431, "head-too-large", "A header may hold at most 100 KiB, and all headers together 256 KiB."},
                    Refusal::Parser, head.forwarded);
             return false;
         }
@@ -540,8 +540,8 @@ void HttpConnection::send(Response &&response)
             m_worker.m_disconnected.push_back(m_id);
             m_closeAfter = true;
         }
-        response = Response::refusal(overloaded("Too many responses wait for clients that do not read them: "
-                                                "try again in a second, or ask for less with ?limit=."));
+        response = Response::refusal(overloaded("Too many responses are waiting for clients that do not read them: try "
+                                                "again in a second, or ask for less with ?limit=."));
     }
     response.isStream = response.isStream || m_source;
     m_closeAfter = m_closeAfter || m_worker.m_draining || (m_http10 && response.isStream)
@@ -579,7 +579,7 @@ void HttpConnection::beginSource(Response &response)
     const BodySource::State state = m_source->read(response.body);
     m_sourceWaits = state == BodySource::State::Waiting;
     if (state == BodySource::State::Failed)
-        response = Response::refusal({503, "incomplete", "The response could not be made: try again."});
+        response = Response::refusal({503, "incomplete", "The response could not be generated: try again."});
     if (state == BodySource::State::Failed || state == BodySource::State::Complete)
         m_source.reset();
 }
@@ -769,9 +769,9 @@ void HttpConnection::turnAway()
         close();
         return;
     }
-    refuse({503, "overloaded",
-            "This node has as many connections as it may have: try another node, or again in a second."},
-           Refusal::TooManyConnections);
+    refuse(
+        {503, "overloaded", "This node has reached its connection limit: try another node, or try again in a second."},
+        Refusal::TooManyConnections);
 }
 
 /// Closes the sending side and waits. Closing at once while the client is still sending would reset the connection and
@@ -800,8 +800,8 @@ void HttpConnection::checkDeadline(Clock::time_point now)
     const bool waitsForReader
         = m_state == State::Sending || m_state == State::Streaming || (m_state == State::Reading && m_hasYielded);
     if (m_state == State::Reading && m_unfinished && !waitsForReader) {
-        refuse({408, "request-timeout", "The request did not arrive in time: send it in one go."}, Refusal::Timeout,
-               unfinishedRequest());
+        refuse({408, "request-timeout", "The request did not arrive in time: send it without pauses."},
+               Refusal::Timeout, unfinishedRequest());
         updateInputState();
         return;
     }

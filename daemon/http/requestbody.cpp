@@ -26,8 +26,8 @@ Problem malformedBody(QByteArray detail)
 Problem badGzip()
 {
     return {400, "bad-gzip",
-            "Content-Encoding is gzip, but the body is not exactly one complete gzip stream: "
-            "check that it is not cut off. If it is not compressed, leave the field out."};
+            "Content-Encoding is gzip, but the body is not exactly one complete gzip stream: check that it is not cut "
+            "off. If it is not compressed, leave out this header."};
 }
 
 /// Removes the first `count` bytes from the input and returns them. If the input is shorter, takes all of it.

@@ -227,8 +227,8 @@ std::optional<Problem> parseEncodings(const Fields &fields, RequestHead &head)
 std::optional<Problem> parseFields(const Fields &fields, RequestHead &head)
 {
     if (fields.transferEncoding && (fields.contentLength || head.http10))
-        return badRequest("Transfer-Encoding beside Content-Length, or in HTTP/1.0, is ambiguous: "
-                          "send Content-Length alone.");
+        return badRequest(
+            "Transfer-Encoding together with Content-Length, or in HTTP/1.0, is ambiguous: send Content-Length alone.");
     if (fields.contentLength) {
         const QByteArrayView digits = *fields.contentLength;
         if (digits.isEmpty() || digits.size() > maxLengthDigits)
@@ -242,10 +242,10 @@ std::optional<Problem> parseFields(const Fields &fields, RequestHead &head)
     if (auto problem = parseEncodings(fields, head))
         return problem;
     if (!fields.host && !head.http10)
-        return badRequest("HTTP/1.1 asks for a Host field: send \"Host: ADDRESS:PORT\".");
+        return badRequest("HTTP/1.1 requires a Host header: send \"Host: ADDRESS:PORT\".");
     if (fields.host) {
         if (!isHost(*fields.host))
-            return badRequest("Host must be a name or an address, with a port or without.");
+            return badRequest("Host must be a name or an address, with or without a port.");
         head.host = *fields.host;
     }
     if (const auto absolute = parseAbsoluteForm(head.target)) {
@@ -283,12 +283,12 @@ ParsedHead parseRequestHead(QByteArrayView input, qint64 maxHead)
     if (found < 0) {
         if (input.size() >= maxHead)
             return Problem{431, "head-too-large",
-                           "The request line and header fields together may hold at most " + QByteArray::number(maxHead)
-                               + " bytes: send fewer or shorter fields."};
+                           "The request line and the headers together may hold at most " + QByteArray::number(maxHead)
+                               + " bytes: send fewer or shorter headers."};
         // Input that can never become a request is refused at once. Otherwise a client with another protocol would wait
         // forever.
         if (!input.isEmpty() && (octetClasses[static_cast<quint8>(input.front())] & TokenOctet) == 0)
-            return badRequest("This is no HTTP request: it must begin with a method such as GET.");
+            return badRequest("This is not an HTTP request: it must begin with a method such as GET.");
         if (hasBareLineFeed(input))
             return badRequest(lineEnds);
         return IncompleteHead{};
@@ -306,7 +306,7 @@ ParsedHead parseRequestHead(QByteArrayView input, qint64 maxHead)
         const QByteArrayView text = lines.first(lineEnd - 1);
         if (line > maxFields)
             return Problem{431, "head-too-large",
-                           "A request may hold at most " + QByteArray::number(maxFields) + " header fields."};
+                           "A request may hold at most " + QByteArray::number(maxFields) + " headers."};
         if (auto problem = line == 0 ? parseRequestLine(text, head) : parseField(text, head, fields))
             return *std::move(problem);
         lines = lines.sliced(lineEnd + 1);
@@ -321,9 +321,9 @@ std::optional<Problem> checkField(QByteArrayView line)
 {
     const qsizetype colon = line.indexOf(':');
     if (colon <= 0 || !consistsOf(line.first(colon), TokenOctet))
-        return badRequest("A header field must read \"Name: value\", on one line, with no space before the colon.");
+        return badRequest("A header must read \"Name: value\", on one line, with no space before the colon.");
     if (!isFieldText(line))
-        return badRequest("A header field holds a control character: leave it out.");
+        return badRequest("A header contains a control character: leave it out.");
     return std::nullopt;
 }
 

@@ -51,7 +51,8 @@ Result<QByteArray, Problem> decode(QByteArrayView text, bool isQuery)
             c = static_cast<char>(high * 16 + low);
             i += 2;
             if (c == '/' && !isQuery && !text.startsWith("/v1/kv/"))
-                return badTarget("An encoded slash (%2F) cannot stand in a path: names hold no slashes.");
+                return badTarget(
+                    "An encoded slash (%2F) is not allowed in a path, because names cannot contain slashes.");
         } else if (c == '+' && isQuery) {
             c = ' ';
         }
@@ -121,7 +122,7 @@ Result<Selection, Problem> Target::selection() const
         bool ok = false;
         selection.limit = given->toLongLong(&ok);
         if (!ok || selection.limit < 1)
-            return badQuery("?limit must be a whole number from 1 on.");
+            return badQuery("?limit must be a whole number of at least 1.");
     }
     return selection;
 }

@@ -218,8 +218,8 @@ Result<Precondition, Problem> parseConditions(const Request &request)
 std::optional<Response> answerConditions(const Precondition &conditions, const QByteArray &entityTag)
 {
     if (conditions.ifMatch && !conditions.ifMatch->matches(entityTag))
-        return Response::of(Problem{412, "precondition-failed",
-                                    "The resource has another ETag than If-Match asks for: read it again."});
+        return Response::of(
+            Problem{412, "precondition-failed", "The ETag of the resource does not match If-Match: read it again."});
     if (conditions.ifNoneMatch && conditions.ifNoneMatch->matches(entityTag))
         return Response{.status = 304, .entityTag = entityTag};
     return std::nullopt;

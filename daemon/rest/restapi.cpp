@@ -29,7 +29,8 @@ bool isFromWebHook(const Request &request)
 Response hookLoop()
 {
     return Response::of(
-        {403, "hook-loop", "A web-hook must not point at Nesoi: a request with a webhook-id changes nothing here."});
+        {403, "hook-loop",
+         "A web-hook must not point at Nesoi: a request with a webhook-id header cannot change anything."});
 }
 
 } // namespace

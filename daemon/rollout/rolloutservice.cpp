@@ -40,7 +40,7 @@ void logRollout(const Record &record)
     if (rollout->state == RolloutState::Running)
         qCInfo(lcRollout, "%s begins step %d of %zu.", name.constData(), rollout->step, rollout->steps.size());
     else if (rollout->failure)
-        qCWarning(lcRollout, "%s is taken back, because %s has failed (%s). See %s.", name.constData(),
+        qCWarning(lcRollout, "%s is rolled back, because %s has failed (%s). See %s.", name.constData(),
                   rollout->failure->path.constData(), rollout->failure->cause.constData(),
                   rollout->path().text().constData());
     else

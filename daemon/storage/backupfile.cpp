@@ -39,7 +39,7 @@ StorageError damagedBackup(const QString &what)
 
 StorageError noBackup()
 {
-    return {u"The backup is no data file of nesoid: use a file from --backup-dir, or one that SQLite's .backup has "
+    return {u"The backup is not a data file of nesoid: use a file from --backup-dir, or one that SQLite's .backup has "
             "made. An export file must be imported instead."_s};
 }
 
@@ -165,7 +165,7 @@ std::optional<QString> writeCopy(Database &source, qint64 time, const QString &c
     if (pwrite(descriptor.get(), "\1\1", 2, journalModeOffset) != 2)
         return qt_error_string(errno);
     if (!noteTimeOfCopy(copy, time))
-        return u"its time cannot be noted"_s;
+        return u"its timestamp cannot be recorded"_s;
     if (fsync(descriptor.get()) != 0)
         return qt_error_string(errno);
     return std::nullopt;

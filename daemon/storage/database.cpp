@@ -99,7 +99,7 @@ StorageError Database::readError() const
     switch (sqlite3_errcode(handle()) & 0xff) {
     case SQLITE_BUSY:
     case SQLITE_LOCKED:
-        return {u"%1 is locked by another program: end what holds it, such as a sqlite3 shell in a transaction."_s.arg(
+        return {u"%1 is locked by another program: stop that program, such as a sqlite3 shell in a transaction."_s.arg(
             m_file)};
     case SQLITE_FULL:
         return writeError();
@@ -124,8 +124,8 @@ StorageError Database::writeError() const
     case SQLITE_READONLY:
     case SQLITE_PERM:
         return {
-            u"%1 cannot be written (%2): check its disk and its permissions. Writes are accepted again when it can."_s
-                .arg(m_file, reason(handle()))};
+            u"%1 cannot be written (%2): check its disk and its permissions. Writes are accepted again once it can be "
+            "written."_s.arg(m_file, reason(handle()))};
     default:
         return readError();
     }

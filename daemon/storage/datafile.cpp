@@ -189,10 +189,11 @@ std::optional<StorageError> inspectHeader(const QString &file)
     if (descriptor.get() < 0 || fstat(descriptor.get(), &status) != 0)
         return systemError(errno, file);
     if (!S_ISREG(status.st_mode))
-        return foreign(file, S_ISDIR(status.st_mode) ? u"a folder"_s : u"no ordinary file"_s);
+        return foreign(file, S_ISDIR(status.st_mode) ? u"a folder"_s : u"a special file"_s);
     if (status.st_size == 0)
-        return StorageError{u"%1 is empty, which no data file ever is: restore it from a backup, or delete it to start "
-                            "again."_s.arg(file)};
+        return StorageError{
+            u"%1 is empty, so it is not a valid data file: restore it from a backup, or delete it to start again."_s
+                .arg(file)};
 
     char header[headerSize] = {};
     const ssize_t size = pread(descriptor.get(), header, sizeof(header), 0);
@@ -201,7 +202,7 @@ std::optional<StorageError> inspectHeader(const QString &file)
     if (!QByteArrayView(header, headerSize).startsWith(sqliteMagic))
         return foreign(file, u"a file of another program"_s);
     if (size < headerSize)
-        return damaged(file, u"it is cut off"_s);
+        return damaged(file, u"it is truncated"_s);
     if (qFromBigEndian<qint32>(header + applicationIdOffset) != schema::applicationId)
         return foreign(file, u"a SQLite database of another program"_s);
     return schema::refuseVersion(file, qFromBigEndian<qint32>(header + userVersionOffset));
@@ -222,15 +223,14 @@ std::optional<StorageError> inspectWriteAheadLog(const QString &file)
     if (!header.isSound)
         return log.atEnd()
             ? std::nullopt
-            : std::optional(damaged(file, u"its write-ahead log %1 begins wrongly"_s.arg(log.fileName())));
+            : std::optional(damaged(file, u"its write-ahead log %1 has an invalid header"_s.arg(log.fileName())));
 
     std::vector<char> frame(size_t(frameHeaderSize + header.pageSize));
     FrameScan scan(header);
     for (qint64 number = 1; log.read(frame.data(), qint64(frame.size())) == qint64(frame.size()); ++number) {
         if (scan.provesDamage(frame.data()))
-            return damaged(
-                file,
-                u"its write-ahead log %1 is not what was written before frame %2"_s.arg(log.fileName()).arg(number));
+            return damaged(file,
+                           u"its write-ahead log %1 is corrupt before frame %2"_s.arg(log.fileName()).arg(number));
     }
     return std::nullopt;
 }
@@ -305,8 +305,8 @@ StorageError systemError(int errorNumber, const QString &file)
 StorageError damaged(const QString &file, const QString &what)
 {
     return {
-        u"%1 is damaged (%2): restore a backup; or, in a cluster, move the file and its -wal away and let the other "
-        "nodes fill a new one; look in with sqlite3."_s.arg(file, what)};
+        u"%1 is damaged (%2): restore a backup. In a cluster, you can instead move the file and its -wal away and let "
+        "the other nodes fill a new one. To inspect the file, use sqlite3."_s.arg(file, what)};
 }
 
 } // namespace nesoi

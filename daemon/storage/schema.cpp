@@ -231,7 +231,7 @@ std::optional<StorageError> refuseVersion(const QString &file, qint64 found)
             u"%1 was made by an earlier nesoid that was never released (schema version %2): start that nesoid, "
             "export everything with its console, and import it into the new node."_s.arg(file)
                 .arg(found)};
-    return StorageError{u"%1 has schema version %2, which there never was: restore a backup."_s.arg(file).arg(found)};
+    return StorageError{u"%1 has schema version %2, which has never existed: restore a backup."_s.arg(file).arg(found)};
 }
 
 std::optional<Meta> readMeta(Database &database, int version)
@@ -453,10 +453,10 @@ Result<Record *, QString> LogCheck::read(const Statement &statement)
     // Compat(preview): Version 4 has another checksum.
     const quint32 checksum = m_version == 4 ? checksumIn4(row, quint64(statement.integer(11))) : checksumOf(row);
     if (checksum != row.checksum || row.sequence <= m_lastSequence)
-        return QString(where() + u", is not what was written"_s);
+        return QString(where() + u", is corrupt"_s);
     Record *record = toRecord(row);
     if (!record)
-        return QString(where() + u", is nothing that this nesoid knows"_s);
+        return QString(where() + u", has content that this nesoid does not know"_s);
     m_lastSequence = row.sequence;
     ++m_rows;
     return record;
@@ -476,7 +476,7 @@ std::optional<QString> findDamage(Database &database, int version)
         return damage;
     const std::optional<Meta> meta = readMeta(database, version);
     if (!meta)
-        return u"the table meta is not what was written"_s;
+        return u"the table meta is corrupt"_s;
     LogCheck check(version);
     Statement row(database.handle(), (selectRowsOf(version) + "ORDER BY seq").constData());
     int result = row.step();

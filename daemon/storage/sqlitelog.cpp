@@ -130,11 +130,13 @@ std::optional<StorageError> refuseMovedFiles(const Database &database, const QSt
     int moved = 0;
     sqlite3_file_control(database.handle(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
     if (moved)
-        return StorageError{u"%1 was moved or deleted while nesoid runs: put it back, and writes are taken again; or "
-                            "start nesoid again."_s.arg(file)};
+        return StorageError{
+            u"%1 was moved or deleted while nesoid was running: put it back so that writes are accepted again, or "
+            "restart nesoid."_s.arg(file)};
     if (!QFileInfo::exists(file + u"-wal"_s))
-        return StorageError{u"%1-wal was moved or deleted while nesoid runs: put it back; or stop nesoid normally, "
-                            "which saves its last writes, and start it again."_s.arg(file)};
+        return StorageError{
+            u"%1-wal was moved or deleted while nesoid was running: put it back; or stop nesoid normally, which saves "
+            "its last writes, and start it again."_s.arg(file)};
     return std::nullopt;
 }
 
@@ -344,12 +346,12 @@ std::optional<StorageError> SqliteLog::Private::readMeta(const Settings &setting
 {
     const std::optional<schema::Meta> found = schema::readMeta(*database, version);
     if (!found)
-        return damaged(file, u"the table meta is not what was written"_s);
+        return damaged(file, u"the table meta is corrupt"_s);
     meta = *found;
     if (meta.hasClusterKey && !settings.hasClusterKey && !settings.mayLoseKey)
-        return StorageError{u"The node with the data file %1 had a cluster key: start it with --cluster-key-file, or "
-                            u"once with --open if "
-                            "everybody may read and change its data from now on."_s.arg(file)};
+        return StorageError{
+            u"The node with the data file %1 had a cluster key: start it with --cluster-key-file, or once with --open "
+            "if anyone may read and change its data from now on."_s.arg(file)};
     meta.hasClusterKey = settings.hasClusterKey;
     lastRows = schema::readLastRows(*database);
     return std::nullopt;

@@ -40,7 +40,7 @@ Problem storageProblem(const StorageError &error)
 
 Problem overloaded()
 {
-    return {503, "overloaded", "Too many writes wait for the disk: try again in a second."};
+    return {503, "overloaded", "Too many writes are waiting for the disk: try again in a second."};
 }
 
 Problem stoppingProblem()

@@ -132,13 +132,13 @@ class Applying(FolderTest):
     def test_links_must_stay_in_the_working_tree(self):
         (self.folder / "common.yaml").write_text("a: hunter2")
         (self.files / "shop.yaml").symlink_to("../common.yaml")
-        self.assert_has(self.expect(2, "diff"), "shop.yaml is a link that leaves")
+        self.assert_has(self.expect(2, "diff"), "shop.yaml is a link that points outside")
         (self.folder / ".git").mkdir()
         self.expect(0, "apply")
         self.assertEqual(self.node.get(SHOP)["config"], {"a": "hunter2"})
         (self.folder / ".git/config").touch()
         (self.files / "git.ini").symlink_to("../.git/config")
-        self.assert_has(self.expect(2, "diff"), "git.ini is a link that leaves")
+        self.assert_has(self.expect(2, "diff"), "git.ini is a link that points outside")
 
     def test_all_errors_are_listed_and_nothing_is_written(self):
         self.write({"a.yaml": "good: 1", "b.yaml": "a: 1\nb: [", "c.toml": "password = 99999999999999999999999",
@@ -154,8 +154,8 @@ class Applying(FolderTest):
         self.write({"a.json": "{}", "my \x1b shop.yaml": "", "h.schema.ini": ""})
         os.mkfifo(self.files / "pipe.yaml")
         (self.files / "link.yaml").symlink_to("missing")
-        self.assert_has(self.expect(2, "apply"), "a.yaml: a.json is also /app/a.", "my ? shop.yaml: The name",
-                        "h.schema.ini: A schema", "pipe.yaml is no regular file", "link.yaml cannot be read",
+        self.assert_has(self.expect(2, "apply"), "a.yaml: a.json also defines /app/a.", "my ? shop.yaml: The name",
+                        "h.schema.ini: A schema", "pipe.yaml is not a regular file", "link.yaml cannot be read",
                         "/config/a: ")
         self.assertEqual(self.paths(), [])
 
@@ -229,7 +229,8 @@ class Applying(FolderTest):
         self.write({"sale.yaml": "", "shop.yaml": "", "shop-eu.yaml": ""})
         self.expect(1, "diff", "--token-file", token)
         output = self.expect(1, "apply", "--token-file", token)
-        self.assertEqual(output, "nesoi: The token ci needs `write` on /app/shop.\nnesoi: Nothing was written.\n")
+        self.assertEqual(output,
+                         "nesoi: The token ci has no write permission on /app/shop.\nnesoi: Nothing was written.\n")
         self.assertEqual(self.paths(), ["/app/sold"])
         (self.files / "shop.yaml").unlink()
         self.expect(0, "apply", "--token-file", token, "--prune", "/app/s")
@@ -255,7 +256,7 @@ class Applying(FolderTest):
         long = f'…{"x" * 40}%s" (303 characters)'
         self.assertEqual(self.expect(1, "diff").splitlines(), [
             "replace /app/db from db.toml", "  Only comments or layout differ.",
-            "replace /app/notes from notes.txt", "  The end of lines changes from LF to CRLF.",
+            "replace /app/notes from notes.txt", "  The line ending changes from LF to CRLF.",
             "replace /app/shop from shop.yaml", "  pool.max: 20 → 2000", "  password: *** → *** (a secret differs)",
             "  pin: *** → *** (a secret differs)", f"  long: {long % 'a'} → {long % 'b'}",
             r'  "\u001b": added "\u009b"',
@@ -279,7 +280,7 @@ class ApplyingRollouts(FolderTest):
         options = ["--rollout", "--bake", "0", "--timeout", "600"]
 
         self.write({"new.yaml": "", "shop.json": {"b": 666}, "shop.schema.json": requiring("b"), "web.yaml": "a: 2"})
-        self.assert_has(self.expect(1, "apply", *options), "\ncreated /app/new\n", "Taken back.",
+        self.assert_has(self.expect(1, "apply", *options), "\ncreated /app/new\n", "Rolled back.",
                         "not replaced: /app/shop\n", "not replaced: /app/shop/schema\n", "not replaced: /app/web\n")
         self.assertEqual((self.node.get(SHOP)["config"], self.node.get(SCHEMA)), ({"a": 1}, requiring("a")))
 

@@ -188,11 +188,11 @@ class Candidates(CandidateTest):
         self.await_using(self.base)
         relay.respond_itself(ROLLOUT, running)
         relay.await_request(ROLLOUT, 2)
-        self.assertEqual(client.output().count("tries"), 1)
+        self.assertEqual(client.output().count("is trying"), 1)
         client.stop()
         client = self.run_shop("--on-change HUP")
         relay.await_request(ROLLOUT)
-        self.assertNotIn("tries", client.output())
+        self.assertNotIn("is trying", client.output())
 
     def test_an_old_node_and_a_refused_token_cause_few_requests_and_no_message(self):
         relay = self.use_relay()
@@ -237,7 +237,7 @@ class FailingCandidates(CandidateTest):
         put_file(self.node, b"PORT=80\n", "env")
         self.run_shop("--env SHOP_ --on-change restart", 'test "$SHOP_PORT" = 80 || exit 0', program="", app="shop")
         self.await_refusal(self.roll_out(b"PORT=0\n"), "exit")
-        self.assertEqual(self.await_state("taken-back")["failure"]["detail"], "The program has ended with exit code 0.")
+        self.assertEqual(self.await_state("taken-back")["failure"]["detail"], "The program exited with exit code 0.")
         self.assertEqual(self.await_event("started", 2)["variables"], {"SHOP_PORT": "80"})
 
     def test_going_back_needs_no_node_and_happens_once(self):
@@ -272,10 +272,10 @@ class FailingCandidates(CandidateTest):
         (self.folder / "good").touch()
         client = self.run_shop(f"--on-change HUP --ttl 1 --check http://127.0.0.1:{port}/", program=health)
         version = self.roll_out(b"2")
-        client.await_output("tries")
+        client.await_output("is trying")
         (self.folder / "good").unlink()
         eventually("the program has the good version", lambda: self.configs("reloaded")[-1:] == [1], LIMIT)
-        client.await_output("The check fails since the change.")
+        client.await_output("The health check has been failing since the change.")
         (self.folder / "good").touch()
         self.await_refusal(version, "check")
         self.await_state("taken-back")

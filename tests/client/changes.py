@@ -245,7 +245,8 @@ class Undoing(ChangeTest):
 
         for value in (1, 2):
             self.node.put(SHOP, {"config": value})
-        self.assertIn("changed meanwhile", self.expect(1, "undo", SHOP, "--node", self.start_proxy(Interfering)).stderr)
+        self.assertIn("changed in the meantime",
+                      self.expect(1, "undo", SHOP, "--node", self.start_proxy(Interfering)).stderr)
         self.assertEqual(self.config(), "other")
 
     def test_a_lost_response_is_no_conflict(self):
@@ -254,7 +255,7 @@ class Undoing(ChangeTest):
         lossy = self.start_proxy(Proxy, loses_responses=True)
         self.expect(0, "undo", SHOP, "--node", lossy, *naming(self.node))
         self.assertEqual(self.config(), 1)
-        self.assertIn("may be stored", self.expect(3, "undo", SHOP, "--node", lossy).stderr)
+        self.assertIn("may have been stored", self.expect(3, "undo", SHOP, "--node", lossy).stderr)
 
 
 class Violations(ChangeTest):
@@ -278,7 +279,7 @@ class Violations(ChangeTest):
 
     def resume(self, path: str, refused: str, corrected: str) -> None:
         message = self.expect(1, "edit", path, environment=self.editor(f"echo '{refused}' >$0")).stderr
-        command = shlex.split(message.rpartition("To go on: nesoi")[2])
+        command = shlex.split(message.rpartition("To continue: nesoi")[2])
         self.expect(0, *command, environment=self.editor(f"sed -i {corrected} $0"))
 
     def test_a_violation_is_corrected_in_the_editor(self):

@@ -74,7 +74,7 @@ class Editing(ClientTest):
         self.edit('sed -i s/1/1.10/ "$1"')
         self.assertEqual(list(self.node.get(SHOP)), ["config", "name", "owner", "updated_at"])
         self.assertEqual(self.stored(), b'{\n  "b": 1.10,\n  "a": 2\n}\n')
-        self.assertIn("has a file now", self.edit('echo // end >>"$1"').stderr)
+        self.assertIn("was stored as a configuration file", self.edit('echo // end >>"$1"').stderr)
         self.assertTrue(self.stored().endswith(b"// end\n"))
 
     def test_a_refused_text_can_be_corrected(self):

@@ -178,7 +178,7 @@ class Election(ElectionTest):
         node.start()
         (self.folder / "token").write_text(node.put("/tokens/a", {"allow": {"/srv/shop/a": "write"}})["token"])
         client = self.start_instance("a", [node], "--token-file", self.folder / "token")
-        client.await_output("--elect needs a token that may read all of /srv/shop")
+        client.await_output("--elect needs a token with read permission on all of /srv/shop")
         eventually("the host is registered", node.alive_hosts)
         self.assertEqual(self.role("a"), "standby\n")
         node.put("/tokens/a", {"allow": {"/srv/shop/a": "write", "/srv/shop": "read"}})

@@ -244,7 +244,7 @@ class Versions(ChoiceTest):
         self.assertEqual(self.await_event("started", 2)["config"], "v1")
         watch.await_output("v1")
         for client in (run, watch):
-            self.assertIn("as after a restore", client.output())
+            self.assertIn("which can happen after a restore", client.output())
         self.assertNotIn("<", held.output())
 
     def test_a_missing_or_damaged_record_of_the_version_does_no_harm(self):

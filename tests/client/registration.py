@@ -59,7 +59,7 @@ class Registration(ClientTest):
             self.assertEqual(node.get("/srv/shop"), {})
             server.listen()
             eventually("the host is registered", node.alive_hosts, LIMIT)
-        client.await_output("The check tcp://")
+        client.await_output("The health check tcp://")
         eventually("the host has expired", lambda: not node.alive_hosts(), LIMIT)
 
     def test_the_host_is_deleted_before_the_program_gets_sigterm(self):
@@ -160,5 +160,5 @@ class Registration(ClientTest):
     def test_the_password_of_a_check_is_not_logged(self):
         client = self.start_client(self.start_node(), "run", "--srv", "shop/web1", "--ttl", 1, "--check",
                                    f"http://user:secret@127.0.0.1:{free_port()}/", "--", "sleep", 3600)
-        client.await_output("fails")
+        client.await_output("is failing")
         self.assertNotIn("secret", client.output())

@@ -78,11 +78,12 @@ class Restoring(RestoreTest):
             self.node.request("DELETE", path)
         preview = self.restore("--dry-run")
         self.assertEqual(preview, "created /app/gone\nkept /app/new\nreplaced /app/shop\n\n"
-                                  "Tokens that return:\nreplaced /tokens/changed\n\n"
-                                  "Tokens that do not return, because they were deleted:\nrevoked /tokens/revoked\n\n"
+                                  "Tokens that are restored:\nreplaced /tokens/changed\n\n"
+                                  "Tokens that are not restored, because they were deleted:\n"
+                                  "revoked /tokens/revoked\n\n"
                                   "Preview, nothing is written yet:\n  1 created\n  2 replaced\n"
                                   "  1 kept: not in the backup, or hosts that are alive\n"
-                                  "  1 revoked: tokens that do not return\n")
+                                  "  1 revoked: tokens that stay deleted\n")
         self.assertEqual(self.configs(), {"shop": "bad", "new": 2})
         self.assertEqual(self.restore(), preview.replace("Preview, nothing is written yet", "Restored"))
         self.assertEqual(self.configs(), {"shop": "good", "new": 2, "gone": 1})

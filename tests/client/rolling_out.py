@@ -82,8 +82,8 @@ class RollingOut(RolloutTest):
         eventually("both hosts are alive", lambda: len(self.node.alive_hosts()) == 2, LIMIT)
         self.assertEqual(self.expect(1, "rollout", SHOP, "-", "--bake", NEVER, text="pool: {max: bad}").stdout,
                          'pool.max: 20 → "bad"\n'
-                         "Step 1 of 2: web1 … its program has ended since the change, with exit code 1.\n"
-                         "Taken back. web1 is healthy again. 1 of 2 instances never got the change.\n")
+                         "Step 1 of 2: web1 … its program has exited since the change, with exit code 1.\n"
+                         "Rolled back. web1 is healthy again. 1 of 2 instances never got the change.\n")
         self.assertEqual((self.folder / "web1.yml").read_bytes(), OLD)
         eventually("both hosts are alive", lambda: len(self.node.alive_hosts()) == 2, LIMIT)
         self.expect(0, "rollout", SHOP, self.file, "--bake", 0, "--steps", "100%")
@@ -99,10 +99,10 @@ class RollingOut(RolloutTest):
         client.await_output("Step 1 of 3")
         self.assertEqual(self.stored(), OLD)
         self.report("web1", "web2", "web3", version=version)
-        self.assert_ends(client, 0, DIFFERENCE, "Skipped: static (the program gets no changes while it runs).",
+        self.assert_ends(client, 0, DIFFERENCE, "Skipped: static (the program does not reload its configuration).",
                          "Skipped: old (nesoi is too old for rollouts).", "Step 1 of 3: web4 … done.",
                          "Step 2 of 3: web1 … done.", "Step 3 of 3: web2, web3 … done.",
-                         "Promoted. The change is stored. 2 of 6 instances did not try it before.")
+                         "Promoted. The change is stored. 2 of 6 instances did not try it first.")
         self.assertEqual(self.stored(), NEW)
         self.assertIn("larger pool", self.expect(0, "history", SHOP).stdout)
         self.assertEqual(self.expect(0, "rollout", SHOP, self.file).stdout, "Nothing differs.\n")
@@ -121,8 +121,9 @@ class RollingOut(RolloutTest):
         self.report(*(f"web{number}" for number in range(1, 13)))
         client, _ = self.start()
         self.report("web1", refused="check")
-        self.assert_ends(client, 1, DIFFERENCE, "Step 1 of 3: web1 … its check fails since the change.",
-                         "Taken back. web1 is healthy again. 11 of 12 instances never got the change.")
+        self.assert_ends(client, 1, DIFFERENCE,
+                         "Step 1 of 3: web1 … its health check has been failing since the change.",
+                         "Rolled back. web1 is healthy again. 11 of 12 instances never got the change.")
         self.assertEqual(json.loads(self.expect(1, "rollout", SHOP, "--json").stdout)["state"], "taken-back")
 
     def test_the_cause_of_the_host_is_preferred_to_its_expiry(self):
@@ -133,15 +134,17 @@ class RollingOut(RolloutTest):
         self.assertEqual(self.rollout()["failure"]["cause"], "expired")
         self.report("web2", refused="check")
         self.report("web1")
-        self.assert_ends(client, 1, DIFFERENCE, "Step 1 of 1: web1, web2 … web2: its check fails since the change.",
-                         "Taken back. web1, web2 are healthy again.")
-        self.assertIn("web2: its check fails since the change.\nTaken back.\n", self.expect(1, "rollout", SHOP).stdout)
+        self.assert_ends(client, 1, DIFFERENCE,
+                         "Step 1 of 1: web1, web2 … web2: its health check has been failing since the change.",
+                         "Rolled back. web1, web2 are healthy again.")
+        self.assertIn("web2: its health check has been failing since the change.\nRolled back.\n",
+                      self.expect(1, "rollout", SHOP).stdout)
 
     def test_a_silent_host_is_not_called_healthy(self):
         self.report("web1", "web2")
         self.assertEqual(self.expect(1, "rollout", SHOP, self.file, "--timeout", 1).stdout.splitlines()[1:], [
             "Step 1 of 2: web1 … it has not become healthy with the change within 1 s.",
-            "Taken back. web1 is not back with the old version yet. 1 of 2 instances never got the change."])
+            "Rolled back. web1 is not back with the old version yet. 1 of 2 instances never got the change."])
 
     def test_a_token_need_not_read_the_service(self):
         node, token = self.start_keyed_node(), self.folder / "token"
@@ -151,7 +154,7 @@ class RollingOut(RolloutTest):
         client, _ = self.start("--token-file", token)
         self.report("web1", refused="verify")
         self.assert_ends(client, 1, DIFFERENCE, "Step 1 of 1: web1 … its --verify command refuses the change.",
-                         "Taken back. It is unknown whether web1 is healthy again.")
+                         "Rolled back. It is unknown whether web1 is healthy again.")
 
     def test_nothing_starts_without_instances_or_with_wrong_arguments(self):
         self.assertIn("no instance", self.expect(1, "rollout", SHOP, self.file).stderr)
@@ -188,7 +191,7 @@ class RollingOut(RolloutTest):
         self.assertIn(f"nesoi rollout {SHOP}", screen.text())
         self.assertIn("--abort", self.expect(1, "rollout", SHOP, self.file).stderr)
         self.assertEqual(self.expect(0, "rollout", SHOP, "--promote").stdout, "Step 1 of 2: web1 … not finished.\n"
-                         "Promoted. The change is stored. 1 of 2 instances did not try it before.\n")
+                         "Promoted. The change is stored. 1 of 2 instances did not try it first.\n")
         self.expect(1, "rollout", SHOP, "--abort")
         self.assertEqual(self.stored(), NEW)
 

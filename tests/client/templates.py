@@ -244,7 +244,7 @@ class Templates(ChoiceTest):
         self.assertEqual(self.own_host()["nesoi_rollout"], [SHOP])
         for name in ("both", "rendered", "once"):
             result = self.expect(1, *naming(self.node), "rollout", f"/app/{name}", "-", text="2")
-            self.assertIn("/srv/proxy/one gets no changes while it runs", result.stderr)
+            self.assertIn("/srv/proxy/one does not reload its configuration", result.stderr)
         self.expect(0, *naming(self.node), "rollout", SHOP, "-", "--bake", "0", text="2")
         self.assertEqual(json.loads(files["shop"].read_text()), 2)
 
@@ -271,7 +271,7 @@ class Templates(ChoiceTest):
             add_host(node, name)
         (self.folder / "token").write_text(node.put("/tokens/proxy", {"allow": {"/srv/shop/a": "read"}})["token"])
         client = self.follow(NAMES, "--token-file", self.folder / "token", nodes=(node,))
-        client.await_output("A template needs /srv/shop: The token must be allowed to read all")
+        client.await_output("A template needs /srv/shop: The token needs read permission on all")
         node.put("/tokens/proxy", {"allow": {"/srv/shop": "read"}})
         self.assertEqual(self.await_event("started")["config"], ["a", "b"])
         node.put("/tokens/proxy", {"allow": {"/srv/shop/c": "read"}})

@@ -156,7 +156,7 @@ class Transfers(TransferTest):
             result = subprocess.run([self.nesoi, "export", *broken, "--node", self.node.url], capture_output=True,
                                     timeout=LIMIT, env=clean_environment())
             self.assertEqual(result.returncode, 3)
-            self.assertIn(b"broken off", result.stderr)
+            self.assertIn(b"was interrupted", result.stderr)
             self.assertEqual(result.stdout.count(b"nesoi_export"), 1)
             table = self.call(self.node, "get", "/app", *broken)
             self.assertEqual((table.returncode, table.stdout), (3, ""))

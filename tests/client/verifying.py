@@ -57,12 +57,13 @@ class Verifying(RunTest):
         good = self.node.get(SHOP)["updated_at"]
         bad = self.node.put(SHOP, {"config": "bad secret"})["updated_at"]
         self.assertEqual(self.await_refusal(bad), {
-            "version": bad, "cause": "verify", "detail": "The command of --verify has ended with exit code 1."})
+            "version": bad, "cause": "verify", "detail": "The --verify command failed with exit code 1."})
         self.assertEqual(self.host()["using"], {SHOP: good})
         self.assertEqual(json.loads(self.file.read_text()), 1)
         self.assertIn("bad secret", client.output())
         self.assertNotIn("secret", json.dumps(self.host()))
-        self.assertRegex(self.shell("nesoi get /srv/shop").stdout, f"REFUSED\n.*/app/shop of {bad[:19]}: The command")
+        self.assertRegex(self.shell("nesoi get /srv/shop").stdout,
+                         f"REFUSED\n.*/app/shop of {bad[:19]}: The --verify command")
         self.node.put(SHOP, {"config": 2})
         self.assertEqual(self.await_event("reloaded")["config"], 2)
         eventually("the refusal is gone", lambda: "refused" not in self.host(), LIMIT)
@@ -126,7 +127,7 @@ class Verifying(RunTest):
     def test_a_command_that_does_not_end_or_start_refuses_the_file(self):
         self.file.write_text("0")
         slow = self.node.put(SHOP, {"config": "slow"})["updated_at"]
-        for verify, detail in (("./verify --verify-timeout 0.1", "has not ended in time"),
+        for verify, detail in (("./verify --verify-timeout 0.1", "did not finish in time"),
                                ("./missing", "cannot be started")):
             client = self.run_shop(verify=verify)
             eventually(detail, lambda: detail in str(self.host().get("refused")), LIMIT)

@@ -98,7 +98,7 @@ private Q_SLOTS:
 
     void responseOfAProxyIsNoResponseOfANode()
     {
-        QVERIFY(requestFromUnavailableServer("<html>No backend</html>").error.starts_with("No node responds ("));
+        QVERIFY(requestFromUnavailableServer("<html>No backend</html>").error.starts_with("Cannot reach any node ("));
     }
 };
 

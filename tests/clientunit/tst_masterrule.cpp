@@ -253,7 +253,7 @@ private Q_SLOTS:
         b.win();
         b.rule.programStops(b.now);
         b.see({other("a", State::Master, "10:01")});
-        QCOMPARE(b.rule.reason(), "The program stops.");
+        QCOMPARE(b.rule.reason(), "The program is stopping.");
     }
 
     void heartbeatsAnnounceEachState()

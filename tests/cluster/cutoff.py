@@ -19,7 +19,7 @@ from workload import application
 FAST_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "200"}  # milliseconds
 TTL = 4  # seconds; a stall of the machine must not look like a death
 CUT_OFF = "Nesoi-Cut-Off"
-LONE_WRITES = "No other member is known to have the last writes of this node."
+LONE_WRITES = "No other node is known to have the last writes of this node."
 
 
 class CutOff(Scenario):

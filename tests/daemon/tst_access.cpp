@@ -872,7 +872,7 @@ void TestAccess::refusedRequestsAreLoggedTenASecond()
     const qint64 seconds = timer.elapsed() / 1000 + 2; // That have begun.
     QVERIFY2(refused.size() >= 10 && refused.size() <= 10 * seconds, qPrintable(QString::number(refused.size())));
     QCOMPARE(refused.first().section(u": "_s, 1),
-             u"Refused PUT /srv/s/h of 127.0.0.1: The token \"ci\" lacks the right `write` on /srv/s/h: ask an "
+             u"Refused PUT /srv/s/h of 127.0.0.1: The token \"ci\" has no write permission on /srv/s/h: ask an "
              "administrator for it."_s);
 }
 

@@ -98,14 +98,14 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("sql");
         QTest::addColumn<QString>("says");
         const auto row = [](const char *sql, const QString &says) { QTest::newRow(sql) << QByteArray(sql) << says; };
-        row("UPDATE log SET body = 'x' WHERE path = '/app/a-b'", u"is not what was written"_s);
-        row("UPDATE log SET fields = NULL", u"is not what was written"_s);
+        row("UPDATE log SET body = 'x' WHERE path = '/app/a-b'", u"is corrupt"_s);
+        row("UPDATE log SET fields = NULL", u"is corrupt"_s);
         row("DELETE FROM log WHERE path = '/app/a-b'", u"rows of the log are missing"_s);
         row("UPDATE meta SET value = 9 WHERE key = 'generation'", u"the table meta"_s);
         row("CREATE TRIGGER t AFTER INSERT ON log BEGIN SELECT 1; END", u"other tables"_s);
         row("DROP VIEW resource; ALTER TABLE log RENAME TO l; CREATE VIEW log AS SELECT * FROM l", u"other tables"_s);
         row("PRAGMA user_version = 1000", u"newer nesoid"_s);
-        row("PRAGMA application_id = 1", u"no data file"_s);
+        row("PRAGMA application_id = 1", u"not a data file"_s);
     }
     void aChangedFileIsRefusedBeforeAnyVisit()
     {

@@ -324,7 +324,7 @@ void TestBackups::aFailureIsReportedAndRetried()
     QVERIFY(allocate(obstacle, 1));
     QVERIFY(start(u"1h"_s));
     QTRY_VERIFY(attempts("failed") >= 1);
-    QTRY_VERIFY(m_node->log().contains("The backup has failed: " + obstacle.toUtf8() + " is no folder."));
+    QTRY_VERIFY(m_node->log().contains("The backup has failed: " + obstacle.toUtf8() + " is not a folder."));
     QVERIFY(RestClient(m_node->port()).get("/metrics").body.contains("\nnesoi_backup_age_seconds +Inf\n"));
     QCOMPARE(cluster()[u"backup"].toObject(),
              QJsonObject({{u"age_s"_s, QJsonValue::Null}, {u"every_s"_s, 3600}, {u"failing"_s, true}}));
@@ -349,7 +349,7 @@ void TestBackups::aDamagedDataFileReplacesNoBackup()
     QVERIFY(file.seek(file.readAll().indexOf("precious")));
     QCOMPARE(file.write("q"), 1);
     QTRY_VERIFY(attempts("failed") >= 2);
-    QVERIFY2(m_node->log().contains("has not passed its check"), m_node->log());
+    QVERIFY2(m_node->log().contains("has failed its integrity check"), m_node->log());
     QCOMPARE(m_node->terminate(), 0);
     QCOMPARE(files().size(), 1);
     QVERIFY(contentOf(pathOf(files().first())).contains("precious"));
@@ -440,7 +440,7 @@ void TestBackups::checkTestsTheFolder()
     QVERIFY(!QFile::exists(parent));
     QVERIFY(allocate(parent, 1));
     QCOMPARE(m_node->run(check), 1);
-    QVERIFY2(m_node->log().contains(parent.toUtf8() + " is no folder"), m_node->log());
+    QVERIFY2(m_node->log().contains(parent.toUtf8() + " is not a folder"), m_node->log());
 }
 
 QTEST_GUILESS_MAIN(TestBackups)

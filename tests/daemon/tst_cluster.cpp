@@ -328,7 +328,7 @@ void TestCluster::aNodeThatStopsWaitsForASuspectMember()
     QTRY_VERIFY(b.log().contains("Stopping: "));
     a.signal(SIGCONT);
     QCOMPARE(b.waitForExit(), 0);
-    QVERIFY2(b.log().contains("waiting until another member has the last writes"), b.log());
+    QVERIFY2(b.log().contains("waiting until another node has the last writes"), b.log());
 }
 
 void TestCluster::aNodeThatWasKilledIsDead()

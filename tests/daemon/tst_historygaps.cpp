@@ -479,7 +479,7 @@ void TestHistoryGaps::replacingAllNodesKeepsTheHistory()
         QCOMPARE(nodes[i]->terminate(), 0);
         QVERIFY(startNew(i, nodes[(i + 1) % nodes.size()].get()));
         QTRY_VERIFY(hasCopied(*nodes[i]));
-        QVERIFY(nodes[i]->log().contains("Copying the history of the other members."));
+        QVERIFY(nodes[i]->log().contains("Copying the history of the other nodes."));
         QVERIFY2(nodes[i]->log().contains("Copied the history: 51 versions from "), nodes[i]->log());
     }
     for (const auto &node : nodes)

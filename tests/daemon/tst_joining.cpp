@@ -160,7 +160,7 @@ private Q_SLOTS:
         NodeProcess node;
         QVERIFY(node.start(seedAt(silent)));
         QCOMPARE(RestClient(node.port()).put("/app/shop", applicationBody("shop")).status, 201);
-        QVERIFY(node.log().contains("begins a cluster"));
+        QVERIFY(node.log().contains("bootstraps a new cluster"));
     }
 
     void newNodesThatAreEachOthersSeedsBeginACluster()

@@ -152,7 +152,7 @@ void TestKeyFile::aNewFileThatCannotBeWrittenIsRemoved()
                   {u"TMPDIR=/nonexistent"_s, u"prlimit"_s, u"--fsize=1"_s, QStringLiteral(NESOID_PATH),
                    u"--new-cluster-key"_s, file});
     QVERIFY(program.waitForFinished(patienceMs));
-    QVERIFY(program.readAllStandardError().contains("cannot be made"));
+    QVERIFY(program.readAllStandardError().contains("cannot be created"));
     QVERIFY(!QFile::exists(file));
 }
 
@@ -179,7 +179,7 @@ void TestKeyFile::aFileIsReadAsPeopleSaveIt()
     const QByteArray key = ClusterKeys::newLine();
     for (const QByteArray &saved : savedTexts(key + ClusterKeys::newLine().trimmed() + " # old\n"))
         QCOMPARE(outputFor(saved), ClusterKeys::parse(key)->adminTokens().constFirst());
-    QVERIFY(outputFor("# new\r\n" + key + "faulty\r\n").contains("Line 3 is no key"));
+    QVERIFY(outputFor("# new\r\n" + key + "faulty\r\n").contains("Line 3 is not a key"));
 }
 
 void TestKeyFile::aFileThatAllUsersCanReadOrWriteIsRefused()

@@ -256,7 +256,7 @@ private Q_SLOTS:
         const QByteArray damaged = bytesOf(m_file).replace("last text", "LAST TEXT");
         QVERIFY(writeBytes(m_file, damaged));
         QVERIFY(!SqliteLog::check({.file = m_file}));
-        QVERIFY(startOnce({.file = m_file}).contains(u"row 2, /app/deleted, is not what was written"_s));
+        QVERIFY(startOnce({.file = m_file}).contains(u"row 2, /app/deleted, is corrupt"_s));
         QVERIFY(bytesOf(m_file) == damaged && !QFile::exists(m_copy));
     }
 

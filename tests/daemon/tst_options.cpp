@@ -643,12 +643,12 @@ void OptionsTest::settingsFileIsRefused_data()
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("saying");
 
-    QTest::newRow("no equals sign") << QByteArray("threads 5\n") << u"no INI file"_s;
+    QTest::newRow("no equals sign") << QByteArray("threads 5\n") << u"not an INI file"_s;
     QTest::newRow("line of an error") << "# a\r\nseed = a:1,\\\r\nb:1\r\n\r\nthreads\r\n"_ba << u"line 5 "_s;
     QTest::newRow("line of a key") << "\nthread = 1\n"_ba << u"line 2 "_s;
     QTest::newRow("first of two lines") << "seed = nonsense\nseed = a:1\n"_ba << u"line 1 "_s;
     QTest::newRow("hash after a number") << "threads = 5 # five\n"_ba << u"The # is part of the value"_s;
-    QTest::newRow("broken section") << QByteArray("[nesoi\nthreads = 5\n") << u"no INI file"_s;
+    QTest::newRow("broken section") << QByteArray("[nesoi\nthreads = 5\n") << u"not an INI file"_s;
     QTest::newRow("other section") << QByteArray("[other]\nthreads = 5\n") << u"section [other]"_s;
     QTest::newRow("twice") << QByteArray("threads = 5\n[nesoi]\nthreads = 5\n")
                            << u"sets threads at its top and again"_s;

@@ -76,7 +76,7 @@ void ProgramTest::wrongUsageIsCode2AndPointsToHelp()
     NodeProcess node;
     QCOMPARE(node.run({u"--prot"_s, u"1"_s}), 2);
     QCOMPARE(node.log(),
-             QByteArray("nesoid: --prot is no option of nesoid; did you mean --port?\nTry 'nesoid --help'.\n"));
+             QByteArray("nesoid: --prot is not an option of nesoid; did you mean --port?\nTry 'nesoid --help'.\n"));
 }
 
 void ProgramTest::checkOfAMissingDataFileIsFineAndMakesNone()

@@ -750,7 +750,7 @@ private Q_SLOTS:
         QTest::newRow("text") << "Dear diary,\n"_ba.repeated(100) << ""_ba << u"a file of another program"_s;
         QTest::newRow("a byte") << "S"_ba
                                 << ""_ba << u"a file of another program"_s;
-        QTest::newRow("only the magic") << QByteArray("SQLite format 3\0", 16) << ""_ba << u"is cut off"_s;
+        QTest::newRow("only the magic") << QByteArray("SQLite format 3\0", 16) << ""_ba << u"is truncated"_s;
         QTest::newRow("foreign database") << ""_ba
                                           << "CREATE TABLE t(a)"_ba << u"database of another program"_s;
         QTest::newRow("foreign id") << ""_ba

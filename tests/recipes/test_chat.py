@@ -25,7 +25,7 @@ class Chat(RecipeTest):
         self.assertEqual(self.server.invalid, [])
 
     def start_leader(self) -> Node:
-        """Returns a node that sends notifications already. It would not know the single changes before that."""
+        """Returns a node that sends notifications already. It would not know the individual changes before that."""
         node = self.start_node()
         hook = "/app/first/web-hooks/first"
         node.put(hook, {"endpoint": f"http://127.0.0.1:{free_port()}/"})
@@ -68,7 +68,7 @@ class Chat(RecipeTest):
         eventually("a test arrives", lambda: nodes[1].request("POST", "/srv/shop/web-hooks/team/test")[0] == 200)
         self.await_text("This is a test of a web-hook of /srv/shop.\nHosts in service: 0 of 0.")
         nodes[1].put("/srv/shop/web0", {"endpoints": {}})
-        self.await_text("Hosts in service: 1 of 1.")  # The new leader may not know the single changes yet.
+        self.await_text("Hosts in service: 1 of 1.")  # The new leader may not know the individual changes yet.
         nodes[1].put("/srv/shop/web0", {"endpoints": {"http": "http://10.0.0.7/"}})
         self.await_text("127.0.0.1 changed web0 of /srv/shop.")
         hosts = {f"/srv/shop/web{number}": {"name": f"web{number}", "endpoints": {}, "ttl": 1} for number in range(300)}
@@ -85,7 +85,8 @@ class Chat(RecipeTest):
         self.await_text("127.0.0.1 changed /app/shop: password, pool.max. Reason: larger pool", SERVICES)
         self.take_a_rollout_back(node)
         self.await_text("started a rollout of /app/shop: password, pool.max. Reason: try it", SERVICES)
-        self.await_text("Taken back: the rollout of /app/shop by 127.0.0.1, because /srv/shop/web1 fails its check.")
+        self.await_text("Rolled back: the rollout of /app/shop by 127.0.0.1, "
+                        "because /srv/shop/web1 is failing its health check.")
         self.write(node, "delete", SHOP)
         self.await_text("deleted /app/shop.", SERVICES)
         self.assertNotRegex(str(self.server.messages), "1234|4321|7654|hunter2|inner|not known")
@@ -130,7 +131,7 @@ class Chat(RecipeTest):
         node.kill()
         self.server.refusal = None
         node.start()
-        self.await_text("/srv/shop has changed, but the single changes are not known.")
+        self.await_text("/srv/shop has changed, but the individual changes are not known.")
 
     def test_a_host_returns_with_a_reason(self):
         node = self.start_leader()
@@ -178,7 +179,7 @@ class Chat(RecipeTest):
         self.take_a_rollout_back(nodes[1])
         nodes[0].kill()
         self.server.refusal = None
-        self.await_text("Taken back: the rollout of /app/shop")
+        self.await_text("Rolled back: the rollout of /app/shop")
 
     def test_the_address_is_a_secret(self):
         node = self.start_node("--log-level", "debug")

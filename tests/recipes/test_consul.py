@@ -344,7 +344,7 @@ class Python(ConsulTest):
                 try:
                     write()
                 except consul.ConsulException as error:
-                    print("only the reads" in str(error))
+                    print("only the read requests" in str(error))
         """
         result = subprocess.run([DEBIAN_PYTHON, "-c", script], capture_output=True, text=True, timeout=LIMIT,
                                 env=clean_environment())

@@ -360,7 +360,7 @@ void TestCanonicalJson::pointsAtTheFault()
 void TestCanonicalJson::saysLineAndColumn()
 {
     QCOMPARE(refusal("{\n  \"a\": 1,\n  \"\xC3\xA9\": ]\n}").detail,
-             QByteArray("Correct the JSON at line 3, column 8: a value is missing; a text needs double quotes."));
+             QByteArray("Correct the JSON at line 3, column 8: a value is missing; a string needs double quotes."));
     QCOMPARE(refusal("{\"a\": 1").detail, QByteArray("Correct the JSON at line 1, column 7: a comma or } is missing."));
     QCOMPARE(refusal("{\"a\": [1,\n]}").detail,
              QByteArray("Correct the JSON at line 2, column 1: leave out the comma before this bracket."));

@@ -69,14 +69,14 @@ void TestClusterKeys::refusesWhatIsNoKeyFile_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("error");
-    const QString noKey = u"Line 1 is no key: a key is 32 bytes in base64."_s;
+    const QString noKey = u"Line 1 is not a key: a key is 32 bytes in base64."_s;
     QTest::newRow("empty") << QByteArray("\n \n") << u"The file has no key."_s;
     QTest::newRow("no base64") << QByteArray("key") << noKey;
     QTest::newRow("31 bytes") << QByteArray(31, 'a').toBase64() << noKey;
     QTest::newRow("33 bytes") << QByteArray(33, 'a').toBase64() << noKey;
     QTest::newRow("two in a line") << first + QByteArray(" ") + second << noKey;
     QTest::newRow("a faulty second line")
-        << first + QByteArray("\nx") << u"Line 2 is no key: a key is 32 bytes in base64."_s;
+        << first + QByteArray("\nx") << u"Line 2 is not a key: a key is 32 bytes in base64."_s;
     QTest::newRow("too many") << (first + QByteArray("\n")).repeated(9) << u"The file has more than 8 keys."_s;
 }
 

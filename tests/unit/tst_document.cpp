@@ -253,7 +253,7 @@ void TestDocument::theNamesRefusalQuotesTheName()
     QCOMPARE(parseDocument(application, R"({"name":"x","config":{}})", {}).error().detail,
              QByteArray("`name` must be \"dm\", as in the path."));
     QCOMPARE(parseDocument(application, R"({"config":{}})", {}).error().detail,
-             QByteArray("Add the member `name`: the string \"dm\", as in the path."));
+             QByteArray("Add the field `name`: the string \"dm\", as in the path."));
 }
 
 void TestDocument::jsonFaultsPassThrough()

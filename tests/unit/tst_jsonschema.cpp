@@ -146,10 +146,10 @@ void JsonSchemaTest::violationsNamePlaceKeywordAndReason()
              "/a~1~0 [maxItems] must have at most 1 item\n"
              "/a~1~0/1 [enum] must be one of \"on\", 1\n"
              "/a~1~0/2 [uniqueItems] must differ from item 0\n"
-             "[dependencies] must have the member \"b\", because it has \"a/~\"\n"
+             "[dependencies] must have the key \"b\", because it has \"a/~\"\n"
              "/tags/abc [propertyNames] has a name that must have at most 2 characters\n"
              "/x [additionalProperties] is not allowed\n"
-             "[required] must have the member \"name\"");
+             "[required] must have the key \"name\"");
 }
 
 void JsonSchemaTest::alternativesAreExplained()
@@ -161,7 +161,7 @@ void JsonSchemaTest::alternativesAreExplained()
              "(2) must be an integer, not a boolean");
     const char *tagged = R"({"items": {"oneOf": [{"properties": {"kind": {"const": "file"}}, "required": ["path"]},
                                                  {"properties": {"kind": {"const": "tcp"}}, "required": ["port"]}]}})";
-    QCOMPARE(check(tagged, R"([{"kind": "tcp"}])"), "/0 [required] must have the member \"port\"");
+    QCOMPARE(check(tagged, R"([{"kind": "tcp"}])"), "/0 [required] must have the key \"port\"");
     QCOMPARE(check(tagged, R"([{"kind": "udp"}])"),
              "/0 [oneOf] must match one of 2 alternatives: (1) /kind must be \"file\"; (2) /kind must be \"tcp\"");
     QCOMPARE(check(tagged, R"([{"path": 1, "port": 1}])"),
@@ -377,7 +377,7 @@ void JsonSchemaTest::largeCollectionsTakeNoQuadraticWork()
     QCOMPARE(check(R"({"properties": {)" + numbered(R"("%1": true)", count) + R"(}, "required": [)"
                        + numbered(R"("%2")", count) + "]}",
                    "{" + numbered(R"("%1": 1)", count) + "}", budget),
-             "[required] must have the member \"5000\"");
+             "[required] must have the key \"5000\"");
 }
 
 void JsonSchemaTest::deepRecursionIsLimited()

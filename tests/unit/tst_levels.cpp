@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(problem->status, 409);
         QCOMPARE(problem->type, "old-member");
         QCOMPARE(problem->detail,
-                 "/app/a/schema needs a newer nesoid on all members: upgrade 10.0.0.3:6553 (0000000000000003, version "
+                 "/app/a/schema needs a newer nesoid on all nodes: upgrade 10.0.0.3:6553 (0000000000000003, release "
                  "0.1.0, dead).");
         for (quint64 id = 4; id < 20; ++id)
             members.push_back(member(id, 0));

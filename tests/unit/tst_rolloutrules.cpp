@@ -360,7 +360,7 @@ private Q_SLOTS:
         node.heartbeat("c", "old");
         node.dead = {"c"};
         QCOMPARE(typeOf(node.start()), "no-instances");
-        QVERIFY(node.plan({}).contains("(/srv/web/a has an older nesoi, /srv/web/b gets no changes while it runs, "
+        QVERIFY(node.plan({}).contains("(/srv/web/a has an older nesoi, /srv/web/b does not reload its configuration, "
                                        "/srv/web/c has expired)"));
         QVERIFY(!node.record());
     }

@@ -224,7 +224,8 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
         if (app.get_subcommands().empty() && !unknown.empty() && !unknown.front().starts_with('-'))
             log(describeUnknownCommand(unknown.front()));
         else
-            log(std::string(error.what()) + ". `nesoi --help` and `nesoi COMMAND --help` list what there is.");
+            log(std::string(error.what())
+                + ". `nesoi --help` and `nesoi COMMAND --help` list the commands and options.");
         return WrongUsage;
     }
     if (app.get_subcommands().empty()) {
@@ -247,7 +248,7 @@ std::optional<Error> CommandLine::check()
             if (!command->program.empty())
                 names.push_back(command->name);
         }
-        return Error{"Only " + listNames(names, " and ") + " have a \"--\" and a command after it."};
+        return Error{"Only " + listNames(names, " and ") + " accept \"--\" followed by a command."};
     }
     std::optional<Error> problem = m_chosen->usesNodes ? prepareNodes(m_common) : std::nullopt;
     for (const Option &option : m_chosen->options) {

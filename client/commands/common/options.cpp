@@ -64,8 +64,7 @@ std::optional<Error> readPrunedPrefix(std::optional<std::string> &prefix)
     const std::string given = *prefix;
     prefix = parsePrunedPrefix(given);
     if (!prefix)
-        return wrongValue("--prune needs the beginning of paths, such as /app/shop-, or /app/ for all applications",
-                          given);
+        return wrongValue("--prune needs a path prefix, such as /app/shop-, or /app/ for all applications", given);
     return std::nullopt;
 }
 
@@ -86,7 +85,7 @@ std::vector<Option> generalOptions(CommonOptions &common)
          .variable = "NESOI_TOKEN_FILE"},
         {.synopsis = "--ca FILE",
          .target = &common.certificates,
-         .help = "A file with the certificate of the nodes or of\ntheir authority. Then no other one is trusted",
+         .help = "A file with the certificate of the nodes or of\ntheir CA. No other certificate is then trusted",
          .completion = {Completion::Kind::Files},
          .variable = "NESOI_CA"},
         {"--json", &common.printsJson, "Prints responses as the REST API sends them"},
@@ -148,7 +147,7 @@ Option reasonOption(CommonOptions &common)
 {
     return {.synopsis = "--reason TEXT",
             .target = &common.nodes.reason,
-            .help = "Why this is changed. The history shows it",
+            .help = "The reason for the change, which the history shows",
             .check = [&common] { return readReason(common.nodes.reason); }};
 }
 
@@ -165,7 +164,7 @@ Option copiesOption(CommonOptions &common)
 
 Option showSecretsOption(bool &showsSecrets)
 {
-    return {"--show-secrets", &showsSecrets, "Shows the values of members such as password"};
+    return {"--show-secrets", &showsSecrets, "Shows the values of keys such as password"};
 }
 
 Option dryRunOption(bool &isDryRun)
@@ -203,7 +202,7 @@ std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &n
         {"--steps LIST", &options.steps, "How many instances have the change after each\nstep. Default: 1,25%,100%"},
         {.synopsis = "--label LABEL",
          .target = &options.label,
-         .help = "The instances with this label are the first step",
+         .help = "Uses the instances with this label as canaries",
          .check = [&options] { return options.label.empty() ? std::nullopt : checkLabels({options.label}); }},
         {.synopsis = "--bake SECONDS",
          .target = &options.bake,
@@ -226,11 +225,11 @@ std::vector<Option> folderOptions(ApplyOptions &options)
     return {
         {"FOLDER",
          &options.folder,
-         "In it, shop.yaml is /app/shop, and\nshop.schema.json is its schema",
+         "A folder in which shop.yaml defines /app/shop,\nand shop.schema.json defines its schema",
          {Completion::Kind::Folders}},
         {.synopsis = "--prune PREFIX",
          .target = &options.plan.prunedPrefix,
-         .help = "Also deletes applications and schemas without a\nfile whose paths begin so, such as /app/shop-",
+         .help = "Also deletes applications and schemas that have\nthis prefix, such as /app/shop-, but no file",
          .completion = {Completion::Kind::Paths, {"/app/*"}},
          .check = [&options] { return readPrunedPrefix(options.plan.prunedPrefix); }},
     };

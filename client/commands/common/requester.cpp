@@ -89,7 +89,7 @@ int Requester::printResponse(const std::string &path, std::size_t maxHeld, bool 
     // A proxy that speaks HTTP/1.0 with the node cannot tell a broken connection from the end of the response.
     isIndentedObject |= !hasPrinted && rest->starts_with("{\n  \"");
     if (isIndentedObject && !isConfigPath(path) && !rest->ends_with(objectEnd)) {
-        log("The response has broken off. Do not use the output; repeat the command.");
+        log("The response was interrupted. Do not use the output; repeat the command.");
         return NoNode;
     }
     const ConfigValue json = indents && !hasPrinted ? parseResponse(*rest) : ConfigValue();

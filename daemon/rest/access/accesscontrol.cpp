@@ -30,7 +30,7 @@ constexpr qsizetype maxLoggedPath = 200;
 
 Problem foreignPage()
 {
-    return {403, "web-page", "Web pages may only read here: send the request without an Origin field, as curl does."};
+    return {403, "web-page", "Web pages may only read here: send the request without an Origin header, as curl does."};
 }
 
 Problem unknownHostName(QByteArrayView host)
@@ -100,7 +100,7 @@ QByteArrayList ownNames(const QByteArray &publicUrl)
 
 QByteArray named(Right right, const QByteArray &path)
 {
-    return '`' + toText(right).toByteArray() + "` on " + path;
+    return toText(right).toByteArray() + " permission on " + path;
 }
 
 /// Returns the path below which the members of a collection are.
@@ -226,8 +226,7 @@ std::optional<QByteArray> missingRightToPut(const AccessRules &rules, const Reso
 
 Problem forbidden(const Token &token, const QByteArray &right)
 {
-    return {403, "forbidden",
-            "The token \"" + token.name + "\" lacks the right " + right + ": ask an administrator for it."};
+    return {403, "forbidden", "The token \"" + token.name + "\" has no " + right + ": ask an administrator for it."};
 }
 
 AccessControl::AccessControl(const NodeContext &node)

@@ -35,7 +35,7 @@ void add(TokenIndex::Snapshot &tokens, const Record &record)
     const auto token = parseToken(record.body());
     if (!token) {
         qCWarning(lcAccess,
-                  "The token %s has a restriction that this version does not know, so it is not valid on this node. "
+                  "The token %s has a restriction that this release does not know, so it is not valid on this node. "
                   "Upgrade this node.",
                   record.name().toByteArray().constData());
         return;

@@ -171,7 +171,8 @@ std::optional<Response> getConsul(const ApiCall &call)
 std::optional<Response> refuseConsulWrite(const ApiCall &call)
 {
     return Response::of(
-        {400, "consul-read-only", "Nesoi has only the reads of Consul's API: " + nativeWayToWrite(call.target.path)});
+        {400, "consul-read-only",
+         "Nesoi supports only the read requests of Consul's API: " + nativeWayToWrite(call.target.path)});
 }
 
 } // namespace nesoi

@@ -57,7 +57,7 @@ Problem unknownConsulPath(const QByteArray &path)
     QByteArrayList paths;
     for (const auto &[known, endpoint] : consulEndpoints)
         paths.append(known.toByteArray() + (known.endsWith('/') ? "…" : ""));
-    return unsupportedInView("Nesoi has only a part of Consul's API: use one of " + paths.join(", ") + '.');
+    return unsupportedInView("Nesoi supports only a part of Consul's API: use one of " + paths.join(", ") + '.');
 }
 
 /// Parses a duration as Go writes it, such as "1m30s" or "500ms". One that is 0 or too long becomes maxWait.

@@ -55,7 +55,7 @@ std::optional<Problem> parseBatchMember(const ConfigValue &member, BatchEntry &e
 {
     const QByteArray pointer = pointerStep(toByteArray(member.key));
     if (member.type != ConfigValue::Type::String)
-        return badBatch("All members of a request are strings, also its body.", pointer);
+        return badBatch("All fields of a request must be strings, including its body.", pointer);
     if (member.key == "if_match" || member.key == "if_none_match") {
         auto &list = member.key == "if_match" ? entry.conditions.ifMatch : entry.conditions.ifNoneMatch;
         list = EntityTagList::parse(toByteArray(member.text));

@@ -66,7 +66,7 @@ Result<ProposedChange, Problem> parseProposedPair(const ApiCall &call)
     const JsonMember *applicationMember = pair->find("application");
     if (!schemaMember || !applicationMember)
         return Problem{400, "missing-member",
-                       "With ?part=both, send the members `application` and `schema`. The schema may be null.", ""};
+                       "With ?part=both, send the fields `application` and `schema`. The schema may be null.", ""};
     const auto application = parseBody(call.node, *call.resource, applicationMember->text, limits);
     if (!application)
         return application.error();

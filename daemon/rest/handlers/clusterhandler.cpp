@@ -108,7 +108,7 @@ std::optional<Response> deleteMember(const ApiCall &call)
 {
     const QByteArray text = call.target.path.split('/').at(3);
     const NodeId id{text.toULongLong(nullptr, 16)};
-    const Problem unknown{404, "not-found", "This node knows no member with this id; GET /cluster lists them."};
+    const Problem unknown{404, "not-found", "There is no node with this id: GET /cluster lists the known nodes."};
     if (id.toHex() != text)
         return Response::of(unknown);
     const auto respond = [text, unknown, client = call.client()](GossipNode::Removal removal) {
@@ -116,10 +116,10 @@ std::optional<Response> deleteMember(const ApiCall &call)
             return Response::of(unknown);
         if (removal == GossipNode::Removal::IsLive)
             return Response::of({409, "member-alive",
-                                 "Member " + text
-                                     + " is live, and only dead members can be removed: stop it, and it leaves by "
-                                       "itself. If it has just failed, repeat this in a few seconds."});
-        qCInfo(lcGossip, "%s has removed member %s.", client.constData(), text.constData());
+                                 "Node " + text
+                                     + " is alive, and only dead nodes can be removed: stop it, and it leaves the "
+                                       "cluster by itself. If it has just failed, repeat this in a few seconds."});
+        qCInfo(lcGossip, "%s has removed node %s.", client.constData(), text.constData());
         return Response{.status = 204};
     };
     call.node.gossip.remove(id, call.request.reply().then(respond));

@@ -47,8 +47,7 @@ Problem noSuchVersion(const ResourcePath &path)
 /// what: the beginning of a sentence.
 Problem notReached(const QByteArray &what)
 {
-    return {503, "incomplete",
-            what + " is not known here, and a member that may have it has not responded: try again."};
+    return {503, "incomplete", what + " is not known here, and a node that may have it has not responded: try again."};
 }
 
 AccessRules historyRules(const TokenPointer &access)
@@ -175,11 +174,11 @@ std::optional<Response> sendPrevious(const ApiCall &call)
         if (previous.version)
             return sendVersion(node, reply, {path, previous.version->record->version()}, isOfFile);
         if (!previous.isMissing && !lacksLastChange(current, page))
-            return Response::of({404, "not-found", "No earlier text of " + path.text() + " is known."});
+            return Response::of({404, "not-found", "No earlier content of " + path.text() + " is known."});
         if (page.hasSilentMembers && !page.hasMore)
-            return Response::refusal(notReached("The previous text of " + path.text()));
+            return Response::refusal(notReached("The previous content of " + path.text()));
         return Response::of({404, "incomplete",
-                             "The previous text of " + path.text() + " cannot be found: choose a version from "
+                             "The previous content of " + path.text() + " cannot be found: choose a version from "
                                  + path.text() + "/history."});
     };
     call.node.history.find({.paths = {path.text()}, .access = historyRules(call.access), .limit = maxVersions},

@@ -141,7 +141,7 @@ std::optional<Problem> Import::readResources(const Spool &file)
             "An export has no secrets, so notifications of " + m_unsigned.toText()
             + " are not signed, or for a chat service not sent. Set new secrets or addresses, or restore a backup.");
     if (const QByteArray gaps = reader.member("gaps").text; !gaps.isEmpty() && gaps != "[]")
-        m_pass.warn("The file is incomplete: its member `gaps` lists what is missing.");
+        m_pass.warn("The file is incomplete: its field `gaps` lists what is missing.");
     return std::nullopt;
 }
 

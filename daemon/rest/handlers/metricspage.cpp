@@ -100,9 +100,10 @@ void addConnections(const NodeContext &node, MetricsText &text)
                 double(total(node, [](const HttpMetrics &m) -> const Counter & { return m.bytesReceived; })));
     text.single("nesoi_http_sent_bytes_total", "counter", "Bytes sent to clients.",
                 double(total(node, [](const HttpMetrics &m) -> const Counter & { return m.bytesSent; })));
-    text.single("nesoi_http_input_buffered_bytes", "gauge", "Unfinished requests, charged to the shared budget.",
+    text.single("nesoi_http_input_buffered_bytes", "gauge",
+                "Bytes of unfinished requests, which count towards --max-input-buffered.",
                 double(node.budget.inputBuffered.load(std::memory_order_relaxed)));
-    text.single("nesoi_http_output_buffered_bytes", "gauge", "Responses that clients have not read yet.",
+    text.single("nesoi_http_output_buffered_bytes", "gauge", "Bytes of responses that clients have not read yet.",
                 double(node.budget.outputBuffered.load(std::memory_order_relaxed)));
 }
 
@@ -111,7 +112,8 @@ void addStorage(const NodeContext &node, MetricsText &text)
     const Writer::Statistics writer = node.writer.statistics();
     const WriteService::Statistics writes = node.gossip.writes().statistics();
     text.single("nesoi_writes_total", "counter", "Writes committed.", double(writer.writes));
-    text.single("nesoi_writes_refused_total", "counter", "Writes refused by a condition, absence or conflict.",
+    text.single("nesoi_writes_refused_total", "counter",
+                "Writes refused because of a failed condition, a missing resource or a conflict.",
                 double(writer.refused + writes.refused));
     text.single("nesoi_writes_failed_total", "counter", "Writes that failed because of the disk.",
                 double(writer.failed));
@@ -120,8 +122,8 @@ void addStorage(const NodeContext &node, MetricsText &text)
     text.family("nesoi_conditional_writes_total", "counter", "Conditional writes, by who has checked the condition.");
     text.sample(double(writes.decidedByLeader), "decided_by=\"leader\"");
     text.sample(double(writes.decidedByNode), "decided_by=\"node\"");
-    text.single("nesoi_writes_queued", "gauge", "Writes that wait for the Writer.", double(writer.queued));
-    text.single("nesoi_log_fsyncs_total", "counter", "Transactions of the data file, each one fsync.",
+    text.single("nesoi_writes_queued", "gauge", "Writes that are waiting to be committed.", double(writer.queued));
+    text.single("nesoi_log_fsyncs_total", "counter", "Transactions of the data file, with one fsync each.",
                 double(writer.log.transactions));
     text.single("nesoi_log_commit_seconds_total", "counter", "Time spent in commits.", writer.commitSeconds);
     text.family("nesoi_write_batch_size", "histogram", "Records per transaction (group commit).");
@@ -134,7 +136,8 @@ void addStorage(const NodeContext &node, MetricsText &text)
     text.single("nesoi_log_history_bytes", "gauge", "Superseded rows that are not pruned yet.",
                 double(writer.log.historyBytes));
     text.single("nesoi_log_pruned_rows_total", "counter", "Superseded rows deleted.", double(writer.log.pruned));
-    text.single("nesoi_log_file_bytes", "gauge", "Data file and write-ahead log.", double(writer.fileBytes));
+    text.single("nesoi_log_file_bytes", "gauge", "Size of the data file and its write-ahead log.",
+                double(writer.fileBytes));
     text.single("nesoi_disk_free_bytes", "gauge", "Free space on the disk with the data file.",
                 double(node.writer.diskFreeBytes()));
     text.single("nesoi_storage_ready", "gauge", "1 while the disk accepts writes.", node.writer.storageError() ? 0 : 1);
@@ -164,7 +167,7 @@ void addReplication(const NodeContext &node, MetricsText &text)
                 double(node.unreadable.count()));
     text.single("nesoi_store_collected_total", "counter", "Tombstones that were dropped for good.",
                 double(writer.collected));
-    text.single("nesoi_history_copied", "gauge", "Is 1 once this node has copied the history of the other members.",
+    text.single("nesoi_history_copied", "gauge", "1 once this node has copied the history of the other nodes.",
                 node.history.isCopied());
 }
 
@@ -202,7 +205,7 @@ void addLive(const NodeContext &node, MetricsText &text)
     text.single("nesoi_events_sent_total", "counter", "Events sent, counted for each stream.",
                 sumOfLive(node, [](const LiveState &live) { return live.eventsSent.value(); }));
     text.single("nesoi_event_resets_total", "counter",
-                "Streams that were reset, because they came back too late or were too slow.",
+                "Streams that were reset, because their clients reconnected too late or were too slow.",
                 sumOfLive(node, [](const LiveState &live) { return live.resets.value(); }));
     text.single("nesoi_hosts_with_ttl", "gauge", "Hosts that expire unless they are refreshed.",
                 double(node.liveness.watched()));
@@ -234,10 +237,10 @@ double openDescriptors()
 
 void addProcess(const NodeContext &node, MetricsText &text)
 {
-    text.single("nesoi_dns_queries_total", "counter", "DNS questions.", node.dns ? double(node.dns->queries()) : 0);
-    text.family("nesoi_build_info", "gauge", "The node's version and build; always 1.");
+    text.single("nesoi_dns_queries_total", "counter", "DNS queries.", node.dns ? double(node.dns->queries()) : 0);
+    text.family("nesoi_build_info", "gauge", "The node's release and build; always 1.");
     text.sample(1, QByteArray("version=\"") + buildVersion() + '"');
-    text.single("nesoi_uptime_seconds", "gauge", "Since the node was started.", uptimeSeconds(node));
+    text.single("nesoi_uptime_seconds", "gauge", "Time since the node was started.", uptimeSeconds(node));
     text.single("process_cpu_seconds_total", "counter", "User and system time.",
                 double(std::clock()) / double(CLOCKS_PER_SEC));
     text.single("process_resident_memory_bytes", "gauge", "Resident memory.", residentBytes());
@@ -255,7 +258,8 @@ void addHooks(const HookService::Statistics &hooks, MetricsText &text)
     }
     text.family("nesoi_hook_delivery_seconds", "histogram", "How long an attempt took.");
     text.histogram(HookService::latencyBounds, hooks.latency, hooks.latencySum);
-    text.single("nesoi_hooks_waiting", "gauge", "Web-hooks that wait for a notification; 0 if another node leads.",
+    text.single("nesoi_hooks_waiting", "gauge",
+                "Web-hooks that wait for a notification; 0 if another node is the leader.",
                 double(hooks.depth.waiting));
     text.single("nesoi_hooks_under_way", "gauge", "Web-hooks with a notification in flight.",
                 double(hooks.depth.inFlight));
@@ -272,7 +276,7 @@ void addRollouts(const RolloutService::Statistics &rollouts, MetricsText &text)
     using enum RolloutState;
     const auto written = [&rollouts](RolloutState state) { return double(rollouts.written.at(size_t(state))); };
     text.single("nesoi_rollouts_running", "gauge", "Rollouts that have not ended.", double(rollouts.running));
-    text.single("nesoi_rollout_steps_total", "counter", "Steps of rollouts that this node has begun.",
+    text.single("nesoi_rollout_steps_total", "counter", "Steps of rollouts that this node has started.",
                 written(Running));
     text.family("nesoi_rollouts_ended_total", "counter", "Rollouts that this node has ended, by their last state.");
     for (const RolloutState state : {Promoted, TakenBack, Aborted, Superseded})
@@ -305,7 +309,7 @@ void addTraffic(const GossipNode::Statistics &gossip, MetricsText &text)
 
 void addStates(std::span<const Member> members, MetricsText &text)
 {
-    text.family("nesoi_cluster_members", "gauge", "Members that this node knows, itself included, by state.");
+    text.family("nesoi_cluster_members", "gauge", "Nodes that this node knows, itself included, by state.");
     for (const MemberState state : {MemberState::Alive, MemberState::Suspect, MemberState::Dead, MemberState::Left}) {
         const auto count = std::ranges::count(members, state, &Member::state);
         text.sample(double(count), "state=\"" + toText(state).toByteArray() + '"');
@@ -314,7 +318,8 @@ void addStates(std::span<const Member> members, MetricsText &text)
 
 void addMajority(const ClusterView &view, MetricsText &text)
 {
-    text.single("nesoi_cluster_majority", "gauge", "More than half of the members that have not left.", view.majority);
+    text.single("nesoi_cluster_majority", "gauge",
+                "Size of a majority: more than half of the nodes that have not left.", view.majority);
     text.single("nesoi_cluster_cut_off", "gauge", "1 if this node sees no majority.", view.isCutOff ? 1 : 0);
     text.single("nesoi_cluster_expiry_held", "gauge", "1 while no host expires, because this node is or was cut off.",
                 view.horizon.isHeld ? 1 : 0);
@@ -327,16 +332,16 @@ QByteArray label(const char *name, NodeId id)
 
 void addMembers(std::span<const Member> members, MetricsText &text)
 {
-    text.family("nesoi_cluster_member_phi", "gauge", "Suspicion that a member has failed; 8 is almost certain.");
+    text.family("nesoi_cluster_member_phi", "gauge", "Suspicion that a node has failed; 8 is almost certain.");
     for (const Member &member : members)
         text.sample(member.phi, label("member", member.id));
     text.family("nesoi_cluster_member_compared_seconds", "gauge",
-                "Time since the last finished comparison of a member began.");
+                "Time since the last finished comparison with a node began.");
     for (const Member &member : members) {
         if (member.comparedAgoMs)
             text.sample(double(*member.comparedAgoMs) / 1000, label("member", member.id));
     }
-    text.family("nesoi_cluster_member_clock_offset_seconds", "gauge", "A member's wall clock minus this node's.");
+    text.family("nesoi_cluster_member_clock_offset_seconds", "gauge", "Another node's wall clock minus this node's.");
     for (const Member &member : members) {
         if (member.clockOffsetMs)
             text.sample(*member.clockOffsetMs / 1000, label("member", member.id));
@@ -363,13 +368,13 @@ void addCluster(const ClusterView &view, MetricsText &text)
     addMajority(view, text);
     addMembers(measured, text);
     text.single("nesoi_cluster_is_leader", "gauge", "1 while this node is the leader.", view.leader == view.self);
-    text.single("nesoi_cluster_has_leader", "gauge", "1 while the members agree on a leader.", view.leader != NodeId());
+    text.single("nesoi_cluster_has_leader", "gauge", "1 while the nodes agree on a leader.", view.leader != NodeId());
     text.single("nesoi_cluster_leader_changes_total", "counter",
-                "Times that this node saw another leader than before, or none.", double(view.gossip.leaderChanges));
+                "Times that this node saw the leader change or disappear.", double(view.gossip.leaderChanges));
     text.single("nesoi_cluster_clock_offset_seconds", "gauge",
                 "How far the cluster's clocks are ahead, by their median.", view.clockOffsetMs / 1000);
     text.family("nesoi_comparisons_total", "counter",
-                "Comparisons that this node made with other members because their data differed, by how they ended.");
+                "Comparisons that this node made with other nodes because their data differed, by how they ended.");
     text.sample(double(view.gossip.comparisons), "result=\"ok\"");
     text.sample(double(view.gossip.comparisonsFailed), "result=\"failed\"");
 }
@@ -381,12 +386,12 @@ void addDeprecated(const ClusterView &view, const ChangeCounter &changes, Metric
     text.sample(double(view.gossip.comparisons), "result=\"ok\"");
     text.sample(double(view.gossip.comparisonsFailed), "result=\"failed\"");
     text.family("nesoi_cluster_member_behind_versions", "gauge",
-                "Deprecated, use nesoi_cluster_member_compared_seconds: changes that a member is not known to have.");
+                "Deprecated, use nesoi_cluster_member_compared_seconds: changes that a node is not known to have.");
     for (const Member &member : measured)
         text.sample(double(changes.behind(view, member)), label("member", member.id));
     text.family("nesoi_replication_lag_versions", "gauge",
-                "Deprecated, use nesoi_cluster_member_compared_seconds: differing parts of a member's data that this "
-                "node has yet to fetch.");
+                "Deprecated, use nesoi_cluster_member_compared_seconds: differing parts of another node's data that "
+                "this node has yet to fetch.");
     qint64 others = ChangeCounter::lacking(view);
     for (const Member &member : measured) {
         text.sample(double(member.partsToCompare), label("origin", member.id));
@@ -394,8 +399,8 @@ void addDeprecated(const ClusterView &view, const ChangeCounter &changes, Metric
     }
     text.sample(double(others), "origin=\"other\"");
     text.single("nesoi_replication_refused_total", "counter",
-                "Deprecated, use nesoi_cluster_member_clock_offset_seconds: always 0, because no record is refused "
-                "for its time.",
+                "Deprecated, use nesoi_cluster_member_clock_offset_seconds: always 0, because no record is refused for "
+                "its timestamp.",
                 0);
     text.single("nesoi_replication_reissued_total", "counter",
                 "Deprecated: always 0, because a restored data file needs no new versions.", 0);

@@ -39,7 +39,7 @@ Result<WriteRequest::Derivation, Problem> parsePatchRequest(const ApiCall &call)
     const auto derive = [path = *call.resource, patch, limits](const RecordPointer &base) -> Result<Document, Problem> {
         if (!base)
             return Problem{404, "not-found",
-                           path.text() + " is not there, so it cannot be patched: create it with PUT."};
+                           path.text() + " does not exist, so it cannot be patched: create it with PUT."};
         return patchDocument(path, base->body(), patch, limits);
     };
     return WriteRequest::Derivation{{}, derive};

@@ -31,8 +31,8 @@ Response respond(const PeerSecurity::IncomingRequest &request, const std::option
     if (content)
         return binary(PeerSecurity::sealResponse(request, *content));
     return Response::of({400, type,
-                         "This is not what a member of this cluster asks: nodes of one version and --cluster name send "
-                         "it to each other."});
+                         "This is not a valid request from a node of this cluster: only nodes with compatible releases "
+                         "and the same --cluster name use this path."});
 }
 
 /// Opens the request of another member, and passes it to a function that handles it.
@@ -44,7 +44,8 @@ std::optional<Response> openRequest(const ApiCall &call, Handle handle)
     if (!opened.refusal.isEmpty())
         return binary(opened.refusal, opened.error ? 403 : 200);
     if (opened.error)
-        return Response::of({403, "forbidden", "Only other members may send this: use the paths of the REST API."});
+        return Response::of({403, "forbidden",
+                             "Only other nodes of the cluster may send this request: use the paths of the REST API."});
     return handle(opened);
 }
 

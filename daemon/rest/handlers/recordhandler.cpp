@@ -66,7 +66,7 @@ std::optional<Response> putMaintenance(const ApiCall &call)
     if (call.node.store.holds(host) || call.node.store.findIncludingTombstone(*call.resource))
         return putRecord(call);
     return Response::of({404, "not-found",
-                         "There is no host " + host.text() + " to take out of service: see which there are at "
+                         "There is no host " + host.text() + " to take out of service: see the list of hosts at "
                              + host.collection().text() + '.'});
 }
 

@@ -142,12 +142,11 @@ std::optional<Problem> Restore::read(Spool &file)
         return problem ? *problem : Problem{400, "bad-backup", error->sentence.toUtf8()};
     if (m_rows == 0)
         return Problem{400, "bad-backup",
-                       "The backup is empty. A node that has lost its disk also backs up its new state: take an older "
-                       "backup."};
+                       "The backup is empty. It may come from a node that had lost its disk: use an older backup."};
     if (!m_unmatched.empty())
         return Problem{404, "not-found",
                        "The backup has nothing at " + m_unmatched.front().front()
-                           + ": check the path, or take another backup."};
+                           + ": check the path, or use another backup."};
     if (m_hasSkippedTokens)
         m_pass.warn("Tokens are left out, because this node has no cluster key.");
     problem = checkSchemas();
@@ -202,7 +201,7 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
 
     if (!hasIntactText(*record))
         return Problem{400, "bad-backup",
-                       "The text of " + path.text() + " in the backup is damaged: take another one."};
+                       "The text of " + path.text() + " in the backup is damaged: use another backup."};
     if (const auto other = m_pass.isWriting() ? std::nullopt : schemaCounterpartOf(path);
         other && m_node.store.holds(*other))
         m_toCheck.push_back(record);
@@ -296,9 +295,9 @@ std::optional<Response> postRestore(const ApiCall &call)
     if (!filter || !prunes)
         return Response::of(filter ? prunes.error() : filter.error());
     if (!call.node.gossip.view()->isReady) // It may not know yet what was deleted.
-        return Response::refusal({503, "starting",
-                                  "This node has not compared its data with another member yet: ask another one, or "
-                                  "try again in a second."});
+        return Response::refusal(
+            {503, "starting",
+             "This node has not compared its data with another node yet: ask another one, or try again in a second."});
     const RestoreOptions options{filter->paths, withAllBelow(filter->paths), *prunes, call.client()};
     return call.worker.transfers.begin(call, [&node = call.node, options](Spool &file, Pass &pass) {
         return Restore(node, options, pass).read(file);

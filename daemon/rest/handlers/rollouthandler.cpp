@@ -105,7 +105,7 @@ Result<RolloutStart, Problem> parseRolloutStart(const ApiCall &call)
     const ResourcePath path = call.resource->subject();
     const RecordPointer base = call.node.store.find(path);
     if (!base)
-        return Problem{404, "not-found", path.text() + " is not there: store its first version with PUT."};
+        return Problem{404, "not-found", path.text() + " does not exist: store its first version with PUT."};
     const auto members = parseFileBody(call, base);
     auto candidate = members ? replaceConfigFile(path, base->body(), *members) : members.error();
     if (!candidate)

@@ -52,9 +52,9 @@ std::optional<Response> getReadiness(const ApiCall &call)
     if (const auto storageError = call.node.writer.storageError())
         return Response::of({503, "storage", storageError->toUtf8()});
     if (!call.node.gossip.view()->isReady)
-        return Response::of({503, "starting",
-                             "This node has not compared its data with another member yet: ask another one, or try "
-                             "again in a second."});
+        return Response::of(
+            {503, "starting",
+             "This node has not compared its data with another node yet: ask another one, or try again in a second."});
     return Response{.body = toText({{u"status"_s, u"ready"_s}})};
 }
 

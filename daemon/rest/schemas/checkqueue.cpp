@@ -21,8 +21,7 @@ constexpr auto maxCheckDelay = std::chrono::seconds(5);
 
 Problem tooManyChecks()
 {
-    return {503, "overloaded",
-            "Nothing was stored, because too many slow checks against schemas are waiting: try again later."};
+    return {503, "overloaded", "Nothing was stored, because too many slow schema checks are waiting: try again later."};
 }
 
 } // namespace

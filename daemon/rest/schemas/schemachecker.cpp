@@ -22,18 +22,19 @@ constexpr quint64 quickCheckSteps = 50'000; ///< About half a millisecond.
 
 Problem unusableSchema(const Record &schema, const Problem &cause)
 {
-    return {409, "unusable-schema",
-            "This node cannot use " + schema.pathText().toByteArray()
-                + ", which another version of nesoid may have stored: upgrade this node, or replace or delete the "
-                  "schema. "
-                + cause.detail};
+    return {
+        409, "unusable-schema",
+        "This node cannot use " + schema.pathText().toByteArray()
+            + ", which another release of nesoid may have stored: upgrade this node, or replace or delete the schema. "
+            + cause.detail};
 }
 
 /// A client gets it only from a guard, which has no time for more.
 Problem quickCheckNotEnough()
 {
-    return {503, "overloaded",
-            "Nothing was stored, because the application or its schema has changed during the check: try again."};
+    return {
+        503, "overloaded",
+        "Nothing was stored, because the application or its schema has changed during the schema check: try again."};
 }
 
 /// written: the size of what the client writes.

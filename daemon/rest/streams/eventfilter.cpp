@@ -41,7 +41,7 @@ Result<EventFilter, Problem> EventFilter::of(const Target &target)
         filter.paths.push_back(*std::move(path));
         if (filter.paths.size() > maxPaths)
             return Problem{400, "bad-query",
-                           "?path may stand " + QByteArray::number(qsizetype(maxPaths))
+                           "?path may be given " + QByteArray::number(qsizetype(maxPaths))
                                + " times at most: ask for a collection or for all that is below it, such as /srv/."};
     }
     const auto refreshes = target.flag("refreshes");

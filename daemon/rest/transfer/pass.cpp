@@ -17,7 +17,7 @@ Problem doesNotFit(qint64 maxStorage)
 {
     return {507, "storage-full",
             "With this file, the stored data would exceed --max-storage, which is " + QByteArray::number(maxStorage)
-                + " bytes. Nothing was changed: delete what is not needed, or allow more on every node."};
+                + " bytes. Nothing was changed: delete what is not needed, or raise the limit on every node."};
 }
 
 } // namespace
@@ -68,7 +68,8 @@ std::optional<Problem> Pass::advance(qint64 done, qint64 total)
     m_total = total > 0 ? total : m_total;
     if (m_progress(isWriting(), done, m_total))
         return std::nullopt;
-    return Problem{503, "stopping", "The work was stopped, because the client has left or the node is stopping."};
+    return Problem{503, "stopping",
+                   "The work was stopped, because the client has disconnected or the node is stopping."};
 }
 
 std::optional<Problem> Pass::list(QByteArrayView path, QByteArrayView change)

@@ -47,7 +47,7 @@ Result<Document, Problem> checkEndpoint(const EndpointPolicy &policy, Result<Doc
     if (address.isNull() || policy.allows(address))
         return std::move(hook);
     return Problem{400, "bad-endpoint",
-                   "No notification goes to " + address.toString().toLatin1()
+                   "Notifications may not be sent to " + address.toString().toLatin1()
                        + ": name another receiver, or have the nodes allow this address with --hook-allow (and not "
                          "refuse it with --hook-deny).",
                    "/endpoint"};
