@@ -121,7 +121,7 @@ include(CPack)
 cpack_add_component(nesoid DESCRIPTION "Coordination and configuration manager
 nesoid keeps the configuration of applications and the addresses of services.
 It answers over a REST API and sends web-hooks when something changes. Several
-nodes make a cluster: each one takes writes and holds all data.")
+nodes form a cluster: each one accepts writes and holds all data.")
 cpack_add_component(nesoi-client DESCRIPTION "Client of Nesoi for application hosts and containers
 nesoi runs any program as an instance of a service: it writes its configuration
 to a file, reloads or restarts it after a change, and registers it while its
@@ -129,5 +129,5 @@ health check succeeds. It also reads and writes resources from the shell.")
 if(NESOI_GUI)
     cpack_add_component(nesoi-admin DESCRIPTION "Desktop console of Nesoi clusters
 nesoi-admin shows and edits the applications, services and web-hooks of a
-cluster of nesoid nodes, and how its members are.")
+cluster of nesoid nodes, and shows the health of those nodes.")
 endif()

@@ -28,7 +28,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Dead members in {{ $labels.job }}: {{ $value }}."
+          summary: "Dead nodes in {{ $labels.job }}: {{ $value }}."
           description: Find them with nesoi members. Start them, or remove them with DELETE /cluster/members/ID.
 
       - alert: NesoiNodeCutOff
@@ -36,7 +36,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} sees no majority, and may serve old data."
+          summary: "{{ $labels.instance }} sees no majority, and may serve stale data."
           description: Check the other nodes, the network, the seeds and the cluster key.
 
       - alert: NesoiNoLeader
@@ -78,7 +78,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} cannot write to its data file, and serves old data."
+          summary: "{{ $labels.instance }} cannot write to its data file, and serves stale data."
           description: Its /readyz and its log say what to do.
 
       # An upgrade needs room for a copy of the data file.
@@ -129,7 +129,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot deliver the notifications of a web-hook."
-          description: Its log names the web-hook. Repair the receiver, or delete the web-hook.
+          description: Its log names the web-hook. Fix the receiver, or delete the web-hook.
 
       # Only the leader counts, because a node that is behind also lacks heartbeats.
       - alert: NesoiHostsExpired
