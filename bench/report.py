@@ -290,7 +290,7 @@ class Report:
 
     def _redis_row(self, load: str) -> list[str]:
         rates = {key: numbers[load] for key, numbers in self._busy.items()}
-        ratio = rates["nesoid"] / rates["redis"] if len(rates) == 2 else None
+        ratio = rates["nesoid"] / rates["redis"] if {"nesoid", "redis"} <= rates.keys() else None
         title = _load_title(load)
         return [title, *(f"{rates[kind.key]:,.0f} /s" if kind.key in rates else NONE for kind in BUSY_SERVERS),
                 f"{ratio:.2f}" if ratio else NONE, f"≥ {REDIS_GOAL:g}",

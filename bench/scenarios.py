@@ -46,7 +46,7 @@ IDLE_SETTLE = 2.0  # seconds from ready until an empty node counts as idle
 HTTP_SERVERS = (Nesoid, EtcdV2, EtcdV3, Nginx)
 STORES = (Nesoid, EtcdV2, EtcdV3, Consul)
 ALL_SERVERS = (Nesoid, Baseline, EtcdV2, EtcdV3, Consul, Nginx, Redis)
-BUSY_SERVERS = (Nesoid, Redis)
+BUSY_SERVERS = (Nesoid, EtcdV2, EtcdV3, Redis)
 # Operation and number of connections, by key of the results.
 BUSY_LOADS = {"get-1": ("GET", 1), "get-64": ("GET", 64), "put-1": ("PUT", 1), "put-64": ("PUT", 64), "put-256": ("PUT", 256)}
 BASELINE_MUST = 0.95  # times the baseline's rate
@@ -234,7 +234,7 @@ def _beside_baseline(plan: Plan) -> Numbers:
 def _idle_and_busy(plan: Plan, servers: list[Server]) -> dict[str, Samples]:
     """Returns the samples by keys such as "put-64-idle"."""
     def fill(server: Server) -> None:
-        if isinstance(server, Nesoid):
+        if not isinstance(server, Redis):
             _prepare_writes(server)
             _check_write(server)
 
