@@ -68,7 +68,7 @@ Result<RolloutOptions, Problem> RolloutOptions::parse(const Parameters &paramete
     RolloutOptions options{.sizes = parseStepSizes(parameters.steps.value_or(parameters.label ? "100%" : "1,25%")),
                            .label = parameters.label.value_or(QByteArray())};
     if (options.sizes.empty())
-        return badRolloutOption("?steps must be up to 50 increasing counts or percentages, such as 1,25%,100%. Each "
+        return badRolloutOption("?steps must be up to 50 growing counts or percentages, such as 1,25%,100%. Each "
                                 "says how many instances have the change after that step. In a URL, write %25 for %.");
     if (parameters.label && (options.label.isEmpty() || options.label.size() > maxLabelBytes))
         return badRolloutOption("?label must be a label of instances, of 1 to 256 bytes.");
