@@ -202,7 +202,7 @@ void JobsTest::saysWhyANodeIsNotMeasured()
     QVERIFY(waitFor([&] { return !measured.isEmpty(); }));
     const NodeLoad load = reader.loadOf(cluster.client.status().self);
     QVERIFY(!load.metrics);
-    QVERIFY2(load.failure.contains(u"`read` on /metrics"_s), qPrintable(load.failure));
+    QVERIFY2(load.failure.contains(u"read permission on /metrics"_s), qPrintable(load.failure));
 }
 
 void JobsTest::comparesOrderOnlyInApplications()
