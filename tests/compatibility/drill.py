@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The steps of docs/operating/upgrade.md, one after the other on the same cluster."""
+"""The steps of docs/operating/upgrade.md, backup.md and "Replace a node" in cluster.md, in turn on one cluster."""
 
 import json
 import shutil

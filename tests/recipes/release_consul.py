@@ -113,7 +113,8 @@ class Prometheus(test_consul.ConsulTest):
         nodes = self.start_cluster(*self.key_options())
         token = self.new_token(nodes, "prometheus", {"/srv": "read"})
         (self.folder / "prometheus.yml").write_text(
-            recipe("guides/consul.md", "Prometheus", replace={"127.0.0.1:8500": f"{LOOPBACK}:{self.start_proxy(nodes)}"}))
+            recipe("guides/consul.md", "Prometheus",
+                   replace={"127.0.0.1:8500": f"{LOOPBACK}:{self.start_proxy(nodes)}"}))
         port = free_port()
         # Debian's build, which comes first in PATH, has no consul_sd_configs.
         self.run_beside(Path(program("consul")).with_name("prometheus"), "--config.file=prometheus.yml",

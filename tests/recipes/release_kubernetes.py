@@ -160,7 +160,8 @@ class Manual(PodTest):
 
         eventually("one pod may be evicted", lambda: self.evict("nesoi-1").returncode == 0)
         self.assertIn("disruption budget", self.evict("nesoi-2").stderr)
-        self.follow(recipe("operating/kubernetes.md", "Replace a volume", "kubectl"))  # With the evicted node, two are down.
+        # With the evicted node, two are down.
+        self.follow(recipe("operating/kubernetes.md", "Replace a volume", "kubectl"))
         self.assertEqual(len(self.await_service(3) & ids), 2)
         self.await_hosts(self.pods.values(), hosts)
 

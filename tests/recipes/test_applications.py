@@ -17,11 +17,11 @@ class Applications(SituationTest):
     def test_curl_stores_a_file(self):
         node = self.start_node()
         (self.folder / "application.yml").write_text("port: 8080 # behind the proxy\n")
-        self.session(recipe("guides/files.md", "Configuration files", "curl", local_addresses([node])))
+        self.session(recipe("guides/files.md", "Use curl", "curl", local_addresses([node])))
 
     def test_a_schema_refuses_a_file_and_a_check_stores_nothing(self):
         node = self.start_node()
-        self.session(recipe("guides/schemas.md", "Schemas", replace=local_addresses([node])))
+        self.session(recipe("guides/schemas.md", "Add a schema", replace=local_addresses([node])))
         check = recipe("guides/schemas.md", "Check without storing", replace=local_addresses([node]))
         self.assertIn('"max": 100', self.shell(f"echo 'pool: {{max: 100}}' >application.yml; {check}"))
         self.assertIn("must be at most 100", self.shell(f"echo 'pool: {{max: 101}}' >application.yml; ! {check}"))

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""docs/guides/web-hooks.md, "Tell people": messages for Slack, Mattermost and Discord."""
+"""docs/guides/web-hooks.md, "Send messages to a chat": Slack, Mattermost and Discord."""
 
 import json
 import re
@@ -61,7 +61,7 @@ class Chat(RecipeTest):
     def test_the_recipe_with_a_node_down(self):
         down, *nodes = self.start_cluster()
         down.kill()
-        script = recipe("guides/web-hooks.md", "Tell people", "curl", {
+        script = recipe("guides/web-hooks.md", "Send messages to a chat", "curl", {
             "http://127.0.0.1:6553": nodes[0].url,
             "https://hooks.slack.com/services/T0/B0/XXXX": self.server.endpoint("slack").partition("+")[2]})
         subprocess.run(["sh", "-e", "-c", script], check=True, capture_output=True, env=clean_environment())

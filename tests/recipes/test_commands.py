@@ -19,14 +19,15 @@ class Commands(SituationTest):
         nodes = self.start_cluster()
         self.use(nodes)
         (self.folder / "application.yml").write_text("pool: {max: 20}\ndebug: true\n")
-        self.session(recipe("reference/client.md", "Configuration files"))
+        self.session(recipe("reference/client.md", "nesoi put"))
         eventually("the next node has it", lambda: nodes[1].request("GET", "/app/shop")[0] == 200)
         nodes[0].kill()
         (self.folder / "application.yml").write_text("pool: {max: 10}\n")
-        self.assertIn("replaced /app/shop/config", self.session(recipe("reference/client.md", "Wait for copies"), False)[0])
+        outputs = self.session(recipe("reference/client.md", "Wait for copies"), is_exact=False)
+        self.assertIn("replaced /app/shop/config", outputs[0])
         self.use(nodes[1:])
         self.shell("""echo '{"name": "shop", "config": {"pool": {"max": 20}, "debug": true}}' | nesoi put /app/shop""")
-        self.session(recipe("reference/client.md", "Set values"))
+        self.session(recipe("reference/client.md", "nesoi set"))
         self.shell("nesoi set /app/shop pool.max=2000 --reason 'larger pool'")
         history, undone = self.session(recipe("guides/history.md", "History"), is_exact=False)
         self.assertRegex(history, r"TIME \(UTC\) +VERSION +BY +CHANGE +REASON\n.* pool.max +larger pool\n")
@@ -39,7 +40,8 @@ class Commands(SituationTest):
         file.write_text("pool: {max: 20}\ndb: {password: old}\nhosts: [db1, db2]\n")
         self.shell("nesoi apply config")
         file.write_text("pool: {max: 50}\ndb: {password: new}\nhosts: [db1, db2, db3]\n")
-        self.session(recipe("guides/apply.md", "Configuration in git", replace={"  shop.schema.json  ": "…"}))  # Columns
+        columns = {"  shop.schema.json  ": "…"}
+        self.session(recipe("guides/apply.md", "Configuration in git", replace=columns))
 
     def test_curl_writes_and_reads(self):
         nodes = self.start_cluster()
@@ -53,10 +55,12 @@ class Commands(SituationTest):
         self.assertIn(b"larger pool", nodes[0].request("GET", "/app/shop/history")[1])
 
         nodes[2].kill()
-        copies, = self.session(recipe("reference/rest-api.md", "Wait for copies", replace=addresses(nodes[:1])), is_exact=False)
+        copies, = self.session(recipe("reference/rest-api.md", "Wait for copies", replace=addresses(nodes[:1])),
+                               is_exact=False)
         self.assertIn("Nesoi-Copies: 2", copies)
         nodes[0].put("/app/shop", {"config": "old"})
-        write, _, read = recipe("reference/rest-api.md", "Read your own writes", replace=addresses(nodes[:2])).rpartition("$ ")
+        text = recipe("reference/rest-api.md", "Read your own writes", replace=addresses(nodes[:2]))
+        write, _, read = text.rpartition("$ ")
         tag = self.session(write, is_exact=False)[0].partition('ETag: "')[2].partition('"')[0]
         self.assertEqual(json.loads(self.shell(read.replace("01a212cc68f84561-2bdf07ba47c4abfd", tag)))["config"], {})
 
@@ -73,7 +77,7 @@ class Commands(SituationTest):
         port = free_port()
         self.shell("echo 'hosts: none' >application.yml; mkdir shop; touch shop/health")
         (export, _), (put, _), (run, _) = parse_session(recipe(
-            "guides/run.md", "Run a program: `nesoi run`", replace=addresses(nodes[:2]) | {"/etc": self.folder, "8080": port}))
+            "guides/run.md", "Start an instance", replace=addresses(nodes[:2]) | {"/etc": self.folder, "8080": port}))
         self.environment["NESOI_NODE"] = self.shell(f"{export}; {put} >/dev/null; echo -n $NESOI_NODE")
         client = self.start_run(run, "shop-server",
                                 f"cd shop; cat application.yml; exec python3 -m http.server --bind 127.0.0.1 {port}")
@@ -104,7 +108,8 @@ class Commands(SituationTest):
         nodes = self.start_cluster()
         self.use(nodes)
         nodes[0].kill()
-        (run, _), (cat, shown) = parse_session(recipe("guides/run.md", "Elect a master", replace={"/run/jobs": self.folder}))
+        (run, _), (cat, shown) = parse_session(
+            recipe("guides/run.md", "Elect a master", replace={"/run/jobs": self.folder}))
         client = self.start_run(run, "scheduler", "trap : USR1; while :; do sleep 1; done")
         eventually("it is the master", lambda: "This instance is the master of /srv/jobs." in client.log.read_text())
         eventually("the file has its role", lambda: self.shell(cat) == shown)

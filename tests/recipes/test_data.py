@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Runs the recipes that read, save and bring back data: data-file.md, history.md and upgrade-and-backup.md."""
+"""Runs the recipes that read, save and bring back data: data-file.md, history.md and backup.md."""
 
 import json
 import sqlite3
@@ -27,14 +27,15 @@ class DataFile(SituationTest):
             node.put(f"/app/{name}", {"config": config})
         node.request("DELETE", "/app/old")
         for _, hosts in self.situations(nodes):
-            paths, _ = self.session(recipe("internals/data-file.md", "Read data with sqlite3", "updated_at FROM"),
+            paths, _ = self.session(recipe("reference/data-file.md", "Read data with sqlite3", "updated_at FROM"),
                                     is_exact=len(hosts) == 1)
             self.assertEqual(len(paths.splitlines()), 2 + len(hosts))
-            self.session(recipe("internals/data-file.md", "Read data with sqlite3", "json_extract"))
-            self.session(recipe("internals/data-file.md", "Read data with sqlite3", "HAVING"))
-            history, = self.session(recipe("internals/data-file.md", "Read data with sqlite3", "ORDER BY"))
+            self.session(recipe("reference/data-file.md", "Read data with sqlite3", "json_extract"))
+            self.session(recipe("reference/data-file.md", "Read data with sqlite3", "HAVING"))
+            history, = self.session(recipe("reference/data-file.md", "Read data with sqlite3", "ORDER BY"))
             self.assertRegex(history, r'(?s)^20\d\d-.*"workers": 2.*"workers": 1')
-            self.session(recipe("internals/data-file.md", "Backup", replace={"6553": free_port(), "7 records": "… records"}))
+            self.session(recipe("reference/data-file.md", "Make a backup with sqlite3",
+                                replace={"6553": free_port(), "7 records": "… records"}))
             self.assertEqual(self.shell("stat -c %a backup.db; sqlite3 backup.db 'SELECT count(*) FROM resource'"),
                              f"600\n{2 + len(hosts)}\n")
             self.assertEqual(self.check_rows(), "")
@@ -61,7 +62,7 @@ class DataFile(SituationTest):
             self.shell(f"rm -f damaged.db*; mv {old.data_file} damaged.db; mv {old.data_file}-wal damaged.db-wal; "
                        "sqlite3 damaged.db \"UPDATE log SET body = 'damaged' WHERE path = '/app/mail'\"")
             new = self.start_node()
-            script = recipe("internals/data-file.md", "If a node refuses its data file", replace=local_addresses([new]))
+            script = recipe("reference/data-file.md", "If a node refuses its data file", replace=local_addresses([new]))
             output = self.shell(script, "sh")
             self.assertEqual([line for line in output.splitlines() if line.startswith("/")], ["/app/mail was refused"])
             del expected["/app/mail"]
@@ -84,10 +85,10 @@ class History(SituationTest):
             node.put("/app/shop", {"config": "bad"})
             self.session(recipe("guides/history.md", "Go back to yesterday", replace=yesterday))
             self.assertEqual(node.get("/app/shop")["config"], "good")
-            state, = self.session(recipe("guides/history.md", "Gaps", replace=yesterday), is_exact=False)
+            state, = self.session(recipe("reference/history.md", "Gaps", replace=yesterday), is_exact=False)
             self.assertEqual(len(json.loads(state)["resources"]), 1 + len(hosts))
 
-            for text in (recipe("guides/history.md", "Back up a part"), recipe("reference/client.md", "Export and import")):
+            for text in (recipe("guides/history.md", "Back up a part"), recipe("reference/client.md", "nesoi export")):
                 save, bring_back = text.split("\n", 1)
                 self.environment["NESOI_NODE"] = ",".join(one.url for one in nodes[::2])
                 self.session(save)
@@ -101,7 +102,7 @@ class Backups(SituationTest):
     def test_a_scheduled_backup_restores_a_cluster(self):
         backups = self.folder / "backups"
         (self.folder / "nesoid.conf").write_text(
-            recipe("operating/upgrade.md", "Back up", replace={"/var/backups/nesoi": backups}))
+            recipe("operating/backup.md", "Back up", replace={"/var/backups/nesoi": backups}))
         node = self.start_node("--config", self.folder / "nesoid.conf")
         eventually("there is a backup", lambda: list(backups.glob("*.db")))
         self.assertEqual(node.get("/cluster")["backup"]["every_s"], 6 * 3600)
@@ -118,7 +119,7 @@ class Backups(SituationTest):
             self.shell(f"mkdir {safe}; cp {max(backups.glob(pattern))} {safe}")
             live[0].put("/app/shop", {"config": "bad"})
             self.set_host_count(live, 0)
-            self.session(recipe("operating/upgrade.md", "Restore", replace={
+            self.session(recipe("operating/backup.md", "Restore", replace={
                 "/var/backups/nesoi": safe, "nesoi-20261124T211333Z-5f0c3a9e11d24b07.db": next(safe.iterdir()).name}))
             self.assertEqual(live[0].get("/app/shop")["config"], len(hosts))
             self.assertEqual(live[0].alive_hosts(), hosts)

@@ -49,8 +49,10 @@ class Live(SituationTest):
 
     def test_long_polls_follow_an_application_from_node_to_node(self):
         nodes = self.start_cluster()
-        shell = self.start_script("follow.sh", recipe("guides/live.md", "Long polling", "#!/bin/sh", local_addresses(nodes)))
-        python = self.start_script("follow.py", recipe("guides/live.md", "Long polling", "python3", local_addresses(nodes)))
+        shell = self.start_script(
+            "follow.sh", recipe("guides/live.md", "Long polling", "#!/bin/sh", local_addresses(nodes)))
+        python = self.start_script(
+            "follow.py", recipe("guides/live.md", "Long polling", "python3", local_addresses(nodes)))
         for live, hosts in self.situations(nodes):
             config = {"hosts": len(hosts)}
             live[0].put("/app/shop", {"config": config})
@@ -63,7 +65,8 @@ class Live(SituationTest):
     def test_event_streams_follow_a_service_from_node_to_node(self):
         nodes = self.start_cluster()
         self.start_script("hosts.sh", recipe("guides/live.md", "Event stream", "#!/bin/bash", local_addresses(nodes)))
-        python = self.start_script("hosts.py", recipe("guides/live.md", "Event stream", "python3", local_addresses(nodes)))
+        python = self.start_script(
+            "hosts.py", recipe("guides/live.md", "Event stream", "python3", local_addresses(nodes)))
 
         def await_hosts(hosts: list[str]) -> None:
             eventually("the shell has them", lambda: (found := self.read_json("hosts.json")) is not None

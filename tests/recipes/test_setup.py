@@ -28,7 +28,8 @@ class Setup(SituationTest):
     def test_three_commands_make_a_cluster_and_a_fourth_removes_a_member(self):
         nodes = [self.new_node() for _ in range(3)]  # The recipe starts them.
         own = {f"10.0.0.{number} --port 6553": f"{LOOPBACK} --port {node.port}" for number, node in enumerate(nodes, 1)}
-        text = recipe("operating/cluster.md", "Running a cluster", replace=addresses(nodes) | own | {"/var/lib/nesoi": "."})
+        text = recipe("operating/cluster.md", "Running a cluster",
+                      replace=addresses(nodes) | own | {"/var/lib/nesoi": "."})
         for number, (node, command) in enumerate(zip(nodes, text.splitlines(), strict=True)):
             node.kill = self.start_command(command, f"machine{number}").kill
         for node in nodes:
@@ -38,8 +39,9 @@ class Setup(SituationTest):
             self.assertEqual(live[-1].alive_hosts(), hosts)
 
         eventually("the member is dead", lambda: read_states(nodes[1].port) == ["alive", "alive", "dead"])
-        self.assertIn(failed, self.session(recipe("operating/cluster.md", "Monitoring", replace=addresses(nodes[1:2])))[0])
-        self.shell(recipe("operating/cluster.md", "The majority", replace=addresses(nodes[1:2]) | {"5f0c3a9e11d24b07": failed}))
+        second = addresses(nodes[1:2])
+        self.assertIn(failed, self.session(recipe("operating/cluster.md", "Monitoring", replace=second))[0])
+        self.shell(recipe("operating/cluster.md", "Remove a dead node", replace=second | {"5f0c3a9e11d24b07": failed}))
         eventually("the member has left", lambda: read_states(nodes[2].port) == ["alive", "alive", "left"])
 
     def test_a_node_starts_with_the_options_of_the_examples(self):
@@ -81,8 +83,8 @@ class Setup(SituationTest):
                               f"https://127.0.0.{number}:{port}{path} || true")
 
         eventually("all are ready", lambda: all(status(number, "/readyz") == "200" for number in (1, 2, 3)))
-        _, created, _ = self.session(recipe("operating/security.md", "Start a secure cluster", "ADMIN=", machines | {"4f0c": ""})
-                                     + "$ echo -n $ADMIN >admin.token\n")
+        text = recipe("operating/security.md", "Start a secure cluster", "ADMIN=", machines | {"4f0c": ""})
+        _, created, _ = self.session(text + "$ echo -n $ADMIN >admin.token\n")
         token = json.loads(created)["token"]
         eventually("the third node has the token", lambda: status(3, "/app/shop", token) == "404")
         write, _, read = recipe("operating/security.md", "Start a secure cluster", "SHOP=",

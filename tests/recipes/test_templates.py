@@ -32,7 +32,8 @@ class Nginx(RecipeTest):
         self.nodes = self.start_cluster()
         self.port = free_port()
         folders = "".join(f"; {name}_temp_path temp" for name in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-        (self.folder / "nginx.conf.mustache").write_text(recipe("guides/templates.md", "nginx", "upstream", {
+        template = self.folder / "nginx.conf.mustache"
+        template.write_text(recipe("guides/templates.md", "Keep nginx up to date", "upstream", {
             "/run/": f"{self.folder}/", "/var/log/nginx/access.log": "access.log" + folders,
             "listen 80": f"listen {LOOPBACK}:{self.port}"}))
         wrapper = self.folder / "nginx"  # Replaces the paths that are compiled into nginx.
@@ -40,7 +41,7 @@ class Nginx(RecipeTest):
         wrapper.chmod(0o755)
 
     def start_nginx(self):
-        command = recipe("guides/templates.md", "nginx", "nesoi run", {"/etc/nginx": self.folder})
+        command = recipe("guides/templates.md", "Keep nginx up to date", "nesoi run", {"/etc/nginx": self.folder})
         return self.run_beside("sh", "-c", f"exec {command}", environment={
             "PATH": f"{self.folder}:{self.nesoi.parent}:{os.environ['PATH']}",
             "NESOI_NODE": ",".join(node.url for node in self.nodes)})

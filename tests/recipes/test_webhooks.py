@@ -58,7 +58,7 @@ class Receivers(RecipeTest):
 
 class AllowedReceivers(RecipeTest):
     def test_only_the_allowed_network_can_be_registered(self):
-        line = recipe("guides/web-hooks.md", "Allowed receivers", replace={"10.0.0.0": "127.0.0.0"})
+        line = recipe("reference/web-hooks.md", "Allowed receivers", replace={"10.0.0.0": "127.0.0.0"})
         node = self.start_node(*shlex.split(line, comments=True)[2:])
         for address, status in (("127.0.1.7", 201), ("127.0.0.7", 400), ("[::1]", 400)):
             self.assertEqual(node.request("PUT", HOOK, {"name": "mine", "endpoint": f"http://{address}/"})[0], status)
