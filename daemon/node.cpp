@@ -306,6 +306,11 @@ std::optional<QString> Node::Private::open()
     if (!opened)
         return opened.error().sentence;
     writer = *std::move(opened);
+    if (options.beginAlone == BeginAlone::Never && !options.seeds.isEmpty() && writer->hadData()
+        && writer->savedRoster().past == Roster::Past::Alone && store.size().stored > 0)
+        qCWarning(lcNode,
+                  "This node has stored records while it was alone. It serves them without waiting for its seeds, and "
+                  "merges them with the cluster's data. To join without them, stop it and delete its data file.");
     tokens = std::make_unique<TokenIndex>(store, security.keys()->adminTokens());
     return std::nullopt;
 }

@@ -158,6 +158,7 @@ struct SqliteLog::Private {
     [[nodiscard]] std::optional<StorageError> readMeta(const Settings &settings);
     [[nodiscard]] std::optional<StorageError> readRows(LoadedRecords &records);
     void noteChange(const RecordPointer &record, const Change &change);
+    [[nodiscard]] std::optional<StorageError> renewIfUnused();
     [[nodiscard]] std::optional<StorageError> commitStart(HybridTime now);
     void leaveNoTrace();
 
@@ -189,6 +190,7 @@ struct SqliteLog::Private {
     qint64 lastSequence = 0;
     QByteArray nativeFile;
     QByteArray nativeWal;
+    bool joinsCluster = false;
     qint64 historyBudget = 0;
     qint64 failedBytes = 0; // Size of the rows that could not be written last.
     History history;
@@ -210,6 +212,7 @@ Result<std::unique_ptr<SqliteLog>, StorageError> SqliteLog::open(const Settings 
     std::unique_ptr<SqliteLog> log(new SqliteLog);
     Private &d = *log->d;
     d.file = resolvedFileName(settings.file);
+    d.joinsCluster = settings.joinsCluster;
     d.historyBudget = settings.historyBytes;
     auto lock = FileLock::acquire(d.file, FileLock::Missing::Create);
     if (!lock)
@@ -226,6 +229,8 @@ Result<std::unique_ptr<SqliteLog>, StorageError> SqliteLog::open(const Settings 
         error = d.migrate(settings);
     if (!error)
         error = d.read(settings, loader);
+    if (!error && settings.joinsCluster)
+        error = d.renewIfUnused();
     if (!error)
         error = d.commitStart(settings.now);
     if (error) {
@@ -378,6 +383,18 @@ std::optional<StorageError> SqliteLog::Private::readRows(LoadedRecords &records)
     if (const auto finding = check.finish(meta))
         return damaged(file, *finding);
     lastSequence = check.lastSequence();
+    return std::nullopt;
+}
+
+/// Makes the file a new one if its node has only run without seeds, and has neither stored a record nor met another
+/// node. The Debian package leaves such a file. Its emptiness says nothing about the cluster that the node joins.
+std::optional<StorageError> SqliteLog::Private::renewIfUnused()
+{
+    if (meta.lacksData || lastSequence > 0 || schema::readRoster(*database).past != Roster::Past::Alone)
+        return std::nullopt;
+    meta = {.node = randomNodeId(), .hasClusterKey = meta.hasClusterKey, .lacksData = true};
+    if (!schema::writeRoster(*database, {}))
+        return database->writeError();
     return std::nullopt;
 }
 
@@ -547,10 +564,15 @@ std::optional<StorageError> SqliteLog::markData()
 {
     schema::Meta after = d->meta;
     after.lacksData = false;
+    // A node with seeds may bootstrap a cluster and restart before anything else happens. Its file skips the first seq,
+    // so that it does not look unused. Compat(0.2.0): That release would refuse a file with another key in meta.
+    if (d->joinsCluster && d->lastSequence == 0)
+        after.lastSequence = after.deletedRows = 1;
     if (auto error = d->commit(d->begin() && d->database->run("DELETE FROM meta WHERE key = 'lacks_data'")
                                && schema::writeMeta(*d->database, after)))
         return error;
     d->meta = after;
+    d->lastSequence = std::max(d->lastSequence, after.lastSequence);
     return std::nullopt;
 }
 

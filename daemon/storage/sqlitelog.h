@@ -46,7 +46,9 @@ public:
         bool mayLoseKey = false; ///< Without a key, also open the file of a node that had one.
         QByteArray vfs{}; ///< The name of a SQLite VFS (for tests of I/O errors); empty: the default.
         HybridTime now{}; ///< Becomes HistoryBounds::since of a new or migrated file.
-        bool joinsCluster = false; ///< A new file lacks the cluster's data until markData().
+        /// A new file lacks the cluster's data until markData(). So does a file that was only used without this
+        /// setting, and has never had a row or a member: open() resets it.
+        bool joinsCluster = false;
     };
 
     /// Applies a record to the state and returns what that changed. Called with all records, in the order in which they

@@ -66,6 +66,38 @@ class DataFiles(ReleaseTest):
             go_back(self, release, node)
             contents.check(node)
 
+    @for_each_release()
+    def test_the_unused_file_of_a_package_counts_as_new(self, release: Build):
+        with self.cluster(release, 1) as cluster:
+            [node] = cluster.nodes
+            self.restart(release, node)
+            node.stop()
+            node.program, node.seeds = self.present.nesoid, ["10.66.0.200"]  # No node runs there.
+            node.launch({"NESOI_BEGIN_ALONE": "never"})
+            eventually("the node warns", lambda: "lacks the cluster's data" in node.log())
+            self.assertEqual(node.ask("GET", "/app/shop").status, 503)
+
+    @for_each_release(lambda release: release.can_join_present_nodes)
+    def test_the_file_of_an_empty_cluster_is_not_new(self, release: Build):
+        with self.cluster(release, 2) as cluster:
+            node, other = cluster.nodes
+            old_id = node.id
+            node.stop()
+            other.kill()
+            self.restart(self.present, node, NESOI_BEGIN_ALONE="never")
+            self.assertEqual((node.id, node.get("/app/shop")), (old_id, None))
+
+    @for_each_release(lambda release: not release.has_old_data_file)
+    def test_a_release_opens_the_file_of_a_node_that_has_just_bootstrapped(self, release: Build):
+        with self.cluster(self.present, 1) as cluster:
+            [node] = cluster.nodes
+            node.seeds = [node.host.address]
+            self.restart(self.present, node)
+            self.restart(release, node, NESOI_BEGIN_ALONE="never")
+            node.put("/app/shop", application("shop", 1))
+            self.restart(self.present, node, NESOI_BEGIN_ALONE="never")
+            self.assertIsNotNone(node.get("/app/shop"))
+
     @for_each_release(lambda release: release.has_old_data_file)
     def test_a_node_that_is_killed_while_it_converts_loses_nothing(self, release: Build):
         with self.cluster(release, 1) as cluster:

@@ -49,6 +49,16 @@ RawResponse responseOf(RawClient &client)
     return client.readResponse().value_or(RawResponse());
 }
 
+/// Starts a node, reads /app/shop, and stops the node. Returns the status. The stop ends the wait for the data.
+int readDuringOneRun(NodeProcess &node, const QStringList &options = {})
+{
+    if (!node.start(options))
+        return 0;
+    RawClient client(node.port());
+    client.send(RawClient::requestBytes("GET", "/livez") + RawClient::requestBytes("GET", "/app/shop"));
+    return responseOf(client).status == 200 && node.terminate() == 0 ? responseOf(client).status : 0;
+}
+
 /// Returns the code of the response to a question for the service "shop", or -1 if there is no response.
 int dnsCodeAt(quint16 port)
 {
@@ -116,6 +126,100 @@ private Q_SLOTS:
         node.kill();
         QVERIFY(node.start(options));
         QCOMPARE(RestClient(node.port()).get("/app/shop").status, 200);
+    }
+
+    void anUnusedFileCountsAsNew()
+    {
+        NodeProcess seed;
+        QVERIFY(seed.start(clusterOptions()));
+        QCOMPARE(RestClient(seed.port()).put("/app/shop", applicationBody("shop")).status, 201);
+        seed.suspend();
+        const QStringList options = clusterOptions({&seed}, neverAlone);
+        NodeProcess node;
+        QCOMPARE(readDuringOneRun(node), 404);
+        QCOMPARE(readDuringOneRun(node), 404);
+        QCOMPARE(readDuringOneRun(node, options), 503);
+        QCOMPARE(readDuringOneRun(node, options), 503);
+
+        QVERIFY(node.start()); // Another run without seeds changes nothing.
+        QCOMPARE(RestClient(node.port()).get("/app/shop").status, 404);
+        node.kill();
+        QCOMPARE(readDuringOneRun(node, neverAlone), 503);
+
+        QVERIFY(node.start(options));
+        seed.signal(SIGCONT);
+        QTRY_COMPARE(RestClient(node.port()).get("/app/shop").status, 200);
+    }
+
+    void copiesOfAnUnusedFileGetTheirOwnIds()
+    {
+        NodeProcess image;
+        QCOMPARE(readDuringOneRun(image), 404);
+        std::array<NodeProcess, 2> clones;
+        QStringList ids;
+        for (NodeProcess &clone : clones) {
+            QVERIFY(QFile::copy(image.dataFile(), clone.dataFile()));
+            QVERIFY(clone.start(neverAlone));
+            ids << jsonOf(RestClient(clone.port()).get("/cluster"))["self"_L1]["id"_L1].toString();
+        }
+        QVERIFY(ids[0] != ids[1]);
+    }
+
+    void aFileThatHeldARecordIsNotNew()
+    {
+        const ReservedPort silent;
+        NodeProcess node;
+        QVERIFY(node.start());
+        QCOMPARE(RestClient(node.port()).put("/app/shop", applicationBody("shop")).status, 201);
+        node.kill();
+        QCOMPARE(readDuringOneRun(node, seedAt(silent) + neverAlone), 200);
+        QVERIFY(node.log().contains("has stored records while it was alone"));
+
+        QVERIFY(node.start());
+        RawClient deleting = begin(node, "DELETE", "/app/shop");
+        QCOMPARE(responseOf(deleting).status, 204);
+        node.kill();
+        QCOMPARE(readDuringOneRun(node, seedAt(silent) + neverAlone), 404);
+    }
+
+    void recordsOfANodeThatWasAloneAreMerged()
+    {
+        NodeProcess seed;
+        NodeProcess node;
+        QVERIFY(seed.start(clusterOptions()));
+        QVERIFY(node.start());
+        QCOMPARE(RestClient(seed.port()).put("/app/shop", applicationBody("shop")).status, 201);
+        QCOMPARE(RestClient(node.port()).put("/app/test", applicationBody("test")).status, 201);
+        node.kill();
+        QVERIFY(node.start(clusterOptions({&seed}, neverAlone)));
+        QTRY_COMPARE(RestClient(node.port()).get("/app/shop").status, 200);
+        QTRY_COMPARE(RestClient(seed.port()).get("/app/test").status, 200);
+    }
+
+    void theFirstNodeOfAnEmptyClusterIsNotNew()
+    {
+        NodeProcess first;
+        NodeProcess second;
+        QVERIFY(first.start(clusterOptions()));
+        QVERIFY(second.start(clusterOptions({&first}, neverAlone)));
+        QTRY_COMPARE(RestClient(second.port()).get("/app/shop").status, 404);
+        second.suspend();
+        QCOMPARE(first.terminate(), 0);
+        QCOMPARE(readDuringOneRun(first, clusterOptions({&second}, neverAlone)), 404);
+    }
+
+    void aBootstrapWithSeedsIsNeededOnlyOnce()
+    {
+        const ReservedPort silent;
+        NodeProcess node;
+        QCOMPARE(readDuringOneRun(node), 404);
+        QVERIFY(node.start(seedAt(silent)));
+        QTRY_COMPARE(RestClient(node.port()).get("/app/shop").status, 404);
+        node.kill();
+        QVERIFY(node.start(seedAt(silent) + neverAlone));
+        QCOMPARE(RestClient(node.port()).put("/app/shop", applicationBody("shop")).status, 201);
+        node.kill();
+        QCOMPARE(readDuringOneRun(node, seedAt(silent) + neverAlone), 200);
     }
 
     void requestsAndTokensWaitForTheData()

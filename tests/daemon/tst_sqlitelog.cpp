@@ -614,6 +614,19 @@ private Q_SLOTS:
         QVERIFY(!again.store.findIncludingTombstone(*ResourcePath::parse("/app/gone")));
     }
 
+    void aFileWhoseRowsAreAllForgottenIsNotNew()
+    {
+        {
+            OpenLog log({.file = m_file});
+            QVERIFY(log.put("/app/gone") && log.remove("/app/gone"));
+            QVERIFY(!log->drop(log.store.tombstones()));
+        }
+        OpenLog again({.file = m_file, .joinsCluster = true});
+        QVERIFY2(again.ok(), qPrintable(again.sentence()));
+        QVERIFY(again.rows.empty());
+        QVERIFY(again->hasData());
+    }
+
     void forgettingATombstoneSparesWhatCameAfterIt()
     {
         {
