@@ -19,10 +19,27 @@ function(nesoi_command name package section summary)
     endif()
 endfunction()
 
+# nesoi_manual(PACKAGE PAGE...): the manual and all that it links to, in the layout of the sources. Each package has its
+# own copy, so none depends on another. Compat(0.2.0): Each PAGE below docs also gets a link in the package's folder.
+function(nesoi_manual package)
+    set(folder ${CMAKE_INSTALL_DATADIR}/doc/${package})
+    set(top ${PROJECT_SOURCE_DIR})
+    install(FILES copyright ${top}/ARCHITECTURE.md ${top}/CHANGELOG.md ${top}/CONTRIBUTING.md ${top}/README.md
+        DESTINATION ${folder} COMPONENT ${package})
+    install(DIRECTORY ${top}/docs DESTINATION ${folder} COMPONENT ${package} PATTERN __pycache__ EXCLUDE)
+    install(FILES ${top}/bench/README.md DESTINATION ${folder}/bench COMPONENT ${package})
+    install(FILES nesoid.conf DESTINATION ${folder}/packaging COMPONENT ${package})
+    install(DIRECTORY kubernetes prometheus DESTINATION ${folder}/packaging COMPONENT ${package})
+    foreach(page IN LISTS ARGN)
+        cmake_path(GET page FILENAME name)
+        file(CREATE_LINK docs/${page} ${CMAKE_CURRENT_BINARY_DIR}/${name} SYMBOLIC)
+        install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${name} DESTINATION ${folder} COMPONENT ${package})
+    endforeach()
+endfunction()
+
 nesoi_command(nesoid nesoid 8 "node of Nesoi, the coordination and configuration manager")
 install(FILES completions/nesoid DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT nesoid)
-install(FILES copyright ${PROJECT_SOURCE_DIR}/CHANGELOG.md ${PROJECT_SOURCE_DIR}/docs/reference/configuration.md
-    DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoid COMPONENT nesoid)
+nesoi_manual(nesoid reference/configuration.md)
 install(FILES prometheus/nesoi.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/nesoi/prometheus COMPONENT nesoid)
 
 # The unit names /usr/bin and /etc, so it and its settings file are of use to an installation below /usr only. The prefix
@@ -36,10 +53,7 @@ install(CODE "
 " COMPONENT nesoid)
 
 nesoi_command(nesoi nesoi-client 1 "client of Nesoi, the coordination and configuration manager" --help-option=--help-all)
-install(FILES copyright ${PROJECT_SOURCE_DIR}/docs/reference/client.md ${PROJECT_SOURCE_DIR}/docs/guides/run.md
-    ${PROJECT_SOURCE_DIR}/docs/guides/files.md ${PROJECT_SOURCE_DIR}/docs/guides/apply.md
-    DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoi-client
-    COMPONENT nesoi-client)
+nesoi_manual(nesoi-client reference/client.md guides/run.md guides/files.md guides/apply.md)
 
 add_custom_target(nesoi-completions ALL)
 if(NESOI_HELP2MAN)
