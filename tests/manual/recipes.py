@@ -9,6 +9,7 @@ import unittest
 from common import ROOT, Block, find_block, parse_blocks
 
 NO_RECIPES = ("console", "json", "http", "text")  # The languages of sessions, data and output.
+FOLLOWED_PAGES = ("operating/production.md",)  # tests/production uses each of their blocks.
 
 
 def find_tested_blocks() -> set[Block]:
@@ -26,7 +27,7 @@ def find_tested_blocks() -> set[Block]:
 class Recipes(unittest.TestCase):
     def test_a_test_reads_each_recipe(self):
         pages = sorted(str(page.relative_to(ROOT / "docs")) for page in ROOT.glob("docs/**/*.md"))
-        blocks = [block for page in pages for block in parse_blocks(page)]
+        blocks = [block for page in pages if page not in FOLLOWED_PAGES for block in parse_blocks(page)]
         recipes = [block for block in blocks if block.language not in NO_RECIPES]
         self.assertTrue(recipes)
         tested = find_tested_blocks()
