@@ -261,6 +261,7 @@ void GossipLoop::useSeeds()
 
 void GossipLoop::tick()
 {
+    watchDisk();
     m_gossip->tick(monotonicMilliseconds(), wallMicroseconds());
     setClusterClock();
     flush();
@@ -271,6 +272,14 @@ void GossipLoop::tick()
         publish();
     if (m_handsOverBy)
         handOverWhenPossible();
+}
+
+void GossipLoop::watchDisk()
+{
+    const bool isHealthy = m_writer.watchDisk();
+    m_gossip->setHealthy(isHealthy);
+    if (std::exchange(m_isDiskHealthy, isHealthy) != isHealthy)
+        publish();
 }
 
 void GossipLoop::setClusterClock()
@@ -387,8 +396,7 @@ void GossipLoop::publish()
 
 void GossipLoop::maintain()
 {
-    m_writer.watchDisk();
-    m_gossip->setHealthy(!m_writer.storageError());
+    watchDisk();
     m_seeds->setUrgent(!m_gossip->hasPeers() || !m_gossip->hasData() || m_gossip->isCutOff());
     m_format1->checkSeeds(m_gossip->silentSeeds()); // Compat(preview): A silent seed may speak wire format 1.
     rememberMembers();

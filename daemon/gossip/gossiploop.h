@@ -67,6 +67,7 @@ private:
     void useSeeds();
 
     void tick();
+    void watchDisk();
     void setClusterClock();
     void handOverWhenPossible();
     void receive(const NetworkAddress &from, const QByteArray &datagram);
@@ -104,6 +105,7 @@ private:
     bool m_hasLeft = false;
     bool m_isClosed = false; ///< The socket.
     bool m_hasBeenReady = false;
+    bool m_isDiskHealthy = true;
     bool m_hadStorageError = false; ///< At the last saveRoster().
     MonotonicMs m_published = 0;
     quint64 m_format1Datagrams = 0; ///< Compat(preview): Received in wire format 1.

@@ -5,6 +5,7 @@
 
 #include "logging.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -19,6 +20,8 @@ using SteadyClock = std::chrono::steady_clock;
 
 constexpr auto hangsAfter = 5s;
 constexpr auto probeInterval = 1s;
+/// A longer time between two calls of watch() means that the process was paused, for example by SIGSTOP.
+constexpr SteadyClock::duration maxWatchInterval = 1500ms;
 
 } // namespace
 
@@ -31,8 +34,7 @@ std::optional<StorageError> DiskHealth::run(const Operation &operation)
 {
     m_operationBegan = SteadyClock::now().time_since_epoch();
     std::optional<StorageError> error = operation();
-    m_operationBegan = SteadyClock::duration();
-    if (m_isHangingLogged.exchange(false))
+    if (m_operationBegan.exchange({}) == m_hangingOperation.load())
         qCWarning(lcStorage, "The disk has finished the write.");
     record(error);
     return error;
@@ -53,6 +55,8 @@ void DiskHealth::record(const std::optional<StorageError> &error)
         m_failingSince = now;
         m_nextProbe = now + probeInterval;
     }
+    if (error)
+        m_hasFailed = true;
     const std::lock_guard lock(m_mutex);
     m_error = error;
 }
@@ -68,11 +72,9 @@ void DiskHealth::probeWhenDue()
 std::optional<StorageError> DiskHealth::errorIfHanging() const
 {
     const SteadyClock::duration began = m_operationBegan;
-    if (began == SteadyClock::duration())
+    if (began == SteadyClock::duration() || began != m_hangingOperation.load())
         return std::nullopt;
     const auto time = std::chrono::duration_cast<std::chrono::seconds>(SteadyClock::now().time_since_epoch() - began);
-    if (time < hangsAfter)
-        return std::nullopt;
     return StorageError{u"The disk has not finished a write for %1 s: check it; writes are refused until then."_s.arg(
         qint64(time.count()))};
 }
@@ -85,11 +87,20 @@ std::optional<StorageError> DiskHealth::error() const
     return m_error;
 }
 
-void DiskHealth::logIfHanging()
+bool DiskHealth::watch()
 {
-    const auto error = errorIfHanging();
-    if (error && !m_isHangingLogged.exchange(true))
-        qCWarning(lcStorage, "%ls", qUtf16Printable(error->sentence));
+    const auto now = SteadyClock::now();
+    const SteadyClock::duration began = m_operationBegan;
+    m_watchedTime += std::min(now - std::exchange(m_watchedAt, now), maxWatchInterval);
+    if (began != std::exchange(m_watchedOperation, began) || began == SteadyClock::duration())
+        m_watchedTime = {};
+    if (m_watchedTime >= hangsAfter && m_hangingOperation.exchange(began) != began) {
+        if (const auto hanging = errorIfHanging())
+            qCWarning(lcStorage, "%ls", qUtf16Printable(hanging->sentence));
+    }
+    if (m_hasFailed.exchange(false))
+        m_unhealthyUntil = now + probeInterval;
+    return now >= m_unhealthyUntil && !error();
 }
 
 } // namespace nesoi

@@ -16,8 +16,8 @@ namespace nesoi
 
 /// Performs disk operations, and knows whether the disk hangs or refuses writes. Logs when this begins and ends.
 ///
-/// Threads: run() and probeWhenDue() one at a time; isFailing() and nextProbe() only in between. Any thread may call
-/// the other functions, also while an operation runs.
+/// Threads: run() and probeWhenDue() one at a time; isFailing() and nextProbe() only in between. watch() on one other
+/// thread. Any thread may call the other functions, also while an operation runs.
 class DiskHealth
 {
 public:
@@ -36,12 +36,13 @@ public:
     [[nodiscard]] bool isFailing() const { return m_failingSince.has_value(); } ///< The last operation failed.
     [[nodiscard]] Time nextProbe() const { return m_nextProbe; }
 
-    /// Returns an error if the current operation has not finished for 5 s.
+    /// Returns an error if watch() has found that the current operation hangs.
     [[nodiscard]] std::optional<StorageError> errorIfHanging() const;
     /// Returns why the disk does not accept writes, or nothing if it does.
     [[nodiscard]] std::optional<StorageError> error() const;
-    /// Logs when the disk hangs. Call it every second on another thread than run().
-    void logIfHanging();
+    /// Finds and logs an operation that has not finished for 5 s. Call it at least once a second. Returns false while
+    /// there is an error(), and for a second after each failure, even if smaller operations have succeeded since.
+    [[nodiscard]] bool watch();
 
 private:
     void record(const std::optional<StorageError> &error);
@@ -50,8 +51,15 @@ private:
     std::optional<Time> m_failingSince;
     Time m_nextProbe;
 
+    // Only for watch():
+    Time m_watchedAt;
+    Time::duration m_watchedOperation{}; ///< m_operationBegan at that time.
+    Time::duration m_watchedTime{}; ///< How long that operation has taken while this process was running.
+    Time m_unhealthyUntil;
+
     std::atomic<Time::duration> m_operationBegan{}; ///< 0: none is in progress.
-    std::atomic<bool> m_isHangingLogged = false;
+    std::atomic<Time::duration> m_hangingOperation{}; ///< m_operationBegan of the last one that has hung.
+    std::atomic<bool> m_hasFailed = false; ///< Since the last watch().
     mutable std::mutex m_mutex; ///< Guards m_error.
     std::optional<StorageError> m_error; ///< Of the last operation.
 };

@@ -417,9 +417,9 @@ bool Writer::isStopping() const
     return d->refusing;
 }
 
-void Writer::watchDisk()
+bool Writer::watchDisk()
 {
-    d->disk.logIfHanging();
+    return d->disk.watch();
 }
 
 Writer::Statistics Writer::statistics() const

@@ -140,9 +140,9 @@ public:
     [[nodiscard]] Problem notStored() const;
     /// Returns whether clients' writes are refused because the node is stopping.
     [[nodiscard]] bool isStopping() const;
-    /// Logs when the disk hangs. Call it every second on another thread, because the Writer's own thread waits for the
-    /// disk.
-    void watchDisk();
+    /// Returns whether the disk is healthy (DiskHealth::watch()). Call it at least once a second, and always on the
+    /// same thread. The Writer's own thread cannot notice that the disk hangs, because it waits for the disk.
+    [[nodiscard]] bool watchDisk();
 
     /// Upper bounds of the batch size histogram's buckets.
     static constexpr int batchBounds[] = {1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024};

@@ -13,6 +13,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <csignal>
 #include <memory>
 #include <tuple>
 
@@ -50,6 +51,7 @@ private Q_SLOTS:
     void systemdIsInformedMeanwhileThatTheNodeRuns_data();
     void systemdIsInformedMeanwhileThatTheNodeRuns();
     void afterFiveSecondsTheNodeSaysSo();
+    void aPauseOfTheProcessIsNoHangingDisk();
     void aLeaderWithAStuckDiskIsReplacedAndDeletesNoLivingHost();
 
 private:
@@ -219,6 +221,20 @@ void TestSlowDisk::afterFiveSecondsTheNodeSaysSo()
     QCOMPARE(statusOf(writer.readResponse()), 201);
     QVERIFY(QTest::qWaitFor([&] { return statusOf(client().request("GET", "/readyz")) == 200; }, testPatienceMs));
     QCOMPARE(statusOf(client().request("GET", "/app/another")), 404);
+}
+
+void TestSlowDisk::aPauseOfTheProcessIsNoHangingDisk()
+{
+    QVERIFY(startNode(2));
+    RawClient writer = client();
+    QVERIFY(hang(writer));
+    m_node->suspend();
+    QTest::qWait(5500); // The length of the pause is the subject of this test.
+    m_node->signal(SIGCONT);
+    QCOMPARE(statusOf(client().request("GET", "/readyz")), 200);
+    letGo();
+    QCOMPARE(statusOf(writer.readResponse()), 201);
+    QVERIFY2(!m_node->log().contains("The disk has"), m_node->log());
 }
 
 /// The host is refreshed at the other node. The leader does not receive that while its disk hangs.
