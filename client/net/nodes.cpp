@@ -23,9 +23,15 @@ constexpr std::chrono::seconds longPoll = 15s; ///< Short, because only its end 
 constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is not cut off
 constexpr std::chrono::seconds searchPause = 5s; ///< After a search that has found no such node
 
+/// Returns whether the disk of a node has refused a write that other nodes may have stored.
+bool isNotStoredHere(const HttpResponse &response)
+{
+    return response.status == 500 && stringMember(parseResponse(response.body), "subtype") == "not-stored-here";
+}
+
 bool hasFailed(const HttpResponse &response)
 {
-    return response.status == 0 || isUnavailable(response);
+    return response.status == 0 || isUnavailable(response) || isNotStoredHere(response);
 }
 
 /// Returns whether an error comes from a node, and not from a proxy.
@@ -72,8 +78,9 @@ std::string problemOf(const HttpResponse &response)
     if (detail.empty())
         return "The node responded with HTTP status " + std::to_string(response.status) + '.' + hint;
     const std::string place = stringMember(problem, "pointer");
-    return (hasProblemType(response, "too-few-copies") ? "The change is stored, but not safe. " : "")
-        + detail.substr(0, 1000) + (place.empty() ? "" : " (at " + place.substr(0, 200) + ')') + hint;
+    const bool isUnsafe = hasProblemType(response, "too-few-copies") && !isNotStoredHere(response);
+    return (isUnsafe ? "The change is stored, but not safe. " : "") + detail.substr(0, 1000)
+        + (place.empty() ? "" : " (at " + place.substr(0, 200) + ')') + hint;
 }
 
 NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
@@ -189,7 +196,7 @@ void NodeRequest::receive(HttpResponse response)
     } else if (hasFailed(response) || response.status == 401
                || (isConfigPath(m_request.url) && isUnknownRoute(response))) { // Compat(0.1.0): No /config there.
         // A node says itself that it has written nothing. Other errors may come from a proxy.
-        m_isRepeated |= hasFailed(response) && response.wasSent && !isFromNode(response);
+        m_isRepeated |= (hasFailed(response) && response.wasSent && !isFromNode(response)) || isNotStoredHere(response);
         skipNode(std::move(response));
     } else if (response.isCutOff && !m_acceptsCutOff && canBeRepeated()) {
         avoidNode(std::move(response));
@@ -204,7 +211,7 @@ void NodeRequest::skipNode(HttpResponse response)
     const std::string &url = m_nodes.urls[m_node];
     const bool isOld = isUnknownRoute(response); // Compat(0.1.0): These nodes know no configuration files.
     m_hasMetOldNode |= isOld;
-    m_hasMetUnavailableNode |= isUnavailable(response) && isFromNode(response);
+    m_hasMetUnavailableNode |= hasFailed(response) && isFromNode(response);
     m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
         + (isOld ? "too old" : problemOf(response));
     if (response.status == 401 && !m_refusal)

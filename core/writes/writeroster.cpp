@@ -73,9 +73,12 @@ Problem tooFewCopies(int confirmed, int required)
 
 Problem notStoredHere(const Problem &reason)
 {
-    return {500, "too-few-copies",
-            "Other nodes may have stored the write, but this node has not: read the resource on another node. "
-                + reason.detail};
+    return {.status = 500,
+            .type = "too-few-copies",
+            .detail
+            = "Other nodes may have stored the write, but this node has not: read the resource on another node. "
+                + reason.detail,
+            .subtype = "not-stored-here"};
 }
 
 } // namespace nesoi

@@ -285,7 +285,7 @@ std::optional<WriteOutcome> Writer::submit(WriteRequest &&request, SubmitMode mo
 
 std::optional<Problem> Writer::refusal() const
 {
-    if (const auto error = d->disk.errorIfHanging())
+    if (const auto error = d->disk.error())
         return storageProblem(*error);
     return isStopping() ? std::optional(stoppingProblem()) : std::nullopt;
 }
