@@ -219,8 +219,10 @@ Result<quint16, QString> Node::start()
     if (const auto error = d->listenForDns())
         return *error;
     connect(d->gossip.get(), &GossipService::ready, this, &Node::ready);
-    for (const auto &worker : d->workers) // For requests that wait for the data.
-        connect(d->gossip.get(), &GossipService::ready, this, [waiting = worker.get()] { waiting->wake(); });
+    for (const auto &worker : d->workers) { // For requests that wait for the data, or for changes.
+        for (const auto signal : {&GossipService::ready, &GossipService::staleChanged})
+            connect(d->gossip.get(), signal, this, [waiting = worker.get()] { waiting->wake(); });
+    }
     connect(d->hooks.get(), &HookService::stopped, d->gossip.get(), &GossipService::leave);
     connect(d->gossip.get(), &GossipService::leadingChanged, this, [this] { d->rollouts->wake(); });
     d->makeBackups();
@@ -326,7 +328,8 @@ void Node::Private::join()
                                                          .address = address,
                                                          .isAdvertised = options.advertise.has_value(),
                                                          .seeds = options.seeds,
-                                                         .isCutOff = &budget.isCutOff},
+                                                         .isCutOff = &budget.isCutOff,
+                                                         .isStale = &budget.isStale},
                                              std::move(transport), store, *writer, clock);
     schemaChecker = std::make_unique<SchemaChecker>(store);
     writes = std::make_unique<WriteEntrance>(store, *schemaChecker, gossip->writes(), *writer);
@@ -369,8 +372,11 @@ std::optional<QString> Node::Private::listenForDns()
 {
     if (options.dnsPort == 0)
         return std::nullopt;
-    dns = std::make_unique<DnsServer>(
-        std::make_unique<DnsZone>(store, *liveness, options.dnsDomain, [this] { return gossip->view()->hasData; }));
+    const auto mayAnswer = [this] {
+        const auto view = gossip->view();
+        return view->hasData && !view->defersToPeers();
+    };
+    dns = std::make_unique<DnsServer>(std::make_unique<DnsZone>(store, *liveness, options.dnsDomain, mayAnswer));
     const auto port = static_cast<quint16>(options.dnsPort);
     const QString endpoint = Endpoint{options.address, port}.toString();
     if (const auto error = dns->listen(options.address, port))

@@ -22,7 +22,7 @@ namespace nesoi
 class DnsZone
 {
 public:
-    /// domain: in lower case. hasData: returns whether the node has the cluster's data; null: it has.
+    /// domain: in lower case. hasData: returns whether the node's data is fit for answers; null: it is.
     DnsZone(const Store &store, const Liveness &liveness, const QByteArray &domain, std::function<bool()> hasData = {});
 
     enum class Transport : quint8 {

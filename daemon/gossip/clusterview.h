@@ -7,6 +7,7 @@
 
 #include <QByteArray>
 
+#include <optional>
 #include <vector>
 
 namespace nesoi
@@ -28,7 +29,15 @@ struct ClusterView {
     int majority = 1; ///< GossipNode::majority().
     bool isCutOff = false; ///< GossipNode::isCutOff().
     ExpiryHorizon horizon{};
+    /// Set while this node is stale, which means that it may lack changes of other nodes. It is stale from a fault of
+    /// its disk, or from meeting a ready node after its start, until it is ready.
+    std::optional<MonotonicMs> staleSince{};
+    /// Another node is alive and ready. One that has minPriority by its own setting does not count.
+    bool hasReadyPeer = false;
 
+    [[nodiscard]] bool isStale() const { return staleSince.has_value(); }
+    /// Returns whether this node refuses clients that cannot notice that it is stale, so that they use another node.
+    [[nodiscard]] bool defersToPeers() const { return isStale() && hasReadyPeer; }
     /// Returns whether this node is the leader and may act as one.
     [[nodiscard]] bool isLeading() const { return isReady && leader == self; }
     [[nodiscard]] bool isLeadingMajority() const { return isLeading() && !isCutOff; }

@@ -368,6 +368,8 @@ void GossipLoop::publish()
     view->horizon = m_gossip->expiryHorizon();
     if (m_setup.isCutOff)
         m_setup.isCutOff->store(view->isCutOff, std::memory_order_relaxed);
+    noteStaleness(*view, now);
+    const bool changesStale = m_view && m_view->isStale() != view->isStale();
     if (m_view && m_view->majority != view->majority)
         saveRoster();
     m_writes->setRoster(WriteRoster::of({.members = view->members,
@@ -390,6 +392,26 @@ void GossipLoop::publish()
         Q_EMIT ready();
     if (changesLead)
         Q_EMIT leadingChanged();
+    if (changesStale)
+        Q_EMIT staleChanged();
+}
+
+/// Completes a new view. A node without other members is never stale, because it has all the data there is.
+void GossipLoop::noteStaleness(ClusterView &view, MonotonicMs now) const
+{
+    bool hasOthers = false;
+    for (const Member &member : view.members) {
+        if (member.id == m_id || member.state == MemberState::Left)
+            continue;
+        hasOthers = true;
+        const bool isKnown = member.startedAtMs != 0;
+        view.hasReadyPeer |= isKnown && member.state == MemberState::Alive && member.priority > minPriority;
+    }
+    const bool wasStale = m_view && m_view->isStale();
+    if (hasOthers && view.hasData && !view.isReady && (wasStale || !m_isDiskHealthy || view.hasReadyPeer))
+        view.staleSince = wasStale ? m_view->staleSince : now;
+    if (m_setup.isStale)
+        m_setup.isStale->store(view.isStale(), std::memory_order_relaxed);
 }
 
 // ---- Once a second

@@ -58,6 +58,7 @@ public:
 Q_SIGNALS:
     void ready(); ///< ClusterView::isReady is true for the first time.
     void leadingChanged(); ///< ClusterView::isLeadingMajority() has changed.
+    void staleChanged(); ///< ClusterView::isStale() has changed.
     void handedOver();
     void left();
 
@@ -77,6 +78,7 @@ private:
     void markData();
     void changeId();
     void publish();
+    void noteStaleness(ClusterView &view, MonotonicMs now) const;
 
     void maintain();
     void rememberMembers();

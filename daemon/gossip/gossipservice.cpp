@@ -22,6 +22,7 @@ GossipService::GossipService(GossipSetup setup, std::unique_ptr<UdpTransport> tr
     connect(m_loop.get(), &GossipLoop::ready, this, &GossipService::ready);
     connect(m_loop.get(), &GossipLoop::leadingChanged, this, &GossipService::leadingChanged);
     connect(m_loop.get(), &GossipLoop::handedOver, this, &GossipService::handedOver);
+    connect(m_loop.get(), &GossipLoop::staleChanged, this, &GossipService::staleChanged);
     connect(m_loop.get(), &GossipLoop::left, this, [this] {
         m_hasLeft.store(true, std::memory_order_release);
         Q_EMIT left();

@@ -32,6 +32,7 @@ struct GossipSetup {
     bool isAdvertised = false; ///< GossipIdentity::isAdvertised.
     QStringList seeds; ///< As in Options.
     std::atomic<bool> *isCutOff = nullptr; ///< If not null, it follows ClusterView::isCutOff.
+    std::atomic<bool> *isStale = nullptr; ///< If not null, it follows ClusterView::isStale().
 };
 
 /// This node's part in the cluster. It runs on a thread of its own ("gossip"), so HTTP load does not delay heartbeats.
@@ -72,6 +73,7 @@ public:
 Q_SIGNALS:
     void ready(); ///< ClusterView::isReady is true for the first time.
     void leadingChanged(); ///< ClusterView::isLeadingMajority() has changed.
+    void staleChanged(); ///< ClusterView::isStale() has changed.
     void handedOver();
     void left();
 

@@ -84,10 +84,12 @@ quint8 methodIndex(QByteArrayView method)
     return static_cast<quint8>(std::find(all.begin(), all.end() - 1, method) - all.begin());
 }
 
-void markIfCutOff(Response &response, const HttpBudget &budget)
+void markIfOutdated(Response &response, const HttpBudget &budget)
 {
     if (budget.isCutOff.load(std::memory_order_relaxed))
         response.addField("Nesoi-Cut-Off", QByteArrayLiteral("true"));
+    if (budget.isStale.load(std::memory_order_relaxed))
+        response.addField("Nesoi-Stale", QByteArrayLiteral("true"));
 }
 
 } // namespace
@@ -551,7 +553,7 @@ void HttpConnection::send(Response &&response)
     m_worker.m_metrics.count(m_handling.route, m_method, response.status,
                              std::chrono::duration<double>(Clock::now() - m_startedAt).count());
     response.isPrivate = m_worker.m_budget.isPrivate;
-    markIfCutOff(response, m_worker.m_budget);
+    markIfOutdated(response, m_worker.m_budget);
     const ResponseHead head(response, m_worker.date(), m_closeAfter, m_http10, m_headOnly);
     const bool hasBody = response.hasBody() && !m_headOnly;
     QByteArray body = hasBody ? std::move(response.body) : QByteArray();
@@ -755,7 +757,7 @@ void HttpConnection::refuse(const Problem &problem, Refusal reason, QByteArrayVi
 {
     m_worker.m_metrics.count(reason);
     Response response = Response::refusal(problem);
-    markIfCutOff(response, m_worker.m_budget);
+    markIfOutdated(response, m_worker.m_budget);
     m_closeAfter = true;
     const bool toHead = request.startsWith("HEAD ");
     QByteArray head = ResponseHead(response, m_worker.date(), true, false, toHead).print();

@@ -28,6 +28,7 @@ struct HttpBudget {
     TlsServer tls;
     bool isPrivate = false; ///< Response::isPrivate of all responses.
     std::atomic<bool> isCutOff{false}; ///< All responses say that the node sees no majority.
+    std::atomic<bool> isStale{false}; ///< All responses say that the node may lack changes of other nodes.
     std::atomic<int> workers{0};
     std::atomic<int> connections{0}; ///< Connections that are served or waiting to be served.
     /// Connections beyond the limit. They stay open until their clients have read the 503.

@@ -162,6 +162,12 @@ void RestApi::woken()
     const auto now = Clock::now();
     m_streams.eventsAdded(now);
     m_waiting.eventsAdded(now);
+    // The clients would wait for changes that do not come. Only a new response can tell them.
+    const bool isStale = m_node.budget.isStale.load(std::memory_order_relaxed);
+    if (!std::exchange(m_wasStale, isStale) && isStale) {
+        m_streams.endAll();
+        m_waiting.endAllWaits(now);
+    }
 }
 
 void RestApi::clientDisconnected(quint64 token)

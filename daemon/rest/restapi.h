@@ -58,6 +58,7 @@ private:
     DataGate m_gate{m_node};
     AccessControl m_access;
     Clock::time_point m_nextAccessCheck{}; ///< When to look for clients whose tokens have changed.
+    bool m_wasStale = false; ///< HttpBudget::isStale at the last woken().
     CrossOrigin m_crossOrigin;
     Transfers m_transfers;
     RequestBatches m_batches{m_node, m_worker};

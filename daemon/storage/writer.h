@@ -86,7 +86,7 @@ public:
     /// mere refresh of a host with a ttl may wait (RefreshBatcher), so that it is written together with others.
     [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&request, SubmitMode mode = SubmitMode::Queued);
 
-    /// Returns why submit() would refuse any write now: the disk hangs, or the node is stopping.
+    /// Returns why a write must not be sent to other nodes now: the disk hangs or fails, or the node is stopping.
     [[nodiscard]] std::optional<Problem> refusal() const;
     /// Runs a job on a later batch, in the order of the calls. done: called once, like that of merge().
     void addToBatch(Batch::Job job, std::function<void(bool isOnDisk)> done);

@@ -154,7 +154,8 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
     "generation": 3,
     "id": "0000000000000001",
     "version": "0.1.0"
-  }
+  },
+  "stale": false
 }
 )"));
 }

@@ -20,7 +20,7 @@ METHODS = ("get", "put", "patch", "post", "delete")
 # The header fields that the introduction describes, or HTTP itself.
 GENERAL_REQUEST_FIELDS = {"authorization", "content-type", "content-encoding"}
 GENERAL_RESPONSE_FIELDS = {"cache-control", "connection", "content-length", "content-type", "date", "nesoi-cut-off",
-                           "transfer-encoding"}
+                           "nesoi-stale", "transfer-encoding"}
 
 
 @dataclass

@@ -35,7 +35,8 @@ HeaderFields CrossOrigin::fields(const QHttpServerRequest &message) const
     if (const QByteArray origin = allowed(message); !origin.isEmpty()) {
         answer.addField("Access-Control-Allow-Origin", origin);
         answer.addField("Access-Control-Expose-Headers",
-                        "ETag, Link, Preference-Applied, Nesoi-Cut-Off, Nesoi-Format, Nesoi-Warning, X-Consul-Index");
+                        "ETag, Link, Preference-Applied, Nesoi-Cut-Off, Nesoi-Format, Nesoi-Stale, Nesoi-Warning, "
+                        "X-Consul-Index");
     }
     return answer.fields;
 }

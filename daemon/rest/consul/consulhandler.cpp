@@ -3,6 +3,7 @@
 
 #include "rest/consul/consulhandler.h"
 
+#include "clocks.h"
 #include "config/jsonsyntax.h"
 #include "gossip/gossipservice.h"
 #include "resource/canonicaljson.h"
@@ -63,6 +64,12 @@ ConsulCache::Entry finishConsulAnswer(const ConsulQuery &query, ConsulAnswer ans
     return {std::move(state), std::move(answer), low};
 }
 
+/// A stale node looks like a server of Consul that has lost contact with the leader.
+NodeId consulLeader(const ClusterView &cluster)
+{
+    return cluster.isStale() ? NodeId() : cluster.leader;
+}
+
 Response consulResponse(const ClusterView &cluster, const ConsulQuery &query, const ConsulCache::Entry &entry)
 {
     constexpr qsizetype maxUnsplitBytes = 4 * 1024 * 1024;
@@ -76,8 +83,9 @@ Response consulResponse(const ClusterView &cluster, const ConsulQuery &query, co
         response.body = answer.body;
     const quint64 index = nextConsulIndex(std::max(query.index, answer.modifyIndex), entry.hash);
     response.addField("X-Consul-Index", QByteArray::number(index));
-    response.addField("X-Consul-KnownLeader", cluster.leader == NodeId() ? "false" : "true");
-    response.addField("X-Consul-LastContact", "0");
+    response.addField("X-Consul-KnownLeader", consulLeader(cluster) == NodeId() ? "false" : "true");
+    response.addField("X-Consul-LastContact",
+                      QByteArray::number(cluster.staleSince ? monotonicMilliseconds() - *cluster.staleSince + 1 : 0));
     if (isRawValue(query) || answer.status == 404) {
         response.contentType = "text/plain";
         // A value may be HTML or JavaScript. No browser may run it with the rights of this origin.
@@ -110,7 +118,7 @@ QByteArray printConsulCluster(const ClusterView &cluster, ConsulQuery::Endpoint 
     QByteArray leader;
     QByteArrayList peers;
     for (const Member &member : cluster.members) {
-        if (member.id == cluster.leader)
+        if (member.id == consulLeader(cluster))
             leader = member.address.toText();
         if (member.state != MemberState::Left)
             peers.append(jsonString(member.address.toText()));

@@ -160,7 +160,8 @@ QByteArray toText(const ClusterView &view, const ChangeCounter &changes,
         {u"majority"_s, view.majority},
         {u"members"_s, members},
         {u"open"_s, view.isOpen},
-        {u"self"_s, self}});
+        {u"self"_s, self},
+        {u"stale"_s, view.isStale()}});
 }
 
 } // namespace nesoi

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "discovery/serviceendpoint.h"
+#include "gossip/gossipservice.h"
 #include "resource/canonicaljson.h"
 #include "rest/handlers/handlers.h"
 
@@ -111,6 +112,10 @@ std::optional<QByteArray> groupOf(const Record &host, const QByteArray &name, co
 std::optional<Response> getPrometheusTargets(const ApiCall &call)
 {
     const NodeContext &node = call.node;
+    if (node.gossip.view()->defersToPeers()) // Prometheus ignores headers. After an error, it keeps its targets.
+        return Response::of({503, "stale",
+                             "This node may lack changes, because its disk refuses writes or it is catching up: ask "
+                             "another one."});
     std::vector<ResourcePath> services;
     if (const auto name = call.target.value("service")) {
         const auto service = ResourcePath::services().member(*name);

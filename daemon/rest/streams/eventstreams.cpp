@@ -290,10 +290,15 @@ void EventStreams::endOutdated(const std::function<bool(const TokenPointer &)> &
         endStreams([&](const Stream &stream) { return outdated.contains(&stream.group->second); });
 }
 
+void EventStreams::endAll()
+{
+    endStreams([](const Stream &) { return true; });
+}
+
 void EventStreams::drain()
 {
     m_isDraining = true;
-    endStreams([](const Stream &) { return true; });
+    endAll();
 }
 
 void EventStreams::endStreams(const std::function<bool(const Stream &)> &isChosen)

@@ -67,6 +67,7 @@ public:
     void deadlineReached(Clock::time_point now);
     /// Ends the streams of clients whose tokens are not current any more.
     void endOutdated(const std::function<bool(const TokenPointer &)> &isCurrent);
+    void endAll();
     void drain(); ///< Ends all streams. New ones end after their first block.
 
 private:

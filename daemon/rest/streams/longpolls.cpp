@@ -159,6 +159,16 @@ void LongPolls::endWait(quint64 token, Clock::time_point now)
     timeIsUp(token, now);
 }
 
+void LongPolls::endAllWaits(Clock::time_point now)
+{
+    std::vector<quint64> tokens;
+    tokens.reserve(m_waiting.size());
+    for (const auto &[token, waiting] : m_waiting)
+        tokens.push_back(token);
+    for (const quint64 token : tokens)
+        endWait(token, now);
+}
+
 void LongPolls::endOutdated(const std::function<bool(const TokenPointer &)> &isCurrent)
 {
     std::vector<quint64> tokens;

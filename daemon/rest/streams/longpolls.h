@@ -67,6 +67,7 @@ public:
     [[nodiscard]] std::optional<Clock::time_point> nextDeadline() const;
     void deadlineReached(Clock::time_point now);
     void endWait(quint64 token, Clock::time_point now); ///< Answers a waiting read now.
+    void endAllWaits(Clock::time_point now);
     /// Refuses the reads of clients whose tokens are not current any more.
     void endOutdated(const std::function<bool(const TokenPointer &)> &isCurrent);
     /// Answers all reads as if their time were over, and new ones immediately. A 304 is correct and makes the client
