@@ -223,7 +223,7 @@ private:
     /// Returns whether a write whose response was lost has succeeded.
     bool isStored(PlannedChange &change, const std::string &path)
     {
-        const HttpResponse response = sendToNewNode(m_loop, m_nodes, commandRequest("GET", path));
+        const HttpResponse response = sendToNewNode(m_loop, m_nodes, comparisonRequest(path));
         change.etag = response.etag;
         if (change.action == PlannedAction::Delete)
             return response.status == 404 && !isUnknownRoute(response);

@@ -93,7 +93,7 @@ private:
         const std::string &prefix = *m_options.prunedPrefix;
         std::set<std::string> names;
         // Only an export lists the schemas that have no application. But it needs the right to read all applications.
-        HttpResponse response = send(commandRequest("GET", "/export?path=/app"));
+        HttpResponse response = send(comparisonRequest("/export?path=/app"));
         ConfigValue list = parseResponse(response.body);
         if (response.status == 200 && list.find("resources")) {
             for (const ConfigValue &resource : memberOf(list, "resources").children) {
@@ -101,7 +101,7 @@ private:
                     names.insert(nameInPath(resource.key));
             }
         } else {
-            response = send(commandRequest("GET", "/app?prefix=" + prefix));
+            response = send(comparisonRequest("/app?prefix=" + prefix));
             list = parseResponse(response.body);
             if (response.status != 200 || list.type != ConfigValue::Type::Object) {
                 fail("--prune", response);
@@ -261,7 +261,7 @@ private:
 
     bool fetch(StoredResource &resource)
     {
-        HttpResponse response = send(commandRequest("GET", resource.path));
+        HttpResponse response = send(comparisonRequest(resource.path));
         if (hasProblemType(response, "not-found") && !isUnknownRoute(response))
             return true;
         if (!accept(resource.path, response))
@@ -300,6 +300,7 @@ private:
         HttpRequest request = commandRequest("POST", "/app/" + name + "/check?" + parameter);
         request.body = std::move(body);
         request.isRepeatable = true;
+        request.needsCurrentData = true;
         if (parameter.starts_with("format="))
             request.contentType = "application/octet-stream";
         return send(request);

@@ -196,6 +196,7 @@ int EditCommand::fetch()
 {
     HttpRequest request;
     request.url = m_path;
+    request.needsCurrentData = true;
     const HttpResponse response = send(std::move(request));
     const bool exists = response.status == 200;
     if (!exists && response.status != 404)

@@ -64,7 +64,7 @@ int setValues(CommonOptions &common, const SetOptions &options)
 {
     Nodes &nodes = common.nodes;
     EventLoop loop;
-    const HttpResponse current = sendAndWait(loop, nodes, commandRequest("GET", options.path));
+    const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(options.path));
     if (current.status != 200)
         return reportRefusal(current, common.printsJson);
     const ConfigValue before = parseResponse(current.body);

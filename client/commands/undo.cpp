@@ -57,10 +57,7 @@ public:
     int run();
 
 private:
-    HttpResponse get(const std::string &path)
-    {
-        return sendAndWait(m_loop, m_common.nodes, commandRequest("GET", path));
-    }
+    HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_common.nodes, comparisonRequest(path)); }
     [[nodiscard]] bool hasEarlierText(const HttpResponse &current) const;
     [[nodiscard]] int reportMissingVersion(bool exists) const;
     HttpResponse write(const HttpResponse &current);

@@ -237,7 +237,9 @@ std::size_t HttpTransfer::receive(const char *data, std::size_t size, std::size_
         return 0;
     response.body.append(data, bytes);
     self->readHead();
-    if (self->m_request.consume && response.status / 100 == 2 && !self->m_request.consume(response)) {
+    if (self->m_request.needsCurrentData && response.isStale && response.status / 100 == 2) {
+        response.body.clear();
+    } else if (self->m_request.consume && response.status / 100 == 2 && !self->m_request.consume(response)) {
         if (response.error.empty())
             response.error = "The response is not valid";
         return 0;
@@ -262,6 +264,7 @@ void HttpTransfer::readHead()
     m_response.warning = field("Nesoi-Warning");
     m_response.copies = field("Nesoi-Copies");
     m_response.isCutOff = std::string(field("Nesoi-Cut-Off")) == "true";
+    m_response.isStale = std::string(field("Nesoi-Stale")) == "true";
     m_response.lacksHistory = std::string(field("Nesoi-History")) == "incomplete";
 }
 

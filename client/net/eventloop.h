@@ -105,6 +105,8 @@ struct HttpRequest {
     std::optional<std::string> certificates; ///< PEM text of the trusted authorities; nothing: those of the system
     Purpose purpose = Purpose::Data;
     bool isRepeatable = false; ///< Another node may get this write after a node that is cut off has accepted it.
+    /// The command compares with the response. So a stale node counts as failed, and its response is not consumed.
+    bool needsCurrentData = false;
 };
 
 struct HttpResponse {
@@ -118,12 +120,15 @@ struct HttpResponse {
     std::string hint; ///< A sentence that the client adds to a refusal
     std::string localAddress; ///< The address of this machine on the connection
     bool isCutOff = false; ///< The field Nesoi-Cut-Off: the node sees no majority of its cluster.
+    bool isStale = false; ///< The field Nesoi-Stale: the node's disk refuses writes, or it is catching up.
     bool lacksHistory = false; ///< The field Nesoi-History: versions are missing.
     bool wasSent = false; ///< The request has left this machine, also if there was no response.
     bool isRepeated = false; ///< An earlier node may have processed the request, but its response was lost.
     std::size_t failedNodes = 0; ///< Number of nodes that have failed before this one responded
     bool isFinal = false; ///< The request must not go to another node, as when a part of the body has been used.
     bool hasUnreadableFile = false; ///< The error is that of HttpRequest::file.
+
+    [[nodiscard]] bool mayBeOutdated() const { return isCutOff || isStale; }
 };
 
 /// Sends a request, and calls a function with the response.

@@ -20,7 +20,7 @@ namespace
 {
 
 constexpr std::chrono::seconds longPoll = 15s; ///< Short, because only its end shows that a machine was switched off
-constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is not cut off
+constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is neither cut off nor stale
 constexpr std::chrono::seconds searchPause = 5s; ///< After a search that has found no such node
 
 /// Returns whether the disk of a node has refused a write that other nodes may have stored.
@@ -40,12 +40,22 @@ bool isFromNode(const HttpResponse &response)
     return response.body.find("urn:nesoi:") != std::string::npos;
 }
 
-std::string cutOffText(const std::string &url)
+/// state: from outdatedState().
+std::string outdatedText(const std::string &url, const std::string &state)
 {
-    return withoutPassword(url) + " is cut off from the majority of its cluster";
+    return withoutPassword(url)
+        + (state == "stale" ? " is stale (its disk refuses writes, or it is catching up with the other nodes)"
+                            : " is cut off from the majority of its cluster");
 }
 
 } // namespace
+
+std::string outdatedState(const HttpResponse &response)
+{
+    if (response.isStale)
+        return "stale";
+    return response.isCutOff ? "cut off" : "";
+}
 
 bool isUnavailable(const HttpResponse &response)
 {
@@ -97,9 +107,9 @@ void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
     m_firstNode = m_nodes.current;
     m_isTried.assign(m_nodes.urls.size(), false);
     m_failedNodes = 0;
-    m_cutOffNode.reset();
+    m_outdatedNode.reset();
     m_refusal.reset();
-    m_acceptsCutOff = m_nodes.urls.size() == 1;
+    m_acceptsOutdated = m_nodes.urls.size() == 1;
     m_isRepeated = false;
     m_hasMetOldNode = false;
     m_hasMetUnavailableNode = false;
@@ -146,25 +156,30 @@ bool NodeRequest::canBeRepeated() const
     return m_request.isRepeatable || (m_request.method == "GET" && !m_request.consume);
 }
 
+bool NodeRequest::isTooStale(const HttpResponse &response) const
+{
+    return m_request.needsCurrentData && response.isStale && !hasFailed(response);
+}
+
 void NodeRequest::tryNode(std::size_t node)
 {
     m_node = node;
     m_isTried[node] = true;
-    if (m_acceptsCutOff || canBeRepeated()) {
+    if (m_acceptsOutdated || canBeRepeated()) {
         sendAndReceive();
         return;
     }
     probe(node, m_request.timeout, [this](HttpResponse response) {
-        if (hasFailed(response))
+        if (hasFailed(response) || isTooStale(response))
             skipNode(std::move(response));
-        else if (response.isCutOff)
-            avoidNode(std::nullopt);
+        else if (response.mayBeOutdated())
+            avoidNode(std::move(response), true);
         else
             sendAndReceive();
     });
 }
 
-/// Sends a request that only shows whether a node responds and is cut off.
+/// Sends a request that only shows whether a node responds, and whether it is cut off or stale.
 void NodeRequest::probe(std::size_t node, std::chrono::milliseconds timeout, HttpTransfer::Done done)
 {
     HttpRequest request;
@@ -193,13 +208,13 @@ void NodeRequest::receive(HttpResponse response)
             response.error = "The response of " + withoutPassword(m_nodes.urls[m_node])
                 + describeProxy(m_nodes.urls[m_node]) + " was interrupted: " + response.error + '.';
         finish(std::move(response));
-    } else if (hasFailed(response) || response.status == 401
+    } else if (hasFailed(response) || isTooStale(response) || response.status == 401
                || (isConfigPath(m_request.url) && isUnknownRoute(response))) { // Compat(0.1.0): No /config there.
         // A node says itself that it has written nothing. Other errors may come from a proxy.
         m_isRepeated |= (hasFailed(response) && response.wasSent && !isFromNode(response)) || isNotStoredHere(response);
         skipNode(std::move(response));
-    } else if (response.isCutOff && !m_acceptsCutOff && canBeRepeated()) {
-        avoidNode(std::move(response));
+    } else if (response.mayBeOutdated() && !m_acceptsOutdated && canBeRepeated()) {
+        avoidNode(std::move(response), false);
     } else {
         accept(std::move(response));
     }
@@ -211,13 +226,16 @@ void NodeRequest::skipNode(HttpResponse response)
     const std::string &url = m_nodes.urls[m_node];
     const bool isOld = isUnknownRoute(response); // Compat(0.1.0): These nodes know no configuration files.
     m_hasMetOldNode |= isOld;
-    m_hasMetUnavailableNode |= hasFailed(response) && isFromNode(response);
+    m_hasMetUnavailableNode |= (hasFailed(response) && isFromNode(response)) || isTooStale(response);
+    if (isTooStale(response))
+        response.error = outdatedText("It", "stale")
+            + ", so this command cannot compare with its data. Name another node in --node, or check the disk.";
     m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
         + (isOld ? "too old" : problemOf(response));
     if (response.status == 401 && !m_refusal)
         m_refusal = std::move(response);
     ++m_failedNodes;
-    if (m_cutOffNode) {
+    if (m_outdatedNode) {
         searchBetterNode();
         return;
     }
@@ -244,15 +262,18 @@ void NodeRequest::skipNode(HttpResponse response)
     finish(std::move(result));
 }
 
-/// Looks for another node, because this one is cut off. response: nothing if it has not received the request.
-void NodeRequest::avoidNode(std::optional<HttpResponse> response)
+/// Looks for another node, because this one is cut off or stale. isProbe: it has not received the request.
+void NodeRequest::avoidNode(HttpResponse response, bool isProbe)
 {
-    if (!m_cutOffNode)
-        m_cutOffNode = CutOffNode{m_node, std::move(response)};
+    if (!m_outdatedNode) {
+        m_outdatedNode = OutdatedNode{m_node, outdatedState(response), std::nullopt};
+        if (!isProbe)
+            m_outdatedNode->response = std::move(response);
+    }
     if (!m_isTried[m_nodes.current]) // Another request has found a better node meanwhile.
         tryNode(m_nodes.current);
     else if (Clock::now() < m_nodes.nextSearch)
-        useCutOffNode();
+        useOutdatedNode();
     else
         searchBetterNode();
 }
@@ -264,20 +285,20 @@ void NodeRequest::searchBetterNode()
         if (isInFlight())
             return;
         m_nodes.nextSearch = Clock::now() + searchPause;
-        useCutOffNode();
+        useOutdatedNode();
     };
     for (std::size_t node = 0; node < m_isTried.size(); ++node) {
         if (m_isTried[node])
             continue;
         probe(node, std::min(m_request.timeout / 3, maxSearchTime), [=, this](const HttpResponse &response) {
-            if (hasFailed(response) || response.isCutOff) {
+            if (hasFailed(response) || response.mayBeOutdated()) {
                 giveUpIfLast();
                 return;
             }
             cancel();
-            if (!m_nodes.hasWarnedOfCutOff && m_nodes.current != node)
-                log(cutOffText(m_nodes.urls[m_cutOffNode->index]) + ", so " + withoutPassword(m_nodes.urls[node])
-                    + " is tried.");
+            if (m_nodes.warnedState.empty() && m_nodes.current != node)
+                log(outdatedText(m_nodes.urls[m_outdatedNode->index], m_outdatedNode->state) + ", so "
+                    + withoutPassword(m_nodes.urls[node]) + " is tried.");
             m_nodes.current = m_node = node;
             m_isTried[node] = true;
             sendAndReceive();
@@ -286,10 +307,10 @@ void NodeRequest::searchBetterNode()
     giveUpIfLast();
 }
 
-void NodeRequest::useCutOffNode()
+void NodeRequest::useOutdatedNode()
 {
-    CutOffNode node = *std::exchange(m_cutOffNode, std::nullopt);
-    m_acceptsCutOff = true;
+    OutdatedNode node = *std::exchange(m_outdatedNode, std::nullopt);
+    m_acceptsOutdated = true;
     m_nodes.current = m_node = node.index;
     if (node.response)
         accept(*std::move(node.response));
@@ -306,11 +327,13 @@ void NodeRequest::accept(HttpResponse response)
     else if (response.status >= 300 && !proxy.empty() && !isFromNode(response))
         response.hint = "The request went" + proxy + '.';
     m_nodes.localAddress = response.localAddress;
-    if (response.isCutOff != std::exchange(m_nodes.hasWarnedOfCutOff, response.isCutOff)) {
-        log(response.isCutOff ? "Warning: " + cutOffText(url)
-                    + ". Its data may be out of date, and changes reach the other nodes only later."
-                              : withoutPassword(url) + " is now in use, and it is not cut off.");
-    }
+    const std::string state = outdatedState(response);
+    const std::string earlier = std::exchange(m_nodes.warnedState, state);
+    if (state != earlier && state.empty())
+        log(withoutPassword(url) + " is now in use, and it is not " + earlier + '.');
+    else if (state != earlier)
+        log("Warning: " + outdatedText(url, state) + ". Its data may be out of date"
+            + (response.isStale ? "." : ", and changes reach the other nodes only later."));
     finish(std::move(response));
 }
 
@@ -404,6 +427,13 @@ HttpRequest commandRequest(std::string method, std::string path)
     request.timeout = commandTimeout;
     request.progressRestartsTimeout = true;
     request.maxResponse = maxBodyBytes;
+    return request;
+}
+
+HttpRequest comparisonRequest(std::string path)
+{
+    HttpRequest request = commandRequest("GET", std::move(path));
+    request.needsCurrentData = true;
     return request;
 }
 

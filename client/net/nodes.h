@@ -25,12 +25,15 @@ struct Nodes {
     std::string reason; ///< The value of --reason, which each write carries; may be empty
     std::size_t current = 0; ///< Index of the node that gets the next request
     std::string localAddress; ///< The address of this machine when a node responded last
-    Clock::time_point nextSearch; ///< Until then, a node that is cut off is used without a search for another one.
-    bool hasWarnedOfCutOff = false; ///< The last response came from a node that is cut off.
+    Clock::time_point nextSearch; ///< Until then, a node that is cut off or stale is used without a search.
+    std::string warnedState; ///< outdatedState() of the last response
 };
 
 /// Returns a sentence that says why a request failed.
 std::string problemOf(const HttpResponse &response);
+
+/// Returns why the data of a node may be out of date: "cut off" or "stale". Empty: the node has named no reason.
+std::string outdatedState(const HttpResponse &response);
 
 /// Returns whether a node or its proxy says that it cannot work at the moment, so that another node may be better.
 bool isUnavailable(const HttpResponse &response);
@@ -43,8 +46,8 @@ bool hasProblemType(const HttpResponse &response, const std::string &type);
 
 /// Sends a request to one of several nodes. They are tried in turn until one responds and accepts the token.
 ///
-/// A node that is cut off is used only if no other one is better. A request that cannot be repeated, such as most
-/// writes, waits until GET /livez has shown whether its node is cut off.
+/// A node that is cut off or stale is used only if no other one is better. A request that cannot be repeated, such as
+/// most writes, waits until GET /livez has shown the state of its node.
 class NodeRequest
 {
 public:
@@ -58,8 +61,9 @@ public:
     [[nodiscard]] bool isInFlight() const;
 
 private:
-    struct CutOffNode {
+    struct OutdatedNode {
         std::size_t index = 0;
+        std::string state; ///< outdatedState()
         std::optional<HttpResponse> response; ///< Nothing if it has not received the request yet
     };
 
@@ -70,12 +74,13 @@ private:
     void sendAndReceive();
     void receive(HttpResponse response);
     void skipNode(HttpResponse response);
-    void avoidNode(std::optional<HttpResponse> response);
+    void avoidNode(HttpResponse response, bool isProbe);
     void searchBetterNode();
-    void useCutOffNode();
+    void useOutdatedNode();
     void accept(HttpResponse response);
     void finish(HttpResponse response);
     [[nodiscard]] bool canBeRepeated() const;
+    [[nodiscard]] bool isTooStale(const HttpResponse &response) const;
 
     Nodes &m_nodes;
     std::deque<HttpTransfer> m_transfers; ///< One for each node
@@ -85,9 +90,9 @@ private:
     std::size_t m_firstNode = 0;
     std::vector<bool> m_isTried; ///< For each node
     std::size_t m_failedNodes = 0;
-    std::optional<CutOffNode> m_cutOffNode; ///< Is used if there is no better node
+    std::optional<OutdatedNode> m_outdatedNode; ///< Is used if there is no better node
     std::optional<HttpResponse> m_refusal; ///< The first response with the status 401
-    bool m_acceptsCutOff = false;
+    bool m_acceptsOutdated = false;
     bool m_isRepeated = false; ///< HttpResponse::isRepeated
     bool m_hasMetOldNode = false; ///< Compat(0.1.0): A node has responded that it does not know configuration files.
     bool m_hasMetUnavailableNode = false; ///< A node itself has responded with a failure, as for a full disk.
@@ -132,5 +137,8 @@ inline constexpr std::chrono::seconds commandTimeout{60}; ///< For one request t
 
 /// Returns a request that may take any time, and fails after commandTimeout without progress.
 HttpRequest commandRequest(std::string method, std::string path);
+
+/// Returns a commandRequest() that reads what a command compares with. See HttpRequest::needsCurrentData.
+HttpRequest comparisonRequest(std::string path);
 
 } // namespace nesoi

@@ -75,10 +75,11 @@ void OrderedWatch::receive(const HttpResponse &response)
     passOn(m_nodes.current, response, members);
 }
 
-/// A live host can return with its old version. But another node that is cut off has more likely missed its removal.
+/// A live host can return with its old version. But another node that is cut off or stale has more likely missed its
+/// removal.
 bool OrderedWatch::undoesRemoval(std::size_t node, const HttpResponse &response, const MemberVersions &members) const
 {
-    return response.isCutOff && node != m_lastNode && m_position.hasReturnedMember(members);
+    return response.mayBeOutdated() && node != m_lastNode && m_position.hasReturnedMember(members);
 }
 
 void OrderedWatch::passOn(std::size_t node, const HttpResponse &response, const MemberVersions &members)
@@ -126,7 +127,7 @@ void OrderedWatch::receiveInRound(std::size_t node, const HttpResponse &response
     const bool isOlder = m_position.isOlder(members, hasSeenNewest) || undoesRemoval(node, response, members);
     if (!isOlder && m_etag != etagOfState(response))
         passOn(node, response, members);
-    if (!isOlder && !response.isCutOff) {
+    if (!isOlder && !response.mayBeOutdated()) {
         if (!m_round.olderNode.empty())
             log(m_round.olderNode + " has an older version of " + m_path + ", so " + url + " is used.");
         else if (!m_message.empty())
@@ -135,8 +136,8 @@ void OrderedWatch::receiveInRound(std::size_t node, const HttpResponse &response
         resume();
         return;
     }
-    if (response.isCutOff)
-        m_round.obstacle = url + " is cut off";
+    if (response.mayBeOutdated())
+        m_round.obstacle = url + " is " + outdatedState(response);
     if (isOlder && m_round.olderNode.empty())
         m_round.olderNode = url;
     if (isOlder && (!m_round.older || newestVersion(members) > m_round.olderVersion)) {
@@ -184,8 +185,8 @@ void OrderedWatch::resume()
     m_checkTimer.start(otherNodeInterval);
 }
 
-/// Asks one of the other nodes for a later version. A node can be behind without saying so: if it is of an earlier
-/// release, or if its disk is full.
+/// Asks one of the other nodes for a later version. A node can be behind without saying so, for example if it is of an
+/// earlier release and its disk is full.
 void OrderedWatch::checkOtherNode()
 {
     if (m_nodes.urls.size() == 1 || !m_position.isSingleResource())
@@ -199,7 +200,7 @@ void OrderedWatch::checkOtherNode()
         request.fields.push_back("If-None-Match: " + *m_etag);
     m_request.sendTo(m_checkedNode, std::move(request), [this](const HttpResponse &response) {
         const MemberVersions members = m_position.versionsIn(response);
-        if (response.isCutOff || !m_position.isLater(members))
+        if (response.mayBeOutdated() || !m_position.isLater(members))
             return;
         log(withoutPassword(m_nodes.urls[m_checkedNode]) + " has a later version of " + m_path + ", so it is used.");
         m_nodes.current = m_checkedNode;

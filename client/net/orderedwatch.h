@@ -16,15 +16,16 @@ namespace nesoi
 
 /// Follows a resource like ResourceWatch, but does not step back to an older state.
 ///
-/// After a response that may be older, it asks all nodes in rounds, until one that is not cut off has the known state
-/// or a later one. It passes on an older state only if all nodes keep it, and none of them is cut off.
+/// After a response that may be older, it asks all nodes in rounds, until one that is neither cut off nor stale has
+/// the known state or a later one. It passes on an older state only if all nodes keep it, and none of them is cut off
+/// or stale.
 class OrderedWatch
 {
 public:
     using Function = std::function<void(const HttpResponse &)>;
 
     /// function: as for ResourceWatch. blocked: optional; called if there are only older states, and they are not used
-    /// because a node does not respond or is cut off.
+    /// because a node does not respond, or is cut off or stale.
     OrderedWatch(EventLoop &loop, Nodes &nodes, const std::string &path, Function function,
                  std::function<void()> blocked = {});
 

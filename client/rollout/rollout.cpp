@@ -166,7 +166,7 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     }
     EventLoop loop;
     const std::string path = "/app/" + application;
-    const HttpResponse current = sendAndWait(loop, nodes, commandRequest("GET", path));
+    const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(path));
     if (current.status == 404) {
         log(path + " does not exist, so there is no version to roll back to. Create it with: nesoi put " + path
             + "/config FILE");

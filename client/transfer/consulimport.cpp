@@ -155,7 +155,7 @@ ConfigValue ImportComparison::fetch(const std::string &path, const ConfigValue &
     response.status = 200;
     response.body = memberOf(batched, "body").text;
     if (status != "200")
-        response = sendAndWait(m_loop, m_nodes, commandRequest("GET", path));
+        response = sendAndWait(m_loop, m_nodes, comparisonRequest(path));
     ConfigValue value = response.status == 200 ? parseResponse(response.body) : ConfigValue();
     if (value.type == ConfigValue::Type::Null && response.status != 404)
         m_failure = std::move(response);
@@ -197,6 +197,7 @@ HttpResponse ImportComparison::post(const std::string &path, std::string body)
     HttpRequest request = commandRequest("POST", path);
     request.body = std::move(body);
     request.isRepeatable = true;
+    request.needsCurrentData = true;
     return sendAndWait(m_loop, m_nodes, std::move(request));
 }
 

@@ -222,6 +222,7 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
         request.fields.emplace_back("Content-Encoding: gzip");
     request.fields.push_back("Accept: " + std::string(linesType) + ", application/json");
     request.file = &file;
+    request.needsCurrentData = true; // The node writes only what differs from its own data.
     request.sent = [&](std::uint64_t bytes) {
         isSent |= bytes == file.size();
         progress.show("sending, " + megabytes(bytes) + " of " + megabytes(file.size()));
