@@ -280,6 +280,7 @@ int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
 int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
 {
     Plan plan = planFolder(nodes, options);
+    const std::size_t comparedNode = nodes.current;
     PlanWriter writer(nodes, plan, options, printsJson);
     if (plan.exitCode == Success && !plan.changes.empty() && !writer.checkRights())
         plan.exitCode = Failure;
@@ -292,7 +293,7 @@ int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
     const int exitCode = writer.run();
     if (printsJson)
         printChangesAsJson(plan, writer.written());
-    return exitCode;
+    return exitCode == Success && plan.unchangedFiles > 0 ? confirmUnchangedCopies(nodes, comparedNode) : exitCode;
 }
 
 } // namespace nesoi

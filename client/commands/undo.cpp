@@ -87,7 +87,7 @@ int UndoCommand::run()
     }
     if (hasEarlierText(current)) {
         printBody(m_common.printsJson ? current.body : "Nothing differs.\n");
-        return Success;
+        return m_options.isDryRun ? Success : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
     }
     if (!m_common.printsJson) {
         printLines(ResourceChanges(m_common.nodes, m_path, m_options.showsSecrets)

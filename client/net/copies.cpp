@@ -3,9 +3,11 @@
 
 #include "net/copies.h"
 #include "base/apipath.h"
+#include "base/exitcode.h"
 #include "base/output.h"
 
 #include <charconv>
+#include <utility>
 
 namespace nesoi
 {
@@ -44,6 +46,24 @@ bool confirmCopies(const HttpResponse &response, const Nodes &nodes)
         + (response.isRepeated ? "The response of the node that has stored it was lost."
                                : "Upgrade nesoid, and check that proxies pass on the Nesoi-Copies header."));
     return false;
+}
+
+int confirmUnchangedCopies(Nodes nodes, std::size_t node)
+{
+    if (nodes.copies.empty() || parseCopies(nodes.copies) == 1)
+        return Success;
+    nodes.urls = {nodes.urls[node]};
+    nodes.current = 0;
+    // After an import, even an empty one, a node waits until enough other nodes have all of its data.
+    HttpRequest request = commandRequest("POST", withCopies("/import", nodes));
+    request.body = R"({"nesoi_export":1,"resources":{}})";
+    request.needsCurrentData = true;
+    EventLoop loop;
+    const HttpResponse response = sendAndWait(loop, nodes, std::move(request));
+    if (response.status == 200)
+        return confirmCopies(response, nodes) ? Success : Failure;
+    log("--copies " + nodes.copies + " is not confirmed for what is unchanged. " + problemOf(response));
+    return response.status == 0 ? NoNode : Failure;
 }
 
 } // namespace nesoi

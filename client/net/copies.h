@@ -5,6 +5,7 @@
 
 #include "net/nodes.h"
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
@@ -19,5 +20,9 @@ std::string withCopies(const std::string &path, const Nodes &nodes);
 
 /// Returns whether the response to a successful write confirms what --copies asks for. Otherwise says why not.
 [[nodiscard]] bool confirmCopies(const HttpResponse &response, const Nodes &nodes);
+
+/// Confirms --copies for what a command has not written, because the node with this index has it already. An earlier
+/// write may have left it with too few copies. Returns the exit code, and says why if that is not Success.
+[[nodiscard]] int confirmUnchangedCopies(Nodes nodes, std::size_t node);
 
 } // namespace nesoi
