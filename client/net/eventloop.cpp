@@ -24,6 +24,7 @@ EventLoop::EventLoop()
 
 EventLoop::~EventLoop()
 {
+    m_keptConnections.reset();
     curl_multi_cleanup(m_transfers);
     if (m_signals >= 0)
         close(m_signals);
@@ -50,6 +51,17 @@ void EventLoop::processEvents()
         timer->stop();
         timer->m_function();
     }
+}
+
+std::shared_ptr<CURLSH> EventLoop::connectionsTo(const std::string &node)
+{
+    std::shared_ptr<CURLSH> pool = m_connections[node].lock();
+    if (!pool) {
+        pool.reset(curl_share_init(), curl_share_cleanup);
+        curl_share_setopt(pool.get(), CURLSHOPT_SHARE, CURL_LOCK_DATA_CONNECT);
+        m_connections[node] = pool;
+    }
+    return pool;
 }
 
 Timer *EventLoop::nextTimer() const
@@ -115,6 +127,7 @@ void HttpTransfer::send(HttpRequest request, Done done)
     if (m_request.progressRestartsTimeout)
         m_idleTimer.start(m_request.timeout);
     m_handle = curl_easy_init();
+    m_connections = m_loop.connectionsTo(m_request.node);
     setOptions();
     curl_multi_add_handle(m_loop.m_transfers, m_handle);
 }
@@ -128,12 +141,14 @@ void HttpTransfer::cancel()
     curl_multi_remove_handle(m_loop.m_transfers, m_handle);
     curl_easy_cleanup(std::exchange(m_handle, nullptr));
     curl_slist_free_all(std::exchange(m_fields, nullptr));
+    m_connections.reset();
 }
 
 void HttpTransfer::setOptions()
 {
     m_errorDetails.front() = '\0';
     curl_easy_setopt(m_handle, CURLOPT_PRIVATE, this);
+    curl_easy_setopt(m_handle, CURLOPT_SHARE, m_connections.get());
     curl_easy_setopt(m_handle, CURLOPT_ERRORBUFFER, m_errorDetails.data());
     curl_easy_setopt(m_handle, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt(m_handle, CURLOPT_QUICK_EXIT, 1L); // A cancelled request does not wait for a DNS server.
@@ -295,6 +310,7 @@ void HttpTransfer::finish(CURLcode result)
     } else if (result != CURLE_OK) {
         response.error = curl_easy_strerror(result); // Without times, so that repeated errors are equal.
     }
+    const std::shared_ptr<CURLSH> connections = m_connections; // The function may continue with this node.
     cancel();
     const Done done = std::exchange(m_done, {}); // It may send the next request.
     done(std::move(response));

@@ -11,6 +11,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -44,15 +46,23 @@ public:
     /// Waits until something happens, and handles it.
     void processEvents();
 
+    /// Keeps idle connections only to this HttpRequest::node. Those to other nodes close with their last request, so
+    /// that a node at its limit gets room when clients leave it.
+    void keepConnectionsTo(const std::string &node) { m_keptConnections = connectionsTo(node); }
+
 private:
     friend class Timer;
     friend class HttpTransfer;
 
+    [[nodiscard]] std::shared_ptr<CURLSH> connectionsTo(const std::string &node);
     [[nodiscard]] Timer *nextTimer() const;
     void finishTransfers();
     void readSignals();
 
     CURLM *m_transfers;
+    /// One pool for each node, because libcurl closes idle connections on demand only together with their pool.
+    std::map<std::string, std::weak_ptr<CURLSH>> m_connections;
+    std::shared_ptr<CURLSH> m_keptConnections;
     std::vector<Timer *> m_timers;
     int m_signals = -1; ///< File descriptor from which signals are read
     SignalHandler m_signalHandler;
@@ -89,6 +99,7 @@ struct HttpRequest {
     };
 
     std::string url;
+    std::string node; ///< Requests with the same value share their connections.
     std::string method = "GET";
     std::vector<std::string> fields; ///< Such as "Prefer: wait=30"
     std::string body;
@@ -161,6 +172,7 @@ private:
 
     EventLoop &m_loop;
     CURL *m_handle = nullptr;
+    std::shared_ptr<CURLSH> m_connections; ///< Those of m_handle
     curl_slist *m_fields = nullptr;
     std::array<char, CURL_ERROR_SIZE> m_errorDetails{};
     HttpRequest m_request;

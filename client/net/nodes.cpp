@@ -94,7 +94,8 @@ std::string problemOf(const HttpResponse &response)
 }
 
 NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
-    : m_nodes(nodes)
+    : m_loop(loop)
+    , m_nodes(nodes)
 {
     while (m_transfers.size() < nodes.urls.size())
         m_transfers.emplace_back(loop);
@@ -105,6 +106,7 @@ void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
     prepare(std::move(request));
     m_done = std::move(done);
     m_firstNode = m_nodes.current;
+    m_loop.keepConnectionsTo(m_nodes.urls[m_firstNode]);
     m_isTried.assign(m_nodes.urls.size(), false);
     m_failedNodes = 0;
     m_outdatedNode.reset();
@@ -183,7 +185,8 @@ void NodeRequest::tryNode(std::size_t node)
 void NodeRequest::probe(std::size_t node, std::chrono::milliseconds timeout, HttpTransfer::Done done)
 {
     HttpRequest request;
-    request.url = m_nodes.urls[node] + "/livez";
+    request.node = m_nodes.urls[node];
+    request.url = request.node + "/livez";
     request.timeout = timeout;
     request.certificates = m_request.certificates;
     m_transfers[node].send(std::move(request), std::move(done));
@@ -192,7 +195,8 @@ void NodeRequest::probe(std::size_t node, std::chrono::milliseconds timeout, Htt
 void NodeRequest::sendToNode(HttpTransfer::Done done)
 {
     HttpRequest request = m_request;
-    request.url = m_nodes.urls[m_node] + m_request.url;
+    request.node = m_nodes.urls[m_node];
+    request.url = request.node + m_request.url;
     m_transfers[m_node].send(std::move(request), std::move(done));
 }
 
@@ -341,6 +345,7 @@ void NodeRequest::finish(HttpResponse response)
 {
     if (m_node != m_firstNode) // Otherwise another request may have chosen a better node meanwhile.
         m_nodes.current = m_node;
+    m_loop.keepConnectionsTo(m_nodes.urls[m_nodes.current]);
     response.isRepeated = m_isRepeated;
     response.failedNodes = m_failedNodes;
     const HttpTransfer::Done done = std::exchange(m_done, {}); // It may send the next request.

@@ -82,6 +82,7 @@ private:
     [[nodiscard]] bool canBeRepeated() const;
     [[nodiscard]] bool isTooStale(const HttpResponse &response) const;
 
+    EventLoop &m_loop;
     Nodes &m_nodes;
     std::deque<HttpTransfer> m_transfers; ///< One for each node
     HttpRequest m_request;

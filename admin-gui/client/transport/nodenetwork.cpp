@@ -11,6 +11,13 @@
 namespace nesoi
 {
 
+namespace
+{
+
+constexpr int maxIdleSeconds = 3; ///< The console asks its own node every second.
+
+} // namespace
+
 QByteArray fingerprintOf(const QSslCertificate &certificate)
 {
     return certificate.digest(QCryptographicHash::Sha256);
@@ -35,6 +42,8 @@ QNetworkReply *NodeNetwork::createRequest(Operation operation, const QNetworkReq
     complete.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
     complete.setAttribute(QNetworkRequest::AuthenticationReuseAttribute, QNetworkRequest::Manual);
     complete.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
+    // Otherwise idle connections to a node that the console has left stay open for two minutes.
+    complete.setAttribute(QNetworkRequest::ConnectionCacheExpiryTimeoutSecondsAttribute, maxIdleSeconds);
     complete.setRawHeader("Accept-Encoding", "identity"); // Otherwise Qt accepts compressed responses of unknown size.
     complete.setRawHeader("User-Agent", "nesoi-admin/" NESOI_VERSION);
     complete.setRawHeader("Sec-Fetch-Site", "none"); // No web page sends this. Nodes refuse some requests of web pages.
