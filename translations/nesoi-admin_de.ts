@@ -888,6 +888,11 @@
         <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
         <translation>%1 ist von der Mehrheit seines Clusters abgeschnitten.</translation>
     </message>
+    <message>
+        <source>%1 may have outdated data.</source>
+        <extracomment>%1 is the address of a node.</extracomment>
+        <translation>%1 hat möglicherweise veraltete Daten.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
@@ -1248,6 +1253,10 @@
     <message>
         <source>The node accepts only HTTPS.</source>
         <translation>Der Knoten akzeptiert nur HTTPS.</translation>
+    </message>
+    <message>
+        <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
+        <translation>Sein Datenträger nimmt keine Schreibzugriffe an, oder er holt gerade den Stand der anderen Knoten nach.</translation>
     </message>
 </context>
 <context>

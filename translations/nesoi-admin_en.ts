@@ -888,6 +888,11 @@
         <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
         <translation>%1 is cut off from the majority of its cluster.</translation>
     </message>
+    <message>
+        <source>%1 may have outdated data.</source>
+        <extracomment>%1 is the address of a node.</extracomment>
+        <translation>%1 may have outdated data.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
@@ -1248,6 +1253,10 @@
     <message>
         <source>The node accepts only HTTPS.</source>
         <translation>The node accepts only HTTPS.</translation>
+    </message>
+    <message>
+        <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
+        <translation>Its disk refuses writes, or it is catching up with the other nodes.</translation>
     </message>
 </context>
 <context>

@@ -888,6 +888,11 @@
         <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
         <translation>%1 est isolé de la majorité de son cluster.</translation>
     </message>
+    <message>
+        <source>%1 may have outdated data.</source>
+        <extracomment>%1 is the address of a node.</extracomment>
+        <translation>%1 a peut-être des données périmées.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
@@ -1248,6 +1253,10 @@
     <message>
         <source>The node accepts only HTTPS.</source>
         <translation>Le nœud n’accepte que HTTPS.</translation>
+    </message>
+    <message>
+        <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
+        <translation>Son disque refuse les écritures, ou il rattrape son retard sur les autres nœuds.</translation>
     </message>
 </context>
 <context>

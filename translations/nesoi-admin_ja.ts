@@ -879,6 +879,11 @@
         <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
         <translation>%1 はクラスターの過半数から切り離されています。</translation>
     </message>
+    <message>
+        <source>%1 may have outdated data.</source>
+        <extracomment>%1 is the address of a node.</extracomment>
+        <translation>%1 のデータは古い可能性があります。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
@@ -1236,6 +1241,10 @@
     <message>
         <source>The node accepts only HTTPS.</source>
         <translation>このノードは HTTPS のみ受け付けます。</translation>
+    </message>
+    <message>
+        <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
+        <translation>ディスクに書き込めないか、他のノードの変更を取り込んでいる途中です。</translation>
     </message>
 </context>
 <context>

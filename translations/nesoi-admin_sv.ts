@@ -888,6 +888,11 @@
         <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
         <translation>%1 är avskuren från majoriteten av sitt kluster.</translation>
     </message>
+    <message>
+        <source>%1 may have outdated data.</source>
+        <extracomment>%1 is the address of a node.</extracomment>
+        <translation>%1 kan ha inaktuella data.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
@@ -1248,6 +1253,10 @@
     <message>
         <source>The node accepts only HTTPS.</source>
         <translation>Noden godtar bara HTTPS.</translation>
+    </message>
+    <message>
+        <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
+        <translation>Det går inte att skriva till nodens disk, eller så håller noden på att komma ikapp de andra noderna.</translation>
     </message>
 </context>
 <context>

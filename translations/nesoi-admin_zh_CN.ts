@@ -879,6 +879,11 @@
         <extracomment>%1 is the address of a node, which cannot reach more than half of the members.</extracomment>
         <translation>%1 已与集群中的多数节点失去联系。</translation>
     </message>
+    <message>
+        <source>%1 may have outdated data.</source>
+        <extracomment>%1 is the address of a node.</extracomment>
+        <translation>%1 的数据可能已过时。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ClusterMap</name>
@@ -1236,6 +1241,10 @@
     <message>
         <source>The node accepts only HTTPS.</source>
         <translation>该节点只接受 HTTPS。</translation>
+    </message>
+    <message>
+        <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
+        <translation>其磁盘无法写入，或者它正在与其他节点同步数据。</translation>
     </message>
 </context>
 <context>

@@ -19,7 +19,7 @@ namespace
 {
 
 constexpr auto failOverKey = "failOver"_L1;
-constexpr auto cutOffKey = "cutOff"_L1;
+constexpr auto outdatedKey = "outdated"_L1;
 
 ShownConnection::Phase shownPhase(ConnectionState::Phase phase)
 {
@@ -67,9 +67,9 @@ ConnectionControl::ConnectionControl(MainWindow &window, ClusterClient &client, 
         updateWindow();
         showFailOverBanner(state);
         if (state.phase != ConnectionState::Phase::Online)
-            showCutOffBanner();
+            showOutdatedBanner();
     });
-    connect(&client, &ClusterClient::statusRead, this, &ConnectionControl::showCutOffBanner);
+    connect(&client, &ClusterClient::statusRead, this, &ConnectionControl::showOutdatedBanner);
     connect(&client, &ClusterClient::statusRead, this,
             &ConnectionControl::updateWindow); // Provides the cluster's name.
 }
@@ -172,22 +172,25 @@ void ConnectionControl::showFailOverBanner(const ConnectionState &state)
     m_window.banners().post(banner);
 }
 
-/// Shows a banner while the entry node is cut off, and otherwise removes it.
-void ConnectionControl::showCutOffBanner()
+/// Shows a banner while the entry node is cut off or stale, and otherwise removes it.
+void ConnectionControl::showOutdatedBanner()
 {
-    const bool isCutOff = m_client.isOnline() && m_client.status().isCutOff;
-    const QString text = isCutOff ? ClusterClient::cutOffText(m_client.state().node) : QString();
-    if (text == std::exchange(m_cutOffText, text))
+    const ClusterStatus &status = m_client.status();
+    const bool isOutdated = m_client.isOnline() && status.mayBeOutdated();
+    const QString text = isOutdated ? ClusterClient::outdatedText(m_client.state().node, status) : QString();
+    if (text == std::exchange(m_outdatedText, text))
         return;
-    if (!isCutOff) {
-        m_window.banners().remove(cutOffKey);
+    if (!isOutdated) {
+        m_window.banners().remove(outdatedKey);
         return;
     }
     Banner banner;
     banner.severity = Banner::Severity::Warning;
     banner.text = text;
-    banner.reason = tr("This node's data may be out of date, and your changes will reach the other nodes only later.");
-    banner.key = cutOffKey;
+    banner.reason = status.isStale
+        ? tr("Its disk refuses writes, or it is catching up with the other nodes.")
+        : tr("This node's data may be out of date, and your changes will reach the other nodes only later.");
+    banner.key = outdatedKey;
     banner.dismissible = false;
     m_window.banners().post(banner);
 }

@@ -34,14 +34,14 @@ private:
     void useHttps();
     void updateWindow();
     void showFailOverBanner(const ConnectionState &state);
-    void showCutOffBanner();
+    void showOutdatedBanner();
 
     MainWindow &m_window;
     ClusterClient &m_client;
     QSettings &m_settings;
     Connector m_connector;
     ConnectionState m_before{};
-    QString m_cutOffText; ///< Of the banner; empty if the entry node is not cut off
+    QString m_outdatedText; ///< Of the banner; empty if the entry node is neither cut off nor stale
 };
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #include "access/clusterkeys.h"
 #include "client/transport/clusterclient.h"
 #include "nodeprocess.h"
+#include "prometheustext.h"
 #include "rejectingproxy.h"
 #include "reservedport.h"
 #include "restclient.h"
@@ -80,6 +81,7 @@ private Q_SLOTS:
     void failsOverIfTheEntryNodeHangs();
     void doesNotFailOverToAnotherCluster();
     void prefersANodeThatIsNotCutOffUnlessTheUserChoosesIt();
+    void closesItsConnectionsToANodeThatItHasLeft();
     void leavesANodeWithoutData();
     void asksForNoTokenIfAnotherNodeAcceptsIt();
     void reportsChangesOfOtherNodes();
@@ -275,6 +277,24 @@ void ClusterClientTest::prefersANodeThatIsNotCutOffUnlessTheUserChoosesIt()
     const QSignalSpy statusRead(&client, &ClusterClient::statusRead);
     QTRY_VERIFY(statusRead.size() >= 3);
     QCOMPARE(client.state().node, addressOf(lonely));
+}
+
+void ClusterClientTest::closesItsConnectionsToANodeThatItHasLeft()
+{
+    NodeProcess first;
+    NodeProcess second;
+    QVERIFY(first.start() && second.start());
+    ClusterClient client;
+    client.connectTo({addressOf(first), addressOf(second)});
+    QVERIFY(waitForPhase(client, Phase::Online));
+    client.moveTo(addressOf(first));
+    QTRY_VERIFY(client.followsEvents());
+    QVERIFY(responseTo(client, ApiRequest::get(ResourcePath::applications())).ok());
+    QVERIFY(metric(first, "nesoi_http_connections").value_or(0) > 2);
+
+    client.moveTo(addressOf(second));
+    // One connection reads the metric. The time is shorter than the --idle-timeout of the node.
+    QTRY_COMPARE_WITH_TIMEOUT(metric(first, "nesoi_http_connections").value_or(0), 1.0, 30'000);
 }
 
 void ClusterClientTest::leavesANodeWithoutData()

@@ -16,6 +16,7 @@
 #include "pages/search/hitmodel.h"
 #include "pages/search/searchpage.h"
 #include "reservedport.h"
+#include "restclient.h"
 #include "shell/connection/connectionband.h"
 #include "shell/connection/connectiondialog.h"
 #include "shell/connection/savedconnections.h"
@@ -29,6 +30,8 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QtTest>
+
+#include <sys/resource.h>
 
 namespace tst_console
 {
@@ -48,6 +51,7 @@ private Q_SLOTS:
     void badgesPreferItemsThatNeedAttention();
     void connectsAndReportsAFailOver();
     void showsThatItsNodeIsCutOffUntilItFindsAnotherOne();
+    void leavesAStaleNodeAndWarnsIfThereIsNoOther();
     void keepsTheLastStateWhileOffline();
     void disconnects();
     void draftsAreNotKeptForAnotherCluster();
@@ -190,6 +194,25 @@ void ConsoleTest::showsThatItsNodeIsCutOffUntilItFindsAnotherOne()
     QTRY_VERIFY(fixture.isBannerShown(otherAddress + u" instead of "_s + fixture.address(0)));
     QCOMPARE(window.connectionState().node, otherAddress);
     QTRY_VERIFY(!fixture.isBannerShown(warning));
+}
+
+void ConsoleTest::leavesAStaleNodeAndWarnsIfThereIsNoOther()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(2));
+    MainWindow &window = fixture.console().window();
+    window.connectTo(Connection{{}, {fixture.address(0)}});
+    QVERIFY(fixture.waitForMembers(2));
+    const auto fillDisk = [&](int index) {
+        const rlimit limit{0, RLIM_INFINITY};
+        return prlimit(pid_t(fixture.node(index).pid()), RLIMIT_FSIZE, &limit, nullptr) == 0
+            && RestClient(fixture.node(index).port()).put("/app/shop", applicationBody("shop")).status == 503;
+    };
+
+    QVERIFY(fillDisk(0));
+    QTRY_COMPARE(window.connectionState().node, fixture.address(1));
+    QVERIFY(fillDisk(1));
+    QTRY_VERIFY(fixture.isBannerShown(fixture.address(1) + u" may have outdated data"_s));
 }
 
 void ConsoleTest::keepsTheLastStateWhileOffline()

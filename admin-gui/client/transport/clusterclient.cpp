@@ -180,8 +180,12 @@ std::optional<NodeAddress> ClusterClient::addressOf(const MemberStatus &member) 
     return address;
 }
 
-QString ClusterClient::cutOffText(const NodeAddress &node)
+QString ClusterClient::outdatedText(const NodeAddress &node, const ClusterStatus &status)
 {
+    if (status.isStale) {
+        //: %1 is the address of a node.
+        return tr("%1 may have outdated data.").arg(node.toText());
+    }
     //: %1 is the address of a node, which cannot reach more than half of the members.
     return tr("%1 is cut off from the majority of its cluster.").arg(node.toText());
 }
@@ -226,7 +230,7 @@ void ClusterClient::search()
     searchAmong(knownNodes());
 }
 
-/// Leaves the entry node only if another node responds that is not cut off.
+/// Leaves the entry node only if another node responds that is neither cut off nor stale.
 void ClusterClient::searchForBetterNode(const QString &reason)
 {
     if (!isOnline() || !m_probes.empty() || !m_searchPause.hasExpired())
@@ -243,7 +247,7 @@ void ClusterClient::searchAmong(const QList<NodeAddress> &nodes)
     m_searchReason.clear();
     m_isTokenRefused = false;
     m_isPlainHttpRefused = false;
-    m_cutOffNode.reset();
+    m_outdatedNode.reset();
     m_candidates.assign(nodes.begin(), nodes.end());
     probeNext();
 }
@@ -272,12 +276,12 @@ void ClusterClient::processProbeResponse(const NodeAddress &node, const ApiRespo
     std::erase_if(m_probes, [&](const Probe &probe) { return probe.node == node; });
     auto status = response.ok() ? parseClusterStatus(response.body) : std::nullopt;
     const QString reason = rejectionReason(node, response, status);
-    if (reason.isEmpty() && (!status->isCutOff || node == m_chosenNode)) {
+    if (reason.isEmpty() && (!status->mayBeOutdated() || node == m_chosenNode)) {
         setEntryNode(node, *std::move(status));
         return;
     }
-    if (reason.isEmpty() && !m_cutOffNode)
-        m_cutOffNode.emplace(node, *std::move(status));
+    if (reason.isEmpty() && !m_outdatedNode)
+        m_outdatedNode.emplace(node, *std::move(status));
     m_isTokenRefused |= response.status == 401;
     m_isPlainHttpRefused |= response.problemType() == "https-required";
     if (m_searchReason.isEmpty())
@@ -307,7 +311,7 @@ void ClusterClient::searchFailed()
     m_nextProbe.stop();
     if (isOnline())
         return;
-    if (auto found = std::exchange(m_cutOffNode, std::nullopt)) {
+    if (auto found = std::exchange(m_outdatedNode, std::nullopt)) {
         setEntryNode(found->first, std::move(found->second));
         return;
     }
@@ -368,10 +372,10 @@ void ClusterClient::setStatus(ClusterStatus status)
         }
     }
     m_lastContact = QDateTime::currentDateTimeUtc();
-    if (!m_status.isCutOff || m_chosenNode != m_state.node)
+    if (!m_status.mayBeOutdated() || m_chosenNode != m_state.node)
         m_chosenNode.reset();
-    if (m_status.isCutOff && !m_chosenNode)
-        searchForBetterNode(cutOffText(m_state.node));
+    if (m_status.mayBeOutdated() && !m_chosenNode)
+        searchForBetterNode(outdatedText(m_state.node, m_status));
     Q_EMIT statusRead(m_status);
 }
 

@@ -116,8 +116,8 @@ public:
     /// Returns the address of a member. For the entry node, this is the address that the console uses.
     [[nodiscard]] std::optional<NodeAddress> addressOf(const MemberStatus &member) const;
 
-    /// Returns a sentence for the user that says that this node is cut off.
-    [[nodiscard]] static QString cutOffText(const NodeAddress &node);
+    /// Returns a sentence for the user that says that this node is cut off or stale.
+    [[nodiscard]] static QString outdatedText(const NodeAddress &node, const ClusterStatus &status);
 
     /// Returns the name and the rules of the token that the console uses. Nothing: the cluster is open, or they are not
     /// known yet. They are known before reloadNeeded().
@@ -193,8 +193,8 @@ private:
     QString m_searchReason; ///< Why the first node of this search was refused.
     bool m_isTokenRefused = false; ///< By a node of this search
     bool m_isPlainHttpRefused = false; ///< By a node of this search
-    std::optional<std::pair<NodeAddress, ClusterStatus>> m_cutOffNode; ///< The first one that this search has found
-    std::optional<NodeAddress> m_chosenNode; ///< The user wants this node, although it may be cut off.
+    std::optional<std::pair<NodeAddress, ClusterStatus>> m_outdatedNode; ///< The first one that this search has found
+    std::optional<NodeAddress> m_chosenNode; ///< The user wants this node, although it may be cut off or stale.
     QString m_leaveReason; ///< Why the client searches while it is online
     QDeadlineTimer m_searchPause; ///< Until it expires, no search begins while the client is online.
 

@@ -62,6 +62,7 @@ std::optional<ClusterStatus> parseClusterStatus(const QByteArray &json)
     }
     status.isOpen = object.value("open"_L1).toBool();
     status.isCutOff = object.value("cut_off"_L1).toBool();
+    status.isStale = object.value("stale"_L1).toBool();
     std::ranges::sort(status.members, {}, &MemberStatus::id);
     return status;
 }

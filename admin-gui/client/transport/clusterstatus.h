@@ -52,6 +52,9 @@ struct ClusterStatus {
     QList<MemberStatus> members{}; ///< Ordered by id.
     bool isOpen = false; ///< The node has no cluster key, so everybody may read and change everything.
     bool isCutOff = false; ///< The node sees no majority of the members, or has never met its seeds.
+    bool isStale = false; ///< The disk of the node refuses writes, or the node is catching up with the others.
+
+    [[nodiscard]] bool mayBeOutdated() const { return isCutOff || isStale; }
 
     /// Returns whether there is nothing to compare with.
     [[nodiscard]] bool hasSingleMember() const { return std::ranges::count_if(members, &MemberStatus::isLive) <= 1; }
