@@ -7,6 +7,7 @@
 
 #include <cstdio>
 #include <memory>
+#include <utility>
 
 namespace nesoi
 {
@@ -18,7 +19,9 @@ namespace
 int enableHost(CommonOptions &common, const std::string &path)
 {
     Requester requester(common);
-    if (!requester.send(commandRequest("DELETE", withCopies(path + "/maintenance", common.nodes)), true))
+    HttpRequest request = commandRequest("DELETE", withCopies(path + "/maintenance", common.nodes));
+    request.needsCurrentData = true; // A stale node may not know that the host is out of service.
+    if (!requester.send(std::move(request), true))
         return requester.exitCode();
     if (requester.status() == 404 && !requester.isRepeated() && !requester.read(path))
         return requester.exitCode();

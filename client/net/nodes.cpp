@@ -160,7 +160,7 @@ bool NodeRequest::canBeRepeated() const
 
 bool NodeRequest::isTooStale(const HttpResponse &response) const
 {
-    return m_request.needsCurrentData && response.isStale && !hasFailed(response);
+    return m_request.needsCurrentData && response.isStale && !hasFailed(response) && response.status != 401;
 }
 
 void NodeRequest::tryNode(std::size_t node)

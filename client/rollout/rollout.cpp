@@ -212,8 +212,9 @@ int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, con
 {
     const bool aborts = end == RolloutEnd::Abort;
     RolloutFollower follower(nodes, application, options.printsJson);
-    const HttpResponse response
-        = follower.send(commandRequest("POST", "/app/" + application + "/rollout/" + (aborts ? "abort" : "promote")));
+    HttpRequest request = commandRequest("POST", "/app/" + application + "/rollout/" + (aborts ? "abort" : "promote"));
+    request.needsCurrentData = true; // A stale node may know only an earlier rollout, which has ended.
+    const HttpResponse response = follower.send(std::move(request));
     if (reportNoRollout(response, "/app/" + application, options))
         return Failure;
     const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
