@@ -20,6 +20,8 @@ foreach(case
     RollingOut
     RolloutFailures
     Setting
+    StaleMarks
+    StaleNodes
     Transfers
     Undoing
     Versions

@@ -63,6 +63,9 @@ class ChoiceTest(ClientTest):
         self.assertEqual(result.returncode, code, result.stderr)
         return result
 
+    def newest_version(self, node: Node) -> str:
+        return self.expect(0, "history", SHOP, *naming(node)).stdout.splitlines()[1].split()[2]
+
     def editor(self, text: str) -> dict[str, str]:
         return {"VISUAL": f"sh -c 'echo {text} >$0'", "TMPDIR": str(self.folder)}
 
@@ -92,6 +95,19 @@ class NodeChoice(ChoiceTest):
             self.assertEqual(result.stderr.count(f"Warning: {first.url} {CUT_OFF}"), 1, result.stderr)
             self.assertEqual(self.expect(0, "get", CONFIG, *nodes).stdout, "1")
         self.assertEqual(second.get("/app"), {})
+
+    def test_a_node_that_is_cut_off_confirms_no_copies_of_what_is_unchanged(self):
+        node, partner = self.start_pair()
+        (self.folder / "git").mkdir()
+        (self.folder / "git" / "shop.json").write_text("1")
+        apply = ["apply", self.folder / "git", *naming(node)]
+        self.expect(0, *apply)
+        self.assertEqual(self.expect(0, *apply, "--copies", "majority").stdout, "1 unchanged.\n")
+        version = self.newest_version(node)
+        self.cut_off(node, partner)
+        self.assertIn(CUT_OFF, self.expect(0, *apply).stderr)
+        self.assertIn("is not confirmed", self.expect(3, *apply, "--copies", "majority").stderr)
+        self.assertIn("is not confirmed", self.expect(3, "undo", SHOP, version, "--copies", 2, *naming(node)).stderr)
 
     def test_a_node_without_data_is_skipped(self):
         empty, good = self.new_node("--begin-alone", "never"), self.start_node()

@@ -8,6 +8,7 @@ import http.client
 import json
 import os
 import random
+import resource
 import signal
 import socket
 import ssl
@@ -81,6 +82,13 @@ class Node:
         if self._process is not None:
             self._process.kill()
             self._process.wait()
+
+    def send_signal(self, number: int) -> None:
+        self._process.send_signal(number)
+
+    def limit_files(self, size: int = resource.RLIM_INFINITY) -> None:
+        """Lets writes beyond this size of a file fail, as on a full disk. Without a size, it ends the limit."""
+        resource.prlimit(self._process.pid, resource.RLIMIT_FSIZE, (size, resource.RLIM_INFINITY))
 
     def request(self, method: str, path: str, document: object = None) -> tuple[int, bytes]:
         if self.certificate:

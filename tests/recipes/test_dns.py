@@ -189,6 +189,23 @@ class Dns(DiscoveryTest):
         for count in (max(HOST_COUNTS) - 1, 1, 0):
             follow(nodes[1:], count)
 
+    def test_resolvers_avoid_a_full_disk_while_another_node_is_ready(self):
+        full, *others = nodes = self.start_cluster(has_dns=True)
+        resolvers = [self.start_dnsmasq(nodes), self.start_unbound(nodes)]
+        self.set_hosts(nodes, "shop", hosts_at(["http://10.0.0.1/"]))
+        full.limit_files(0)
+        self.set_hosts(others, "shop", hosts_at(["http://10.0.0.2/"]))
+        eventually("the node refuses", lambda: dig(full.dns_port, "shop.srv", "A").status == "SERVFAIL")
+        for port in resolvers * 10:
+            self.assertEqual(dig(port, "shop.srv", "A").answers, ["10.0.0.2"])
+
+        for node in others:
+            node.limit_files(0)
+            self.assertEqual(node.request("DELETE", "/srv/shop/web0")[0], 503)
+        for node, address in zip(nodes, ["10.0.0.1", "10.0.0.2", "10.0.0.2"]):
+            eventually("the node is stale", lambda: node.get("/cluster")["stale"])
+            eventually("it answers all the same", lambda: dig(node.dns_port, "shop.srv", "A").answers == [address])
+
     def test_answers_of_a_node(self):
         port = self.start_with_services().dns_port
         self.assert_answers(port)
