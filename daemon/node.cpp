@@ -372,11 +372,14 @@ std::optional<QString> Node::Private::listenForDns()
 {
     if (options.dnsPort == 0)
         return std::nullopt;
-    const auto mayAnswer = [this] {
+    const auto refusal = [this] {
         const auto view = gossip->view();
-        return view->hasData && !view->defersToPeers();
+        // dnsmasq waits for another server only after REFUSED. HAProxy keeps its servers longer after SERVFAIL.
+        if (view->defersToPeers())
+            return dns::Code::Refused;
+        return view->hasData ? dns::Code::NoError : dns::Code::ServerFailure;
     };
-    dns = std::make_unique<DnsServer>(std::make_unique<DnsZone>(store, *liveness, options.dnsDomain, mayAnswer));
+    dns = std::make_unique<DnsServer>(std::make_unique<DnsZone>(store, *liveness, options.dnsDomain, refusal));
     const auto port = static_cast<quint16>(options.dnsPort);
     const QString endpoint = Endpoint{options.address, port}.toString();
     if (const auto error = dns->listen(options.address, port))

@@ -28,9 +28,9 @@ bool isAlias(const std::optional<DnsNames::Records> &records)
 
 } // namespace
 
-DnsZone::DnsZone(const Store &store, const Liveness &liveness, const QByteArray &domain, std::function<bool()> hasData)
+DnsZone::DnsZone(const Store &store, const Liveness &liveness, const QByteArray &domain, std::function<Code()> refusal)
     : m_names(store, liveness, domain)
-    , m_hasData(std::move(hasData))
+    , m_refusal(std::move(refusal))
     , m_random(std::random_device()())
 {
 }
@@ -46,8 +46,8 @@ QByteArray DnsZone::respond(QByteArrayView message, Transport transport, const Q
         return response.finish(query->error);
     if (!m_names.isInDomain(query->labels))
         return response.finish(Code::Refused);
-    if (m_hasData && !m_hasData()) // Resolvers then ask another server, and do not after NXDOMAIN.
-        return response.finish(Code::ServerFailure);
+    if (const Code refusal = m_refusal ? m_refusal() : Code::NoError; refusal != Code::NoError)
+        return response.finish(refusal);
     if (transport == Transport::PublicUdp) {
         response.setTruncated();
         return response.finish(Code::NoError);

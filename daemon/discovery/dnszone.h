@@ -22,8 +22,9 @@ namespace nesoi
 class DnsZone
 {
 public:
-    /// domain: in lower case. hasData: returns whether the node's data is fit for answers; null: it is.
-    DnsZone(const Store &store, const Liveness &liveness, const QByteArray &domain, std::function<bool()> hasData = {});
+    /// domain: in lower case. refusal: optional; returns the error of a node that must not answer, or NoError.
+    DnsZone(const Store &store, const Liveness &liveness, const QByteArray &domain,
+            std::function<dns::Code()> refusal = {});
 
     enum class Transport : quint8 {
         Tcp,
@@ -47,7 +48,7 @@ private:
     [[nodiscard]] bool write(const Answer &answer, const QHostAddress &local, DnsResponse &response) const;
 
     DnsNames m_names;
-    const std::function<bool()> m_hasData;
+    const std::function<dns::Code()> m_refusal;
     std::minstd_rand m_random;
 };
 

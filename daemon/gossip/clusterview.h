@@ -36,8 +36,8 @@ struct ClusterView {
     bool hasReadyPeer = false;
 
     [[nodiscard]] bool isStale() const { return staleSince.has_value(); }
-    /// Returns whether this node refuses clients that cannot notice that it is stale, so that they use another node.
-    [[nodiscard]] bool defersToPeers() const { return isStale() && hasReadyPeer; }
+    /// Returns whether this node refuses clients that cannot see its marks, because another node has better data.
+    [[nodiscard]] bool defersToPeers() const { return (isStale() || !hasData) && hasReadyPeer; }
     /// Returns whether this node is the leader and may act as one.
     [[nodiscard]] bool isLeading() const { return isReady && leader == self; }
     [[nodiscard]] bool isLeadingMajority() const { return isLeading() && !isCutOff; }

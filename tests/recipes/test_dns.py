@@ -4,6 +4,7 @@
 """The recipes for dig, dnsmasq and Unbound in docs/guides/discovery.md, and what these programs make of the answers."""
 
 import re
+import signal
 import socket
 import struct
 import subprocess
@@ -195,9 +196,10 @@ class Dns(DiscoveryTest):
         self.set_hosts(nodes, "shop", hosts_at(["http://10.0.0.1/"]))
         full.limit_files(0)
         self.set_hosts(others, "shop", hosts_at(["http://10.0.0.2/"]))
-        eventually("the node refuses", lambda: dig(full.dns_port, "shop.srv", "A").status == "SERVFAIL")
+        eventually("the node refuses", lambda: dig(full.dns_port, "shop.srv", "A").status == "REFUSED")
         for port in resolvers * 10:
-            self.assertEqual(dig(port, "shop.srv", "A").answers, ["10.0.0.2"])
+            for transport in "+notcp", "+tcp":
+                self.assertEqual(dig(port, "shop.srv", "A", transport).answers, ["10.0.0.2"])
 
         for node in others:
             node.limit_files(0)
@@ -205,6 +207,31 @@ class Dns(DiscoveryTest):
         for node, address in zip(nodes, ["10.0.0.1", "10.0.0.2", "10.0.0.2"]):
             eventually("the node is stale", lambda: node.get("/cluster")["stale"])
             eventually("it answers all the same", lambda: dig(node.dns_port, "shop.srv", "A").answers == [address])
+
+    def test_resolvers_avoid_a_node_without_data(self):
+        seed, dns_port = self.start_with_services(), free_port()
+        seed.send_signal(signal.SIGSTOP)
+        empty = self.new_node("--begin-alone", "never", "--seed", f"{LOOPBACK}:{seed.port}", "--dns-port", dns_port)
+        empty.dns_port = dns_port
+        empty.start(path="/livez")
+        empty.limit_files(0)  # It cannot store its copy.
+        self.assertEqual(dig(dns_port, "shop.srv", "A").status, "SERVFAIL")
+        seed.send_signal(signal.SIGCONT)
+        eventually("the node knows a better one", lambda: dig(dns_port, "shop.srv", "A").status == "REFUSED")
+        nodes = [empty, seed, self.start_with_services()]
+        for port in [self.start_dnsmasq(nodes), self.start_unbound(nodes)] * 10:
+            self.assertEqual(dig(port, "shop.srv", "A").answers, ["10.0.0.7"])
+
+    def test_haproxy_avoids_a_full_disk(self):
+        full, *others = nodes = self.start_cluster(has_dns=True)
+        old, new = (f"{address_of(number)}:{free_port()}" for number in range(2))
+        self.start_web_servers([old, new])
+        self.set_hosts(nodes, "shop", hosts_at([f"http://{old}/"]))
+        port = self.start_haproxy(nodes)
+        self.await_servers(port, [old])
+        full.limit_files(0)
+        self.set_hosts(others, "shop", hosts_at([f"http://{new}/"]))
+        self.await_servers(port, [new])
 
     def test_answers_of_a_node(self):
         port = self.start_with_services().dns_port
