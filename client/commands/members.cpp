@@ -35,6 +35,12 @@ int showMembers(CommonOptions &common)
                             + (id == self ? "sends this list" : "")});
     }
     printTable(rows);
+    for (const ConfigValue &node : memberOf(cluster, "members").children) {
+        // A node that is not ready announces the lowest priority.
+        if (memberOf(node, "state").text == "alive" && memberOf(node, "priority").text == "-1000")
+            log(memberOf(node, "address").text
+                + " is not ready, unless it has --priority -1000. Its /readyz says why.");
+    }
     return Success;
 }
 

@@ -190,6 +190,11 @@ class StaleNodes(StaleTest):
         self.assertEqual(role.read_text(), "master\n")
         self.assertNotIn("no longer", master.output())
 
+    def test_members_names_a_stale_node(self):
+        self.fill_disk()
+        eventually("another node knows it", lambda: f"127.0.0.1:{self.full.port} is not ready"
+                   in self.expect(0, "members", *naming(self.good)).stderr, LIMIT)
+
     def test_heartbeats_go_to_the_next_node(self):
         client = self.start_client(None, *naming(self.full, self.good), "run", "--srv", "shop/web1", "--ttl", 3,
                                    *self.program())
