@@ -98,8 +98,7 @@ void takePictureOfDialog(const QString &name)
 
 } // namespace
 
-/// Does the tasks of docs/guides/console.md with the whole console and real nodes. The guide says how many clicks they
-/// need.
+/// Does the tasks of docs/guides/console.md and console-editing.md with the whole console and real nodes.
 class TasksTest : public QObject
 {
     Q_OBJECT

@@ -31,7 +31,7 @@ struct SimulatedConfig {
     bool hasMetWrongClock = false; ///< The times of heartbeats with it say nothing about how long it has run.
 };
 
-/// Checks the guarantees of rollouts (docs/guides/rollouts.md) against all that nodes store.
+/// Checks the guarantees of rollouts (docs/internals/rollouts.md) against all that nodes store.
 class RolloutChecker
 {
 public:

@@ -67,7 +67,7 @@ QByteArray storeAndSendBack(ConfigFormat format, const QByteArray &bytes)
 
 } // namespace
 
-/// Tests the formats and encodings of configuration files (docs/guides/files.md).
+/// Tests the formats and encodings of configuration files (docs/reference/formats.md).
 class TestConfigFormats : public QObject
 {
     Q_OBJECT
