@@ -62,7 +62,14 @@ int confirmUnchangedCopies(Nodes nodes, std::size_t node)
     const HttpResponse response = sendAndWait(loop, nodes, std::move(request));
     if (response.status == 200)
         return confirmCopies(response, nodes) ? Success : Failure;
-    log("--copies " + nodes.copies + " is not confirmed for what is unchanged. " + problemOf(response));
+    const std::string problem
+        = "--copies " + nodes.copies + " is not confirmed for what is unchanged. " + problemOf(response);
+    // A client that may only read cannot ask for copies. But neither has it left a write with too few of them.
+    if (response.status == 401 || response.status == 403) {
+        log("Warning: " + problem);
+        return Success;
+    }
+    log(problem);
     return response.status == 0 ? NoNode : Failure;
 }
 

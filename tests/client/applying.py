@@ -216,6 +216,18 @@ class Applying(FolderTest):
         self.expect(0, "apply", "--prune", "/app/shop-*")
         self.assertEqual(self.paths(), ["/app/mail", "/app/mail/schema", "/app/shop-a", "/app/shop-c"])
 
+    def test_any_token_can_ask_for_copies_of_what_is_unchanged(self):
+        key, token = self.folder / "cluster.key", self.folder / "token"
+        subprocess.run([self.nesoid, "--new-cluster-key", key], check=True)
+        self.node = self.start_node("--cluster-key-file", key)
+        self.node.token = subprocess.check_output([self.nesoid, "--cluster-key-file", key, "--admin-token"],
+                                                  text=True).strip()
+        self.write({"shop.yaml": ""})
+        for name, permission in ("first", "write"), ("second", "write"), ("reader", "read"):
+            token.write_text(self.node.put(f"/tokens/{name}", {"allow": {SHOP: permission}})["token"])
+            output = self.expect(0, "apply", "--copies", "majority", "--token-file", token)
+            self.assertEqual("Warning: --copies majority is not confirmed" in output, permission == "read", output)
+
     def test_missing_rights_are_found_before_the_first_write(self):
         key = self.folder / "cluster.key"
         subprocess.run([self.nesoid, "--new-cluster-key", key], check=True)
