@@ -22,6 +22,8 @@ namespace
 constexpr std::chrono::seconds longPoll = 15s; ///< Short, because only its end shows that a machine was switched off
 constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is neither cut off nor stale
 constexpr std::chrono::seconds searchPause = 5s; ///< After a search that has found no such node
+constexpr std::chrono::seconds maxCatchUpTime = 30s;
+constexpr std::chrono::milliseconds catchUpInterval = 200ms;
 
 /// Returns whether the disk of a node has refused a write that other nodes may have stored.
 bool isNotStoredHere(const HttpResponse &response)
@@ -96,6 +98,7 @@ std::string problemOf(const HttpResponse &response)
 NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
     : m_loop(loop)
     , m_nodes(nodes)
+    , m_catchUpTimer(loop, [this] { awaitStaleNode(); })
 {
     while (m_transfers.size() < nodes.urls.size())
         m_transfers.emplace_back(loop);
@@ -110,6 +113,8 @@ void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
     m_isTried.assign(m_nodes.urls.size(), false);
     m_failedNodes = 0;
     m_outdatedNode.reset();
+    m_staleNode.reset();
+    m_catchUpEnd.reset();
     m_refusal.reset();
     m_acceptsOutdated = m_nodes.urls.size() == 1;
     m_isRepeated = false;
@@ -129,11 +134,12 @@ void NodeRequest::sendTo(std::size_t node, HttpRequest request, HttpTransfer::Do
 void NodeRequest::cancel()
 {
     std::ranges::for_each(m_transfers, &HttpTransfer::cancel);
+    m_catchUpTimer.stop();
 }
 
 bool NodeRequest::isInFlight() const
 {
-    return std::ranges::any_of(m_transfers, &HttpTransfer::isInFlight);
+    return m_catchUpTimer.isActive() || std::ranges::any_of(m_transfers, &HttpTransfer::isInFlight);
 }
 
 void NodeRequest::prepare(HttpRequest request)
@@ -167,14 +173,15 @@ void NodeRequest::tryNode(std::size_t node)
 {
     m_node = node;
     m_isTried[node] = true;
-    if (m_acceptsOutdated || canBeRepeated()) {
+    // A stale node may carry out a write. If its response would be of no use, it must not get the request.
+    if (canBeRepeated() || (m_acceptsOutdated && !m_request.needsCurrentData)) {
         sendAndReceive();
         return;
     }
-    probe(node, m_request.timeout, [this](HttpResponse response) {
+    probe(node, "/livez", m_request.timeout, [this](HttpResponse response) {
         if (hasFailed(response) || isTooStale(response))
             skipNode(std::move(response));
-        else if (response.mayBeOutdated())
+        else if (response.mayBeOutdated() && !m_acceptsOutdated)
             avoidNode(std::move(response), true);
         else
             sendAndReceive();
@@ -182,11 +189,11 @@ void NodeRequest::tryNode(std::size_t node)
 }
 
 /// Sends a request that only shows whether a node responds, and whether it is cut off or stale.
-void NodeRequest::probe(std::size_t node, std::chrono::milliseconds timeout, HttpTransfer::Done done)
+void NodeRequest::probe(std::size_t node, const char *path, std::chrono::milliseconds timeout, HttpTransfer::Done done)
 {
     HttpRequest request;
     request.node = m_nodes.urls[node];
-    request.url = request.node + "/livez";
+    request.url = request.node + path;
     request.timeout = timeout;
     request.certificates = m_request.certificates;
     m_transfers[node].send(std::move(request), std::move(done));
@@ -215,7 +222,8 @@ void NodeRequest::receive(HttpResponse response)
     } else if (hasFailed(response) || isTooStale(response) || response.status == 401
                || (isConfigPath(m_request.url) && isUnknownRoute(response))) { // Compat(0.1.0): No /config there.
         // A node says itself that it has written nothing. Other errors may come from a proxy.
-        m_isRepeated |= (hasFailed(response) && response.wasSent && !isFromNode(response)) || isNotStoredHere(response);
+        m_isRepeated |= (hasFailed(response) && response.wasSent && !isFromNode(response)) || isNotStoredHere(response)
+            || (isTooStale(response) && !canBeRepeated());
         skipNode(std::move(response));
     } else if (response.mayBeOutdated() && !m_acceptsOutdated && canBeRepeated()) {
         avoidNode(std::move(response), false);
@@ -231,9 +239,11 @@ void NodeRequest::skipNode(HttpResponse response)
     const bool isOld = isUnknownRoute(response); // Compat(0.1.0): These nodes know no configuration files.
     m_hasMetOldNode |= isOld;
     m_hasMetUnavailableNode |= (hasFailed(response) && isFromNode(response)) || isTooStale(response);
-    if (isTooStale(response))
+    if (isTooStale(response)) {
+        m_staleNode = m_staleNode.value_or(m_node);
         response.error = outdatedText("It", "stale")
             + ", so this command cannot compare with its data. Name another node in --node, or check the disk.";
+    }
     m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
         + (isOld ? "too old" : problemOf(response));
     if (response.status == 401 && !m_refusal)
@@ -249,6 +259,35 @@ void NodeRequest::skipNode(HttpResponse response)
             return;
         }
     }
+    if (m_staleNode && !m_catchUpEnd)
+        awaitStaleNode();
+    else
+        fail();
+}
+
+/// Sends the request to the stale node once it has caught up, as after a restart. Does not wait for a faulty disk.
+void NodeRequest::awaitStaleNode()
+{
+    m_node = m_staleNode.value_or(m_firstNode);
+    const bool isFirst = !m_catchUpEnd;
+    const Clock::time_point end = m_catchUpEnd.value_or(Clock::now() + maxCatchUpTime);
+    m_catchUpEnd = end;
+    probe(m_node, "/readyz", maxSearchTime, [this, isFirst, end](const HttpResponse &response) {
+        if (response.status == 200) {
+            sendAndReceive();
+        } else if (hasProblemType(response, "starting") && Clock::now() < end) {
+            if (isFirst)
+                log("Waiting for " + withoutPassword(m_nodes.urls[m_node]) + " to catch up with the other nodes.");
+            m_catchUpTimer.start(catchUpInterval);
+        } else {
+            fail();
+        }
+    });
+}
+
+/// Ends a request that no node could serve.
+void NodeRequest::fail()
+{
     m_node = m_firstNode;
     HttpResponse result;
     if (m_refusal) {
@@ -294,7 +333,7 @@ void NodeRequest::searchBetterNode()
     for (std::size_t node = 0; node < m_isTried.size(); ++node) {
         if (m_isTried[node])
             continue;
-        probe(node, std::min(m_request.timeout / 3, maxSearchTime), [=, this](const HttpResponse &response) {
+        probe(node, "/livez", std::min(m_request.timeout / 3, maxSearchTime), [=, this](const HttpResponse &response) {
             if (hasFailed(response) || response.mayBeOutdated()) {
                 giveUpIfLast();
                 return;

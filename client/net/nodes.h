@@ -47,7 +47,8 @@ bool hasProblemType(const HttpResponse &response, const std::string &type);
 /// Sends a request to one of several nodes. They are tried in turn until one responds and accepts the token.
 ///
 /// A node that is cut off or stale is used only if no other one is better. A request that cannot be repeated, such as
-/// most writes, waits until GET /livez has shown the state of its node.
+/// most writes, waits until GET /livez has shown the state of its node. A request that needs current data, and finds
+/// no node that has it, waits for one that is catching up.
 class NodeRequest
 {
 public:
@@ -69,11 +70,13 @@ private:
 
     void prepare(HttpRequest request);
     void tryNode(std::size_t node);
-    void probe(std::size_t node, std::chrono::milliseconds timeout, HttpTransfer::Done done);
+    void probe(std::size_t node, const char *path, std::chrono::milliseconds timeout, HttpTransfer::Done done);
     void sendToNode(HttpTransfer::Done done);
     void sendAndReceive();
     void receive(HttpResponse response);
     void skipNode(HttpResponse response);
+    void awaitStaleNode();
+    void fail();
     void avoidNode(HttpResponse response, bool isProbe);
     void searchBetterNode();
     void useOutdatedNode();
@@ -92,6 +95,9 @@ private:
     std::vector<bool> m_isTried; ///< For each node
     std::size_t m_failedNodes = 0;
     std::optional<OutdatedNode> m_outdatedNode; ///< Is used if there is no better node
+    std::optional<std::size_t> m_staleNode; ///< The first one that was too stale for the request
+    std::optional<Clock::time_point> m_catchUpEnd; ///< Set once the request has begun to wait for that node
+    Timer m_catchUpTimer;
     std::optional<HttpResponse> m_refusal; ///< The first response with the status 401
     bool m_acceptsOutdated = false;
     bool m_isRepeated = false; ///< HttpResponse::isRepeated

@@ -155,6 +155,24 @@ class StaleNodes(StaleTest):
         self.expect(0, *commands[2], *both)
         self.assertEqual(self.good.get(SHOP)["config"], 1)
 
+    def test_commands_wait_for_a_node_that_is_catching_up(self):
+        commands = self.comparing_commands()
+        new = self.folder / "new.json"
+        new.write_text(json.dumps({"nesoi_export": 1, "resources": {"/app/new": {"name": "new", "config": 1}}}))
+        self.fill_disk()
+        for node in self.good, self.third:
+            node.send_signal(signal.SIGSTOP)
+        self.full.limit_files()
+        eventually("only the comparison is missing", lambda: b"starting" in self.full.request("GET", "/readyz")[1])
+        apply, upload = (self.start_client(self.full, *command) for command in (commands[1], ["import", new]))
+        for client in apply, upload:
+            client.await_output("to catch up")
+        for node in self.good, self.third:
+            node.send_signal(signal.SIGCONT)
+        for client, change in (apply, f"replaced {SHOP}"), (upload, "created /app/new"):
+            self.assertEqual(client.exit_code(), 0, client.output())
+            self.assertIn(change, client.output())
+
     def test_reads_use_a_stale_node_only_if_there_is_no_other(self):
         self.fill_disk()
         self.assertEqual(self.expect(0, "get", CONFIG, *naming(self.full, self.good)).stdout.strip(), "2")
@@ -198,7 +216,7 @@ class StaleNodes(StaleTest):
     def test_heartbeats_go_to_the_next_node(self):
         client = self.start_client(None, *naming(self.full, self.good), "run", "--srv", "shop/web1", "--ttl", 3,
                                    *self.program())
-        client.await_output("is registered")
+        eventually("the other node has the host", self.good.alive_hosts, LIMIT)
         self.full.limit_files(0)
         seen = set()
         eventually("the heartbeats continue",

@@ -114,7 +114,7 @@ class Transfers(TransferTest):
 
         def respond(request):
             request.begin(200, Content_Type="application/json")
-            if request.command == "GET":
+            if request.path.startswith("/export"):
                 for _ in range(count):
                     request.wfile.write(block)
             else:
@@ -221,7 +221,7 @@ class Transfers(TransferTest):
 
         def respond(request):
             request.begin(200, Content_Type=LINES)
-            while not ended.wait(0.05):
+            while request.command == "POST" and not ended.wait(0.05):
                 request.send_lines(CHECKING)
         node = self.serve(respond)
         self.addCleanup(ended.set)
