@@ -66,14 +66,22 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
 /// from a node with a copy of its data file. The response lets that node notice the conflict.
 void GossipNode::Private::respondToDuplicate(const NetworkAddress &from, const MessageHeader &head)
 {
-    noteDuplicate(head.startedAtMs, {head.generation, head.heartbeat});
+    noteDuplicate(from, head.startedAtMs, {head.generation, head.heartbeat});
     if (head.kind == MessageKind::Syn)
         send(from, encode({.header = header(MessageKind::Push)}, cluster));
 }
 
 /// Records a sign of another process with the same id. The process that was started later must take another id.
-void GossipNode::Private::noteDuplicate(quint64 startedAtMs, std::pair<quint64, quint64> progress)
+/// Until then they exchange no data. So they probe each other, in case the member that connects them fails.
+void GossipNode::Private::noteDuplicate(const NetworkAddress &address, quint64 startedAtMs,
+                                        std::pair<quint64, quint64> progress)
 {
+    if (address != self.address) {
+        duplicateAddress = address;
+        probesDuplicateUntil = now + duplicateLifetime;
+    }
+    if (startedAtMs > own.startedAtMs)
+        return;
     if (!duplicate || duplicate->startedAtMs != startedAtMs || now - duplicate->first > duplicateLifetime) {
         duplicate = {.startedAtMs = startedAtMs, .progress = progress, .first = now};
         return;
@@ -82,9 +90,7 @@ void GossipNode::Private::noteDuplicate(quint64 startedAtMs, std::pair<quint64, 
         return;
     duplicate->progress = progress;
     ++duplicate->signs;
-    hasIdConflict = hasIdConflict
-        || (startedAtMs < own.startedAtMs && duplicate->signs >= duplicateSigns
-            && now - duplicate->first >= duplicateMs);
+    hasIdConflict = hasIdConflict || (duplicate->signs >= duplicateSigns && now - duplicate->first >= duplicateMs);
 }
 
 void GossipNode::Private::updateDetails(const Message &message)
@@ -96,7 +102,7 @@ void GossipNode::Private::updateDetails(const Message &message)
         } else if (details.startedAtMs != own.startedAtMs) {
             if (details.generation >= self.generation)
                 adoptGenerationAbove(details.generation);
-            noteDuplicate(details.startedAtMs, {details.generation, details.revision});
+            noteDuplicate(details.address, details.startedAtMs, {details.generation, details.revision});
         }
     }
 }

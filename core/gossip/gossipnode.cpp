@@ -213,6 +213,20 @@ std::vector<Member> GossipNode::members(MonotonicMs now) const
     return list;
 }
 
+std::vector<NetworkAddress> GossipNode::addressesToKeep() const
+{
+    if (d->members.all().empty())
+        return {}; // A single node must neither wait for its former address, nor join a copy of itself.
+    std::vector<NetworkAddress> addresses{d->self.address};
+    if (d->now < d->probesDuplicateUntil)
+        addresses.push_back(d->duplicateAddress);
+    for (const auto &member : d->members.all()) {
+        if (member->canBeReached())
+            addresses.push_back(member->address);
+    }
+    return addresses;
+}
+
 std::vector<NetworkAddress> GossipNode::silentSeeds() const
 {
     std::vector<NetworkAddress> silent = d->seeds;
@@ -309,6 +323,8 @@ void GossipNode::Private::beginRound()
         sendSynTo(lost[randomBelow(lost.size())]);
     if (!joining.hasData() || randomBelow(peers.size() + 1) == 0)
         sendSynsToSeeds();
+    if (now < probesDuplicateUntil)
+        send(duplicateAddress, encode({.header = header(MessageKind::Syn)}, cluster));
 }
 
 void GossipNode::Private::sendSynTo(NodeId peer, bool isUrgent)

@@ -158,6 +158,9 @@ public:
     /// of level 0 counts only if no newer one is alive.
     [[nodiscard]] bool isReady() const;
     [[nodiscard]] std::vector<Member> members(MonotonicMs now) const; ///< By id, this node included.
+    /// Returns the addresses that the data file should keep as additional seeds. They include that of this node, so
+    /// that a copy of the file finds the original.
+    [[nodiscard]] std::vector<NetworkAddress> addressesToKeep() const;
     /// Returns the seeds at which no live member is known.
     [[nodiscard]] std::vector<NetworkAddress> silentSeeds() const;
     /// Returns the smallest number that is more than half of the members that have not left. Dead members and this

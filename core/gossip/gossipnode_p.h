@@ -12,6 +12,7 @@
 #include "gossip/message.h"
 
 #include <array>
+#include <limits>
 #include <map>
 #include <set>
 #include <unordered_set>
@@ -49,7 +50,7 @@ struct GossipNode::Private {
     // ---- Datagrams
     void process(const NetworkAddress &from, const Message &message);
     void respondToDuplicate(const NetworkAddress &from, const MessageHeader &header);
-    void noteDuplicate(quint64 startedAtMs, std::pair<quint64, quint64> progress);
+    void noteDuplicate(const NetworkAddress &address, quint64 startedAtMs, std::pair<quint64, quint64> progress);
     void updateDetails(const Message &message);
     void updateEntries(const Message &message);
     void respond(const NetworkAddress &to, const Message &message, std::optional<bool> isEqual);
@@ -107,7 +108,7 @@ struct GossipNode::Private {
     [[nodiscard]] size_t randomBelow(size_t bound) { return static_cast<size_t>(random() % bound); }
     void shuffle(std::vector<NodeId> &ids);
 
-    /// Another process with this node's id.
+    /// An older process with this node's id.
     struct Duplicate {
         quint64 startedAtMs;
         std::pair<quint64, quint64> progress; ///< Generation, then heartbeat or revision.
@@ -135,6 +136,8 @@ struct GossipNode::Private {
     Roster::Past past = Roster::Past::Alone;
     quint64 replacedRevision = 0; ///< Membership::revision() at the last removeReplaced().
     std::optional<Duplicate> duplicate;
+    NetworkAddress duplicateAddress; ///< Where another process with this node's id was last seen.
+    MonotonicMs probesDuplicateUntil = std::numeric_limits<MonotonicMs>::min();
     bool hasIdConflict = false;
     NodeId leader;
     std::optional<quint64> votedRevision; ///< Membership::revision() at the last vote.

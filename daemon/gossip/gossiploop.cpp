@@ -239,6 +239,7 @@ WriteService *GossipLoop::newWriteService()
 /// started first.
 void GossipLoop::changeId()
 {
+    rememberMembers();
     m_id = {QRandomGenerator::system()->generate64() | 1};
     m_writer.changeNodeId(m_id);
     m_client->stop();
@@ -440,12 +441,7 @@ void GossipLoop::saveRoster()
 void GossipLoop::rememberMembers()
 {
     saveRoster();
-    std::vector<NetworkAddress> addresses;
-    for (const Member &member : m_gossip->members(monotonicMilliseconds())) {
-        if (member.id != m_id && member.address.port != 0 && member.address != m_setup.address)
-            addresses.push_back(member.address);
-    }
-    if (m_knownAddresses.update(addresses))
+    if (m_knownAddresses.update(m_gossip->addressesToKeep()))
         m_writer.saveMemberAddresses(m_knownAddresses.addresses());
 }
 

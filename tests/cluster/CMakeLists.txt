@@ -21,6 +21,7 @@ foreach(scenario
     a_late_joiner_fetches_everything
     a_node_that_leaves_has_left_for_all
     a_node_with_a_copied_data_file_takes_another_id
+    a_cloned_machine_finds_its_original_without_the_seeds
     a_new_node_waits_for_the_name_of_its_seed
     a_restored_backup_loses_nothing
     a_node_that_is_cut_off_keeps_its_hosts

@@ -88,6 +88,24 @@ class Membership(Scenario):
             copy.put("/app/shop", application("shop", 2))
             cluster.await_equality()
 
+    def test_a_cloned_machine_finds_its_original_without_the_seeds(self):
+        with self.cluster(2) as cluster:
+            seed, original = cluster.nodes
+            original.put("/app/shop", application("shop", 1))
+            self.assertEqual(original.stop(), 0)
+            seed.kill()
+            clone = cluster.add()
+            clone.seeds = original.seeds
+            original.copy_data_file(clone.data_file)
+            original.launch()
+            clone.launch()
+            original.await_readiness()
+            clone.await_readiness()
+
+            original.delete("/app/shop")
+            eventually("the clone has the deletion", lambda: clone.get("/app/shop") is None)
+            self.assertNotEqual(clone.id, original.id)
+
     def test_a_restored_backup_loses_nothing(self):
         with self.cluster(3) as cluster:
             node, *others = cluster.nodes

@@ -562,9 +562,9 @@ void SimulatedNode::changeId()
 
 void SimulatedNode::rememberMembers()
 {
-    for (const Member &member : m_gossip->members(monotonicNow())) {
-        if (member.id != m_id && member.address.port != 0 && m_knownAddresses.insert(member.address).second)
-            m_file.push_back({.member = member.address});
+    for (const NetworkAddress &address : m_gossip->addressesToKeep()) {
+        if (m_knownAddresses.insert(address).second)
+            m_file.push_back({.member = address});
     }
 }
 
