@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -44,6 +45,31 @@ MonotonicMs heardFromMajority(const Membership &members, int majority)
     const auto last = heard.begin() + needed - 1;
     std::ranges::nth_element(heard, last, std::greater());
     return *last;
+}
+
+/// Returns the members at whose address a node with a new data file has been heard since their last sign of life. That
+/// node must also have appeared later, or a delayed datagram of its predecessor would count against it.
+std::set<NodeId> replacedByOthers(const Membership &members)
+{
+    std::map<NetworkAddress, const KnownMember *> lastHeard;
+    for (const auto &member : members.all()) {
+        if (member->firstRun.heardAt < 0)
+            continue;
+        const KnownMember *&last = lastHeard[member->firstRun.address];
+        if (!last || last->firstRun.heardAt < member->firstRun.heardAt)
+            last = member.get();
+    }
+    std::set<NodeId> replaced;
+    for (const auto &member : members.all()) {
+        const auto found = lastHeard.find(member->address);
+        if (found == lastHeard.end() || found->second == member.get())
+            continue;
+        const KnownMember &successor = *found->second;
+        if (successor.firstRun.heardAt > member->heardAt
+            && std::min(successor.firstRun.heardAt, successor.liveSince) >= member->liveSince)
+            replaced.insert(member->id);
+    }
+    return replaced;
 }
 
 RosterEntry rosterEntryOf(const KnownMember &member, MonotonicMs now)
@@ -88,33 +114,44 @@ void GossipNode::restore(const Roster &roster, qint64 notedTime, MonotonicMs now
 {
     d->setTime(now, wallMicroseconds);
     d->past = roster.past;
+    if (roster.past != Roster::Past::Alone)
+        d->firstAddress = roster.firstAddress;
     d->hold.restore(roster.expiredUntil(notedTime), now);
     if (roster.hasLoneWrites)
         d->lastWrite = now;
     for (const RosterEntry &entry : roster.members) {
         KnownMember *member = entry.id == d->self.id ? nullptr : d->members.addDead(entry, now);
-        if (member && entry.hasLeft)
+        if (!member)
+            continue;
+        member->mayBePredecessor = entry.hasLeft && entry.address == d->self.address;
+        if (entry.hasLeft)
             d->remove(*member, member->since);
     }
 }
 
+/// A replaced member may still seem alive, and a restart loses the evidence against it. So it is saved as having left.
+/// A predecessor of this node is left out instead: the node recognizes it again, but only if it is not in the roster.
 Roster GossipNode::roster() const
 {
     Roster roster{.past = d->past,
                   .hasLoneWrites = hasLoneWrites() && (!hasPeers() || d->hasLeft),
-                  .heldSince = d->hold.heldSince(d->now)};
+                  .heldSince = d->hold.heldSince(d->now),
+                  .firstAddress = d->past == Roster::Past::Alone ? NetworkAddress() : d->firstAddress};
+    const std::set<NodeId> replaced = replacedByOthers(d->members);
     const qint64 step = std::max<qint64>(d->settings.forgetAfterMs / downTimeSteps, 1);
     for (const auto &member : d->members.all()) {
-        if (!member->canBeReached())
+        if (!member->canBeReached() || (countsForMajority(member) && d->isPredecessor(*member)))
             continue;
         RosterEntry &entry = roster.members.emplace_back(rosterEntryOf(*member, d->now));
+        entry.hasLeft = entry.hasLeft || replaced.contains(member->id);
         entry.downMs -= entry.downMs % step;
     }
     return roster;
 }
 
 /// Sends the dead members that another member does not know: digests do not introduce them. A member that this node
-/// has not seen die may be long forgotten by all others, so only newcomers are told of it.
+/// has not seen die may be long forgotten by all others, so only newcomers are told of it. A node at its
+/// address is told as long as it may lack that address, which it needs to recognize its predecessor.
 void GossipNode::Private::tellOfDead(const KnownMember &to, const IdRange &range, std::span<const DigestEntry> known)
 {
     // Compat(0.1.0): Format 2 has no list of dead members.
@@ -125,8 +162,11 @@ void GossipNode::Private::tellOfDead(const KnownMember &to, const IdRange &range
         const KnownMember &dead = *members.find(id);
         // Nodes do not forget at the same moment.
         const bool isSoonForgotten = now - dead.since > settings.forgetAfterMs - settings.forgetAfterMs / 24;
-        if (range.contains(id) && !std::ranges::binary_search(known, id, {}, &DigestEntry::id) && !isSoonForgotten
-            && (dead.wasSeenDying || to.heartbeat < newcomerHeartbeats))
+        const auto theirs = std::ranges::lower_bound(known, id, {}, &DigestEntry::id);
+        const bool isKnown = theirs != known.end() && theirs->id == id;
+        const bool isNews = !isKnown && (dead.wasSeenDying || to.heartbeat < newcomerHeartbeats);
+        const bool mayBeSuccessor = to.address == dead.address && (!isKnown || theirs->revision == 0);
+        if (range.contains(id) && !isSoonForgotten && (isNews || mayBeSuccessor))
             unknown.push_back(id);
     }
     if (unknown.empty())
@@ -172,23 +212,24 @@ void GossipNode::Private::remove(KnownMember &member, MonotonicMs since)
     members.updateDetails(details, since);
 }
 
-/// Removes dead members at whose address a node with a new data file runs. That node counts instead, so the majority
-/// is no smaller than before. Other nodes may only have exchanged their addresses.
+/// Returns whether this node has taken the place of a member: it has joined the cluster at the member's address, and
+/// did not know it before. This outlasts restarts, and does not hold for nodes that have exchanged their addresses.
+bool GossipNode::Private::isPredecessor(const KnownMember &member) const
+{
+    return member.mayBePredecessor && member.address == self.address && self.address == firstAddress;
+}
+
+/// Removes dead members whose place a node with a new data file has taken. That node counts instead, so the majority
+/// is no smaller than before. Both the new node and its peers do this, because each of them may fail meanwhile.
 void GossipNode::Private::removeReplaced()
 {
     // Compat(0.1.0): Tests run nodes of level 0, which replace no member.
     if (self.level == 0 || members.lost().empty()
         || std::exchange(replacedRevision, members.revision()) == members.revision())
         return;
-    std::set<NetworkAddress> taken;
-    if (self.generation == 1)
-        taken.insert(self.address);
-    for (const NodeId id : members.peers()) {
-        if (const KnownMember &peer = *members.find(id); peer.generation == 1)
-            taken.insert(peer.address);
-    }
+    const std::set<NodeId> replaced = replacedByOthers(members);
     for (const NodeId id : std::vector(members.lost())) {
-        if (KnownMember &dead = *members.find(id); taken.contains(dead.address)) {
+        if (KnownMember &dead = *members.find(id); replaced.contains(id) || isPredecessor(dead)) {
             remove(dead, now);
             detailsToPush[id] = self.id;
         }

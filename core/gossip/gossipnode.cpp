@@ -307,6 +307,7 @@ void GossipNode::Private::beginRound()
     const auto interval = static_cast<quint64>(settings.intervalMs);
     nextRound = now + static_cast<MonotonicMs>(interval * 9 / 10 + random() % (interval / 5 + 1));
     ++heartbeat;
+    replacedRevision = 0;
 
     const std::vector<NodeId> &peers = members.peers();
     std::erase_if(nextPeers, [&peers](NodeId id) { return !std::ranges::binary_search(peers, id); });

@@ -88,6 +88,7 @@ struct GossipNode::Private {
     [[nodiscard]] bool isCutOff() const;
     void tellOfDead(const KnownMember &to, const IdRange &range, std::span<const DigestEntry> known);
     void remove(KnownMember &member, MonotonicMs since);
+    [[nodiscard]] bool isPredecessor(const KnownMember &member) const;
     void removeReplaced();
     void updateHold();
     void noteShared(MonotonicMs until, WireFormat format);
@@ -134,7 +135,8 @@ struct GossipNode::Private {
     bool hasLeft = false;
     Membership members;
     Roster::Past past = Roster::Past::Alone;
-    quint64 replacedRevision = 0; ///< Membership::revision() at the last removeReplaced().
+    NetworkAddress firstAddress = self.address; ///< Roster::firstAddress.
+    quint64 replacedRevision = 0; ///< Membership::revision() at the last removeReplaced() of this round.
     std::optional<Duplicate> duplicate;
     NetworkAddress duplicateAddress; ///< Where another process with this node's id was last seen.
     MonotonicMs probesDuplicateUntil = std::numeric_limits<MonotonicMs>::min();

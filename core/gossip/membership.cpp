@@ -94,7 +94,14 @@ KnownMember *Membership::reportHeartbeat(NodeId id, quint64 generation, quint64 
 
 KnownMember *Membership::addDead(const RosterEntry &entry, MonotonicMs now)
 {
-    if (find(entry.id) || entry.downMs >= m_settings.forgetAfterMs)
+    if (KnownMember *known = find(entry.id)) {
+        if (!known->canBeReached() && known->generation <= entry.generation) { // Only a digest has named it.
+            known->address = entry.address;
+            updateLists(*known);
+        }
+        return nullptr;
+    }
+    if (entry.downMs >= m_settings.forgetAfterMs)
         return nullptr;
     KnownMember *member = reportHeartbeat(entry.id, entry.generation, 0, false, now);
     if (!member)
@@ -292,6 +299,8 @@ void Membership::resetForGeneration(KnownMember &member, quint64 generation, Mon
     another.address = member.address;
     another.clock = member.clock; // The clock of the machine, which has not been restarted.
     another.level = member.level; // A restart must not turn features off.
+    another.mayBePredecessor = member.mayBePredecessor;
+    another.firstRun = member.firstRun;
     another.since = now;
     another.liveSince = now;
     another.nextCheck = member.nextCheck;

@@ -46,6 +46,13 @@ struct KnownMember {
     bool wasSeenDying = false; ///< This process has found it dead.
     DataState data = DataState::Complete; ///< From its details. Also Complete while they are not known.
     bool proposesCluster = false; ///< It has sent a fingerprint. Only relevant if it lacks the data.
+    /// The data file does not list it as a member beside this node, so this node may have taken its place.
+    bool mayBePredecessor = true;
+    /// The last datagram of the first process with its data file.
+    struct FirstRun {
+        NetworkAddress address{};
+        MonotonicMs heardAt = -1;
+    } firstRun{};
 
     [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }
     [[nodiscard]] bool canBeReached() const { return address.port != 0; }
@@ -79,7 +86,8 @@ public:
     /// Records a heartbeat of a member, received directly or through other members. down: the sender considers the
     /// member dead. Returns the member, or null if it is not added.
     KnownMember *reportHeartbeat(NodeId id, quint64 generation, quint64 heartbeat, bool down, MonotonicMs now);
-    /// Adds a member as dead. Returns it, or null if it is known or should be forgotten by now.
+    /// Adds a member as dead. Returns it, or null if it is known or should be forgotten by now. A known member
+    /// without an address gets that of the entry.
     KnownMember *addDead(const RosterEntry &entry, MonotonicMs now);
     /// Stores a member's details if they are newer than the known ones. Returns whether they were.
     bool updateDetails(const MemberDetails &details, MonotonicMs now);

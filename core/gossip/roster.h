@@ -41,6 +41,7 @@ struct Roster {
     bool hasLoneWrites = false; ///< GossipNode::hasLoneWrites().
     /// The cluster's time in microseconds since which the node has expired no host, as it is cut off; 0: it is not.
     qint64 heldSince = 0;
+    NetworkAddress firstAddress{}; ///< Where the node ran when it first met a member. Port 0: not known.
 
     /// Returns the time until which the node had expired hosts. notedTime: the latest time in the data file.
     [[nodiscard]] qint64 expiredUntil(qint64 notedTime) const

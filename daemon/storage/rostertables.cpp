@@ -8,6 +8,7 @@
 #include "storage/schema.h"
 
 #include <algorithm>
+#include <vector>
 
 namespace nesoi::schema
 {
@@ -17,8 +18,8 @@ namespace
 
 bool isValidEntry(const RosterEntry &entry)
 {
-    return entry.id != NodeId() && entry.generation > 0 && entry.generation < DigestEntry::endOfNumbers
-        && entry.address.port != 0 && entry.downMs >= 0 && entry.version.size() <= MemberDetails::maxVersionSize
+    return entry.generation > 0 && entry.generation < DigestEntry::endOfNumbers && entry.address.port != 0
+        && entry.downMs >= 0 && entry.version.size() <= MemberDetails::maxVersionSize
         && std::ranges::all_of(entry.version, [](char c) { return c >= ' ' && c <= '~'; });
 }
 
@@ -44,7 +45,9 @@ Roster readRoster(Database &database)
                           .version = row.bytes(3).toByteArray(),
                           .hasLeft = row.integer(4) != 0,
                           .downMs = row.integer(5)};
-        if (isValidEntry(entry))
+        if (entry.id == NodeId())
+            roster.firstAddress = entry.address;
+        else if (isValidEntry(entry))
             roster.members.push_back(std::move(entry));
     }
     return roster;
@@ -56,9 +59,13 @@ bool writeRoster(Database &database, const Roster &roster)
     standing.bind(1, qint64(roster.past));
     standing.bind(2, qint64(roster.hasLoneWrites));
     standing.bind(3, roster.heldSince);
+    std::vector<RosterEntry> rows = roster.members;
+    // Compat(0.2.0): It refuses backups with another table or column, and ignores a row with the id 0.
+    if (roster.firstAddress.port != 0)
+        rows.push_back({.id = NodeId(), .address = roster.firstAddress});
     Statement insert(database.handle(), "INSERT INTO roster VALUES(?1, ?2, ?3, ?4, ?5, ?6)");
     return database.run("DELETE FROM standing; DELETE FROM roster") && standing.run()
-        && std::ranges::all_of(roster.members, [&insert](const RosterEntry &entry) {
+        && std::ranges::all_of(rows, [&insert](const RosterEntry &entry) {
                const QByteArray address = entry.address.toText();
                insert.bind(1, qint64(entry.id.value));
                insert.bind(2, qint64(entry.generation));

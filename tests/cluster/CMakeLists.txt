@@ -20,6 +20,7 @@ foreach(scenario
     a_clock_an_hour_ahead_overrules_nobody
     a_late_joiner_fetches_everything
     a_node_that_leaves_has_left_for_all
+    a_replaced_node_does_not_count_after_restarts
     a_node_with_a_copied_data_file_takes_another_id
     a_cloned_machine_finds_its_original_without_the_seeds
     a_new_node_waits_for_the_name_of_its_seed

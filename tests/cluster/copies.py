@@ -202,18 +202,9 @@ def _restart_all(cluster: Cluster, wiped: list[Node]) -> None:
     for node in wiped:
         node.delete_data_file()
     cluster.start_all(SLOW_GOSSIP)
-    eventually("only the running nodes count for the majority",  # Twice, because nodes tell each other of the dead.
-               lambda: {_remove_dead(node) for node in 2 * cluster.nodes} == {2})
+    eventually("only the running nodes count for the majority",
+               lambda: all(node.view()["majority"] == 2 for node in cluster.nodes))
     cluster.await_equality()
-
-
-def _remove_dead(node: Node) -> int:
-    """Members that were replaced shortly before a crash can count again. Returns the majority before the removal."""
-    view = node.view()
-    for member in view["members"]:
-        if member["state"] == "dead":
-            node.ask("DELETE", f"/cluster/members/{member['id']}")
-    return view["majority"]
 
 
 def _await_writes(cluster: Cluster, writes: list[Write]) -> None:

@@ -4,12 +4,14 @@
 """Nodes that come and go, with wrong data files and clocks."""
 
 import json
+import sqlite3
 import time
+from contextlib import closing
 
 from clocks import clock_ahead
 from cluster import Cluster
 from node import Node
-from patience import eventually
+from patience import PATIENCE, eventually
 from scenario import Scenario
 from workload import application, fill
 
@@ -68,6 +70,21 @@ class Membership(Scenario):
             leaver.start()
             cluster.await_meeting()
             self.assertEqual(leaver.id, id)
+
+    def test_a_replaced_node_does_not_count_after_restarts(self):
+        with self.cluster(3) as cluster:
+            *others, node = cluster.nodes
+            replaced = node.id
+            eventually("the data files name the node", lambda: all(replaced in _roster(one) for one in others))
+            for one in cluster.nodes:  # So the others never hear the first process of the new node.
+                one.kill()
+            node.delete_data_file()
+            node.launch({"NESOI_BEGIN_ALONE": "never"})
+            eventually("the new node runs", lambda: node.log().count(" serves ") == 2)
+            node.kill()
+            cluster.start_all(None)
+            eventually("the old node has left", lambda: all(one.state_of(replaced) == "left" for one in cluster.nodes))
+            self.assertEqual([one.view()["majority"] for one in cluster.nodes], [2, 2, 2])
 
     def test_a_node_with_a_copied_data_file_takes_another_id(self):
         with self.cluster(3) as cluster:
@@ -163,6 +180,11 @@ class Membership(Scenario):
             return offset is not None and abs(offset - HOUR * 1000) < OFFSET_TOLERANCE_MS
 
         eventually("the clock's offset is known", is_measured)
+
+
+def _roster(node: Node) -> list[str]:
+    with closing(sqlite3.connect(f"{node.data_file.as_uri()}?mode=ro", uri=True, timeout=PATIENCE)) as file:
+        return [id for id, in file.execute("SELECT printf('%016x', id) FROM roster")]
 
 
 def _holds(node: Node, count: int) -> bool:

@@ -720,7 +720,7 @@ private Q_SLOTS:
     void theRosterIsRemembered()
     {
         const NetworkAddress address = *NetworkAddress::fromText("10.0.0.3:6553");
-        Roster roster{.past = Roster::Past::Named, .hasLoneWrites = true, .heldSince = 7};
+        Roster roster{.past = Roster::Past::Named, .hasLoneWrites = true, .heldSince = 7, .firstAddress = address};
         roster.members = {{.id = {1}, .generation = 2, .address = address, .version = "0.2.0 L1", .downMs = 5},
                           {.id = {~quint64(0)}, .generation = 1, .address = address, .hasLeft = true}};
         {
