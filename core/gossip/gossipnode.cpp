@@ -201,7 +201,8 @@ std::vector<Member> GossipNode::members(MonotonicMs now) const
                                        .vote = member->details.vote,
                                        .level = member->level,
                                        .holdsUntil = needsFormat3 ? member->holdsUntil : member->holdsFormat2Until,
-                                       .startedAtMs = member->details.startedAtMs});
+                                       .startedAtMs = member->details.startedAtMs,
+                                       .isLevelKnown = member->isLevelKnown});
         if (d->comparison && d->comparison->peer == member->id)
             known.partsToCompare = std::max<qsizetype>(1, d->comparison->comparison.partsLeft());
         if (const auto offset = member->clock.offsetUs())

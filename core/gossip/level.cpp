@@ -60,7 +60,8 @@ std::optional<Problem> checkLevel(std::span<const Member> members, int level, QB
     QByteArrayList names;
     qsizetype count = 0;
     for (const Member &member : members) {
-        if (member.level < level && member.state != MemberState::Left && ++count <= maxNamedMembers)
+        if (member.isLevelKnown && member.level < level && member.state != MemberState::Left
+            && ++count <= maxNamedMembers)
             names.append(describeMember(member));
     }
     if (count == 0)

@@ -42,7 +42,9 @@ struct VersionAndLevel {
 };
 
 /// Returns why a client cannot use a feature yet, or nothing if all members have the level that it needs. Dead members
-/// count, because they may return; those that left do not. feature: begins the sentence, such as "/app/shop/schema".
+/// count, because they may return; those that left do not. Neither does a member whose level is not known yet:
+/// it is just joining, and an old node may also join a moment later.
+/// feature: begins the sentence, such as "/app/shop/schema".
 [[nodiscard]] std::optional<Problem> checkLevel(std::span<const Member> members, int level, QByteArrayView feature);
 
 } // namespace nesoi

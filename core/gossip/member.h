@@ -40,6 +40,7 @@ struct Member {
     MonotonicMs holdsUntil = -1; ///< It has everything that this node had at this time; -1: not known.
     qsizetype partsToCompare = 0; ///< Differing parts that this node has yet to fetch from it; at least 1 meanwhile.
     quint64 startedAtMs = 0; ///< Its wall clock at the start of its process; 0: not known.
+    bool isLevelKnown = true; ///< False until this node has received details of any of its generations.
 
     [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }
 };

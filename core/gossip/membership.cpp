@@ -109,6 +109,7 @@ KnownMember *Membership::addDead(const RosterEntry &entry, MonotonicMs now)
     member->address = entry.address;
     member->details.version = entry.version;
     member->level = VersionAndLevel::parse(entry.version).level;
+    member->isLevelKnown = !entry.version.isEmpty();
     setState(*member, MemberState::Dead, now - entry.downMs);
     return member;
 }
@@ -134,6 +135,7 @@ bool Membership::updateDetails(const MemberDetails &details, MonotonicMs now)
     member->details = details;
     const VersionAndLevel told = VersionAndLevel::parse(details.version);
     member->level = told.level;
+    member->isLevelKnown = member->isLevelKnown || !details.version.isEmpty(); // A removal may have none.
     member->data = told.data;
     if (details.isAdvertised || !member->hasSourceAddress)
         member->address = details.address;
@@ -299,6 +301,7 @@ void Membership::resetForGeneration(KnownMember &member, quint64 generation, Mon
     another.address = member.address;
     another.clock = member.clock; // The clock of the machine, which has not been restarted.
     another.level = member.level; // A restart must not turn features off.
+    another.isLevelKnown = member.isLevelKnown;
     another.mayBePredecessor = member.mayBePredecessor;
     another.firstRun = member.firstRun;
     another.since = now;

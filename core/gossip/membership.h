@@ -41,6 +41,7 @@ struct KnownMember {
     MonotonicMs holdsUntil = -1; ///< It has everything that this node had at this time.
     MonotonicMs holdsFormat2Until = -1; ///< Compat(0.1.0): The same for all that format 2 carries.
     int level = 0; ///< From its latest details, also if these were of an earlier generation.
+    bool isLevelKnown = false;
     MonotonicMs heardAt = -1; ///< When its last datagram arrived.
     MonotonicMs liveSince = 0; ///< When it last joined or came back.
     bool wasSeenDying = false; ///< This process has found it dead.
