@@ -5,6 +5,11 @@
 #include "commands/common/command.h"
 #include "commands/common/requester.h"
 
+#include <unistd.h>
+
+#include <cstdio>
+#include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,7 +19,27 @@ namespace nesoi
 namespace
 {
 
-int showMembers(CommonOptions &common)
+struct MembersOptions {
+    bool showsIds = false;
+    std::optional<std::string> idToRemove;
+};
+
+std::string checkNodeId(const std::string &id)
+{
+    constexpr std::size_t digits = 16;
+    const bool isValid = id.size() == digits && id.find_first_not_of("0123456789abcdef") == std::string::npos;
+    return isValid ? "" : "Use an id that nesoi members --ids shows, not \"" + id + '"';
+}
+
+int removeNode(CommonOptions &common, const std::string &id)
+{
+    Requester requester(common);
+    if (requester.send(commandRequest("DELETE", "/cluster/members/" + id)) && !common.printsJson)
+        std::printf("removed %s\n", id.c_str());
+    return requester.exitCode();
+}
+
+int showMembers(CommonOptions &common, bool showsIds)
 {
     Requester requester(common);
     const std::optional<std::string> text = requester.read("/cluster");
@@ -27,12 +52,18 @@ int showMembers(CommonOptions &common)
     }
     const std::string leader = memberOf(cluster, "leader").text;
     const std::string self = memberOf(memberOf(cluster, "self"), "id").text;
-    std::vector<std::vector<std::string>> rows{{"ADDRESS", "STATE", "VERSION", "ROLE"}};
+    std::vector<std::vector<std::string>> rows{{"ID", "ADDRESS", "STATE", "VERSION", "ROLE"}};
     for (const ConfigValue &node : memberOf(cluster, "members").children) {
         const std::string id = memberOf(node, "id").text;
-        rows.push_back({memberOf(node, "address").text, memberOf(node, "state").text, memberOf(node, "version").text,
+        rows.push_back({id, memberOf(node, "address").text, memberOf(node, "state").text,
+                        memberOf(node, "version").text,
                         std::string(id == leader ? "leader" : "") + (id == leader && id == self ? ", " : "")
                             + (id == self ? "sends this list" : "")});
+    }
+    // Compat(0.2.0): Scripts count the columns, and the last one has any number of words. So there is no room for ids.
+    if (!showsIds && isatty(STDOUT_FILENO) == 0) {
+        for (std::vector<std::string> &row : rows)
+            row.erase(row.begin());
     }
     printTable(rows);
     for (const ConfigValue &node : memberOf(cluster, "members").children) {
@@ -48,15 +79,30 @@ int showMembers(CommonOptions &common)
 
 Command makeMembersCommand(CommonOptions &common)
 {
+    const auto options = std::make_shared<MembersOptions>();
     Command command;
     command.name = "members";
     command.synonyms = {"nodes"};
-    command.summary = "Shows the nodes of the cluster";
+    command.summary = "Shows the nodes of the cluster, or removes a dead one";
+    command.options = {
+        {.synopsis = "--ids",
+         .target = &options->showsIds,
+         .help = "Shows the ids, also if the output is not a terminal"},
+        {.synopsis = "--remove ID",
+         .target = &options->idToRemove,
+         .help = "Removes a dead node, so that it no longer counts\ntowards the majority. Never remove a node that "
+                 "is\nstill running behind a network partition",
+         .excludes = {"--ids"},
+         .checkValue = checkNodeId},
+    };
     command.examples = {
         {"Ask the node on this machine", "nesoi members"},
         {"Ask another node", "nesoi members --node http://10.0.0.2:6553"},
+        {"Remove a dead node that will not return", "nesoi members --remove 5f0c3a9e11d24b07"},
     };
-    command.run = [&common] { return showMembers(common); };
+    command.run = [options, &common] {
+        return options->idToRemove ? removeNode(common, *options->idToRemove) : showMembers(common, options->showsIds);
+    };
     return command;
 }
 

@@ -13,6 +13,7 @@ foreach(case
     ConsulImport
     Editing
     FishCompletion
+    Members
     NodeChoice
     Offers
     Rendering

@@ -108,7 +108,8 @@ std::optional<Response> deleteMember(const ApiCall &call)
 {
     const QByteArray text = call.target.path.split('/').at(3);
     const NodeId id{text.toULongLong(nullptr, 16)};
-    const Problem unknown{404, "not-found", "There is no node with this id: GET /cluster lists the known nodes."};
+    const Problem unknown{404, "not-found",
+                          "There is no node with this id: nesoi members --ids and GET /cluster list the known nodes."};
     if (id.toHex() != text)
         return Response::of(unknown);
     const auto respond = [text, unknown, client = call.client()](GossipNode::Removal removal) {
