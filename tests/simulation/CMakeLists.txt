@@ -13,6 +13,7 @@ add_library(nesoi-simulation STATIC
     joinchecker.cpp
     liveclients.cpp
     longpollclient.cpp
+    majoritychecker.cpp
     measurements.cpp
     mutant.cpp
     racingclients.cpp

@@ -98,7 +98,9 @@ void FaultInjector::inject(Fault fault)
     case Fault::Disk:
         return breakDisk(node);
     case Fault::Replace:
-        return replace(node);
+        return replace(node, 5 * second);
+    case Fault::Turnover:
+        return turnOver(node);
     case Fault::Blackout:
         return blackOut();
     case Fault::Copy: { // Rows that the disk is about to refuse are not in the file.
@@ -208,11 +210,30 @@ void FaultInjector::restoreBackup(SimulatedNode &node)
     }
 }
 
-void FaultInjector::replace(SimulatedNode &node)
+void FaultInjector::replace(SimulatedNode &node, VirtualTime maxDownTime)
 {
-    crash(node, 100 * millisecond, 5 * second);
+    crash(node, 100 * millisecond, maxDownTime);
     m_backups.erase(node.number());
     exchangeDataFile(node, m_cluster.newDataFile());
+}
+
+void FaultInjector::turnOver(SimulatedNode &node)
+{
+    replace(node, 500 * millisecond);
+    later(m_random.between(500 * millisecond, 3 * second), [this, &node] {
+        if (!node.isUp())
+            return;
+        switch (m_random.below(4)) {
+        case 0:
+            return crash(node, 10 * millisecond, second);
+        case 1:
+            return leave(node);
+        case 2:
+            return blackOut();
+        default:
+            return turnOver(node);
+        }
+    });
 }
 
 void FaultInjector::exchangeDataFile(SimulatedNode &node, SimulatedNode::DataFile file)

@@ -47,7 +47,8 @@ private:
     void setClock(SimulatedNode &node);
     void breakClock();
     void breakDisk(SimulatedNode &node);
-    void replace(SimulatedNode &node);
+    void replace(SimulatedNode &node, VirtualTime maxDownTime);
+    void turnOver(SimulatedNode &node);
     void removeMember(SimulatedNode &node);
     void blackOut();
     void join(SimulatedNode::DataFile file = {});

@@ -10,14 +10,14 @@
 namespace nesoi::simulation
 {
 
-const std::array<FaultName, 20> faultNames{{
+const std::array<FaultName, 21> faultNames{{
     {"loss", Fault::Loss},       {"duplicate", Fault::Duplicate}, {"reorder", Fault::Reorder},
     {"delay", Fault::Delay},     {"partition", Fault::Partition}, {"oneway", Fault::OneWay},
     {"crash", Fault::Crash},     {"restart", Fault::Restart},     {"backup", Fault::Backup},
     {"absence", Fault::Absence}, {"skew", Fault::Skew},           {"jump", Fault::Jump},
     {"join", Fault::Join},       {"leave", Fault::Leave},         {"wrongclock", Fault::WrongClock},
     {"disk", Fault::Disk},       {"replace", Fault::Replace},     {"blackout", Fault::Blackout},
-    {"copy", Fault::Copy},       {"remove", Fault::Remove},
+    {"copy", Fault::Copy},       {"remove", Fault::Remove},       {"turnover", Fault::Turnover},
 }};
 
 std::optional<Faults> faultsFromText(QByteArrayView text)

@@ -35,6 +35,7 @@ enum class Fault : quint32 {
     Blackout = 1 << 17, ///< All nodes crash at once.
     Copy = 1 << 18, ///< A new node starts with a copy of another one's data file.
     Remove = 1 << 19, ///< An administrator removes a member that a node considers dead. It may still run.
+    Turnover = 1 << 20, ///< As Replace, and within seconds the new node or all nodes go down, or it is replaced again.
 };
 Q_DECLARE_FLAGS(Faults, Fault)
 Q_DECLARE_OPERATORS_FOR_FLAGS(Faults)
@@ -43,7 +44,7 @@ struct FaultName {
     QByteArrayView name;
     Fault fault;
 };
-extern const std::array<FaultName, 20> faultNames;
+extern const std::array<FaultName, 21> faultNames;
 
 /// Parses "loss,crash", "all" or "none". Returns nothing if a name is unknown.
 [[nodiscard]] std::optional<Faults> faultsFromText(QByteArrayView text);

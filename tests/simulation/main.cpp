@@ -139,7 +139,7 @@ int main(int argc, char *argv[])
         {u"minutes"_s, u"How long faults happen, in virtual time."_s, u"N"_s, u"3"_s},
         {u"faults"_s,
          u"Which: all, none, or of loss,duplicate,reorder,delay,partition,oneway,crash,restart,backup,absence,skew,"
-         "jump,join,leave,wrongclock,disk,replace,blackout,copy,remove."_s,
+         "jump,join,leave,wrongclock,disk,replace,blackout,copy,remove,turnover."_s,
          u"LIST"_s, u"all"_s},
         {u"mutant"_s, u"Breaks the algorithm on purpose."_s, u"NAME"_s, u"none"_s},
         {u"mixed"_s, u"Mixes old, current and future versions."_s},

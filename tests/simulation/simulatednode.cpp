@@ -86,6 +86,7 @@ void SimulatedNode::checkStoredTokens()
 
 void SimulatedNode::meetOthers()
 {
+    m_ids.insert(m_id);
     GossipIdentity identity{.id = m_id,
                             .generation = m_generation,
                             .startedAtMs = wallMicroseconds() / 1000,
@@ -99,10 +100,7 @@ void SimulatedNode::meetOthers()
         settings.holdMs = 0;
     m_gossip = std::make_unique<GossipNode>(std::move(identity), std::move(settings), *m_store,
                                             [this] { return m_random.next(); });
-    Roster roster = m_roster;
-    if (roster.past == Roster::Past::Alone && !m_knownAddresses.empty())
-        roster.past = Roster::Past::Unnamed;
-    m_gossip->restore(roster, notedTime(), monotonicNow(), wallMicroseconds());
+    m_gossip->restore(m_roster, notedTime(), monotonicNow(), wallMicroseconds());
     m_gossip->setHealthy(m_isHealthy);
     std::vector<NetworkAddress> seeds = m_world.seeds;
     seeds.insert(seeds.end(), m_knownAddresses.begin(), m_knownAddresses.end());
@@ -148,6 +146,7 @@ void SimulatedNode::handOver(VirtualTime end, const std::function<void()> &left)
 void SimulatedNode::finishLeaving(const std::function<void()> &left)
 {
     trace([] { return QByteArray("leaves"); });
+    m_world.departed.insert(m_id);
     m_gossip->leave(monotonicNow());
     flush();
     stop();
@@ -178,6 +177,8 @@ void SimulatedNode::replaceDataFile(DataFile file)
     m_beginAlone = BeginAlone::IfEmpty;
     m_fileReplacedAt = m_world.timeline.now();
     load();
+    if (m_generation == 0)
+        m_predecessors = m_level == oldLevel ? std::set<NodeId>() : m_ids;
 }
 
 void SimulatedNode::load()
@@ -570,13 +571,17 @@ void SimulatedNode::rememberMembers()
 
 void SimulatedNode::saveRoster()
 {
-    if (Roster roster = m_gossip->roster(); m_level != oldLevel && roster != m_roster)
+    Roster roster = m_gossip->roster();
+    if (m_level == oldLevel) // Its data file only shows whether it has met a member.
+        roster = {.past = std::min(roster.past, Roster::Past::Unnamed)};
+    if (roster != m_roster)
         m_file.push_back({.roster = std::make_shared<Roster>(std::move(roster))});
 }
 
 GossipNode::Removal SimulatedNode::remove(NodeId member)
 {
     trace([member] { return "is asked to remove member " + member.toHex().first(4); });
+    m_world.departed.insert(member);
     return m_gossip->remove(member, monotonicNow());
 }
 

@@ -51,6 +51,7 @@ struct World {
     Mutant mutant = Mutant::None;
     double upgradeChance = 0; ///< That an old node has the current level after a restart.
     std::vector<NetworkAddress> seeds{};
+    std::set<NodeId> departed{}; ///< Members that have ever left, or that an administrator has removed.
     std::function<SimulatedNode *(int node)> nodeAt{}; ///< Null if it is down.
     std::function<void(const SimulatedNode &node, const RecordPointer &tombstone)> dropped{};
     std::function<void(const SimulatedNode &node)> started = [](const SimulatedNode &) {};
@@ -166,6 +167,10 @@ public:
     [[nodiscard]] int number() const { return m_number; }
     [[nodiscard]] QByteArray name() const { return 'n' + QByteArray::number(m_number); } ///< In traces.
     [[nodiscard]] NodeId id() const { return m_id; }
+    /// Returns the ids with which it has been started, with any data file.
+    [[nodiscard]] const std::set<NodeId> &ids() const { return m_ids; }
+    /// Returns those of ids() that its data file has replaced. There are none if an old node has created the file.
+    [[nodiscard]] const std::set<NodeId> &predecessors() const { return m_predecessors; }
     [[nodiscard]] NodeId author() const { return m_author; }
     [[nodiscard]] const Store &store() const { return *m_store; }
 
@@ -214,6 +219,8 @@ private:
     qint64 m_clusterAhead = 0; ///< The cluster's time minus the steady clock.
     quint64 m_life = 0;
     VirtualTime m_startedAt = 0;
+    std::set<NodeId> m_ids;
+    std::set<NodeId> m_predecessors;
 
     DataFile m_file;
     size_t m_synced = 0; ///< Rows.

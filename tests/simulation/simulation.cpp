@@ -8,6 +8,7 @@
 #include "hostrefreshers.h"
 #include "joinchecker.h"
 #include "liveclients.h"
+#include "majoritychecker.h"
 #include "racingclients.h"
 #include "simulatedrollouts.h"
 #include "tokenclients.h"
@@ -125,6 +126,7 @@ private:
                                                       + QByteArray::number(member->number()) + " dead, which lives");
             }
         }
+        m_majority.check();
         m_cluster.timeline().after(500 * millisecond, [this] { watch(); });
     }
 
@@ -246,6 +248,7 @@ private:
     const Scenario m_scenario;
     Cluster m_cluster;
     JoinChecker m_joins{m_cluster};
+    MajorityChecker m_majority{m_cluster};
     FaultInjector m_faults;
     Workload m_workload;
     HostRefreshers m_refreshers;
