@@ -66,7 +66,7 @@ QString escaped(QStringView text, bool quotesToo)
         if (c == u'\n')
             result += "\\n"_L1;
         else if (isDangerous(c))
-            result += u"\\u%1"_s.arg(c.unicode(), 4, 16, QLatin1Char('0'));
+            result += u"\\u%1"_s.arg(uint(c.unicode()), 4, 16, QLatin1Char('0'));
         else if (quotesToo && (c == u'"' || c == u'\\'))
             (result += u'\\') += c;
         else
