@@ -107,8 +107,9 @@ void HistoryService::print(const std::shared_ptr<StatePrinter> &printer, const S
 void HistoryService::respondToPeer(const QByteArray &request,
                                    const std::function<void(std::optional<QByteArray> &&)> &answer)
 {
-    run<std::optional<QByteArray>>(answer, std::nullopt,
-                                   [this, request, answer] { answer(m_loop->respondToPeer(request)); });
+    // Clients must not keep other nodes from copying the history. Each node sends only a few requests at once.
+    QMetaObject::invokeMethod(
+        m_loop.get(), [this, request, answer] { answer(m_loop->respondToPeer(request)); }, Qt::QueuedConnection);
 }
 
 } // namespace nesoi
