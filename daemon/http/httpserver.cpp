@@ -4,13 +4,16 @@
 #include "http/httpserver.h"
 
 #include <QCoreApplication>
+#include <QEventLoop>
 #include <QTcpServer>
 #include <QTcpSocket>
 
 #include <sys/socket.h>
 
 #include <algorithm>
+#include <chrono>
 #include <string>
+#include <string_view>
 
 namespace nesoi
 {
@@ -27,6 +30,58 @@ using ResponderArgument = QHttpServerResponder &;
 #else
 using ResponderArgument = QHttpServerResponder &&;
 #endif
+
+/// Returns a server whose own limits and timers do not interfere with those of the guard.
+std::unique_ptr<QHttpServer> makeQtServer()
+{
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    // Its constructor starts a timer for idle connections, and Qt warns if the thread has no event dispatcher. This
+    // gives it one. The timer never fires, because the loop does not run.
+    const QEventLoop loop;
+#endif
+    auto server = std::make_unique<QHttpServer>();
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0) // The only setting of 6.9 is a rate limit, which is off.
+    QHttpServerConfiguration configuration;
+    configuration.setKeepAliveTimeout(std::chrono::days(30)); // It has no "never", and the timer holds an int of ms.
+#if QT_VERSION >= QT_VERSION_CHECK(6, 11, 0)
+    // The fixed limits of earlier versions. The guard limits the rest, and bodies do not pass through Qt. The limit of
+    // 64 KiB for the target stays, because Qt's time for parsing it grows with the square of its length.
+    configuration.setMaximumHeaderFieldSize(100 * 1024);
+    configuration.setMaximumTotalHeaderSize(256 * 1024);
+    configuration.setMaximumHeaderFieldCount(-1);
+#endif
+    server->setConfiguration(configuration);
+#endif
+    return server;
+}
+
+/// Returns the head that Qt 6.8 or later has written, with only these fields. Qt adds a Content-Length, also to
+/// responses that must not have one, and later versions add Connection and Keep-Alive, which describe the channel. It
+/// also writes names in lower case, but scripts search for "ETag".
+[[maybe_unused]] std::string withOwnFields(std::string_view written, const ResponseHead &head)
+{
+    const auto takeLine = [&written] {
+        const std::string_view line = written.substr(0, written.find("\r\n"));
+        written.remove_prefix(std::min(written.size(), line.size() + 2));
+        return line;
+    };
+    std::string kept;
+    kept.reserve(written.size());
+    kept.append(takeLine()).append("\r\n");
+    kept.replace(0, 8, "HTTP/1.1"); // Later versions repeat the version of the request.
+    for (const auto &[name, value] : head.fields()) {
+        QByteArrayView line;
+        const qsizetype colon = name.size();
+        do {
+            line = takeLine();
+            if (line.isEmpty()) // Qt has dropped or moved a field.
+                return head.print().toStdString();
+        } while (line.size() != colon + 2 + value.size() || line[colon] != ':' || !line.endsWith(value)
+                 || line.first(colon).compare(name, Qt::CaseInsensitive) != 0);
+        kept.append(name.begin(), name.end()).append(line.begin() + colon, line.end()).append("\r\n");
+    }
+    return kept.append("\r\n");
+}
 
 } // namespace
 
@@ -111,16 +166,7 @@ std::pair<QByteArray, QByteArray> HttpServer::Responder::write(const ResponseHea
     for (const auto &[name, value] : head.fields())
         fields.append(QLatin1StringView(name), QLatin1StringView(value));
     m_responder->write(body, fields, status);
-    // Qt has added a Content-Length, also to responses that must not have one. And it writes names in lower case, but
-    // scripts search for "ETag".
-    output.resize(output.rfind("content-length"));
-    output.append("\r\n");
-    size_t line = 0;
-    for (const auto &[name, value] : head.fields()) {
-        line = output.find('\n', line) + 1;
-        if (qstrnicmp(&output[line], name.data(), static_cast<size_t>(name.size())) == 0)
-            std::ranges::copy(name, &output[line]);
-    }
+    output = withOwnFields(output, head);
 #else // The responders of these versions do not keep the order of fields.
     output = head.print().toStdString();
 #endif
@@ -137,24 +183,25 @@ public:
 };
 
 HttpServer::HttpServer(const std::vector<RouteRule> &rules)
-    : m_source(new ChannelSource)
+    : m_server(makeQtServer())
+    , m_source(new ChannelSource)
 {
     if (!m_source->setSocketDescriptor(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)))
         qFatal("No socket for QHttpServer: %s", qUtf8Printable(m_source->errorString()));
-    m_server.bind(m_source);
+    m_server->bind(m_source);
     for (size_t i = 0; i < rules.size(); ++i) {
-        m_server.route(QString(rules[i].pattern), QHttpServerRequest::Methods(rules[i].methods),
-                       [this, i](const QHttpServerRequest &request, ResponderArgument responder) {
-                           receive(request, i, std::move(responder));
-                       });
+        m_server->route(QString(rules[i].pattern), QHttpServerRequest::Methods(rules[i].methods),
+                        [this, i](const QHttpServerRequest &request, ResponderArgument responder) {
+                            receive(request, i, std::move(responder));
+                        });
     }
     const auto missing = [this](const QHttpServerRequest &request, ResponderArgument responder) {
         receive(request, std::nullopt, std::move(responder));
     };
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
-    m_server.setMissingHandler(&m_server, missing);
+    m_server->setMissingHandler(m_server.get(), missing);
 #else
-    m_server.setMissingHandler(missing);
+    m_server->setMissingHandler(missing);
 #endif
 }
 

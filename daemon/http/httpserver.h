@@ -71,7 +71,7 @@ private:
 
     void receive(const QHttpServerRequest &request, std::optional<size_t> rule, QHttpServerResponder &&responder);
 
-    QHttpServer m_server;
+    const std::unique_ptr<QHttpServer> m_server;
     ChannelSource *m_source; ///< A child of m_server.
     std::vector<std::shared_ptr<ServerChannel>> m_idle;
     size_t m_responders = 0;

@@ -63,9 +63,14 @@ private Q_SLOTS:
     void aStatusKeepsItsName();
     void anUpgradeIsIgnored();
     void aLongCookieHidesNoCondition();
+    void longFieldsAreAccepted();
     void aFieldThatIsTooLongForQtIsRefused();
     void manyWritesWaitTogether();
-    void cleanupTestCase() { QVERIFY2(!m_node.log().contains("qt.") && !m_node.log().contains("QTcp"), m_node.log()); }
+    void cleanupTestCase()
+    {
+        QVERIFY2(!m_node.log().contains("qt.") && !m_node.log().contains("QTcp") && !m_node.log().contains("QObject"),
+                 m_node.log());
+    }
 
 private:
     NodeProcess m_node;
@@ -176,6 +181,9 @@ void TestRoutes::headsKeepTheirSpelling_data()
         unchanged + "Preference-Applied: wait=1\n"_ba);
     row("head", RawClient::requestBytes("HEAD", "/livez"),
         "HTTP/1.1 200 OK\nDate: *\nContent-Type: application/json\nCache-Control: no-cache\nConnection: close\n");
+    row("old client", "GET /livez HTTP/1.0\r\nConnection: keep-alive\r\n\r\n",
+        "HTTP/1.1 200 OK\nDate: *\nContent-Type: application/json\nContent-Length: 24\nCache-Control: no-cache\n"
+        "Connection: keep-alive\n");
     row("deleted", RawClient::requestBytes("DELETE", "/srv/spelled/h"),
         "HTTP/1.1 204 No Content\nDate: *\nCache-Control: no-cache\n");
 }
@@ -208,6 +216,14 @@ void TestRoutes::aLongCookieHidesNoCondition()
 {
     const QByteArray fields = "Cookie: " + QByteArray(300'000, 'c') + "\r\nIf-Match: \"other\"\r\n";
     QCOMPARE(RestClient(m_node.port()).put("/app/cookie", applicationBody("cookie"), fields).status, 412);
+}
+
+/// The defaults of Qt 6.11 are 48 KiB for one field and 64 KiB for all.
+void TestRoutes::longFieldsAreAccepted()
+{
+    const QByteArray value(100'000, 'x');
+    const QByteArray fields = "X-First: " + value + "\r\nX-Second: " + value + "\r\nIf-Match: \"other\"\r\n";
+    QCOMPARE(RestClient(m_node.port()).put("/app/long", applicationBody("long"), fields).status, 412);
 }
 
 void TestRoutes::aFieldThatIsTooLongForQtIsRefused()
