@@ -29,6 +29,7 @@
 #include "rest/handlers/collectionhandler.h"
 #include "rest/nodecontext.h"
 #include "rest/restapi.h"
+#include "rest/routes.h"
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/writeentrance.h"
 #include "rollout/rolloutservice.h"
@@ -59,7 +60,7 @@ namespace
 
 constexpr int drainLimitMs = 10'000;
 constexpr int portAttempts = 50; ///< Attempts to find a port that is free for TCP and UDP.
-constexpr int ownDescriptors = 2900; ///< For files of the node, web-hooks and refused connections.
+constexpr int ownDescriptors = 2900; ///< For files of the node, web-hooks, DNS and the Reserve.
 
 qint64 maxOpenFiles()
 {
@@ -75,10 +76,16 @@ int affordableConnections(int wanted)
     return static_cast<int>(std::min<qint64>(wanted, std::max<qint64>(files - ownDescriptors, files / 2)));
 }
 
+/// Returns how many connections DNS accepts over TCP.
+int affordableDnsConnections()
+{
+    return static_cast<int>(std::min<qint64>(1000, maxOpenFiles() / 8));
+}
+
 /// Returns how many connections to receivers the files allow that clients leave. Each needs three.
 int affordableHookConnections(int clients)
 {
-    const qint64 left = maxOpenFiles() - clients - maxTurnedAway() - 100;
+    const qint64 left = maxOpenFiles() - clients - reservedDescriptors() - 100;
     return static_cast<int>(std::clamp<qint64>(left / 3, 3, HookSender::Settings().maxConnections));
 }
 
@@ -251,6 +258,7 @@ Result<quint16, QString> Node::start()
 void Node::Private::makeWorkers()
 {
     budget.limits = options.limits;
+    budget.reserve.setEssential(essentialRequests());
     budget.isPrivate = !security.keys()->isEmpty();
     budget.limits.maxConnections = affordableConnections(options.limits.maxConnections);
     if (budget.limits.maxConnections < options.limits.maxConnections)
@@ -343,6 +351,7 @@ void Node::Private::join()
                          .noteTime = [this] { writer->noteTime(); }},
         writer->savedRoster().expiredUntil(writer->notedTime()));
     const QByteArray ownUrl = scheme() + "://" + address.toText();
+    const int dnsClients = options.dnsPort > 0 ? affordableDnsConnections() : 0;
     hooks = std::make_unique<HookService>(
         HookSetup{.store = store,
                   .writer = *writer,
@@ -353,7 +362,7 @@ void Node::Private::join()
                   .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
                              .timeoutMs = options.hookTimeoutMs,
                              .policy = hookPolicy,
-                             .maxConnections = affordableHookConnections(budget.limits.maxConnections)}});
+                             .maxConnections = affordableHookConnections(budget.limits.maxConnections + dnsClients)}});
     feed = std::make_unique<ChangeFeed>(*liveness, std::vector<CommitListener *>{hooks.get(), &consul, &events});
     expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
     rollouts = std::make_unique<RolloutService>(store, *writer, *gossip, *liveness);
@@ -379,7 +388,8 @@ std::optional<QString> Node::Private::listenForDns()
             return dns::Code::Refused;
         return view->hasData ? dns::Code::NoError : dns::Code::ServerFailure;
     };
-    dns = std::make_unique<DnsServer>(std::make_unique<DnsZone>(store, *liveness, options.dnsDomain, refusal));
+    dns = std::make_unique<DnsServer>(affordableDnsConnections(),
+                                      std::make_unique<DnsZone>(store, *liveness, options.dnsDomain, refusal));
     const auto port = static_cast<quint16>(options.dnsPort);
     const QString endpoint = Endpoint{options.address, port}.toString();
     if (const auto error = dns->listen(options.address, port))

@@ -27,7 +27,6 @@ namespace nesoi
 namespace
 {
 
-constexpr qsizetype maxClients = 1000; ///< Over TCP.
 constexpr std::chrono::seconds maxIdle(60); ///< Time after which a connection without responses is closed.
 constexpr qsizetype maxUnsent = 4 * dns::maxTcp; ///< A client that does not read gets no more responses.
 constexpr qsizetype maxDatagram = 4096; ///< Of a query.
@@ -84,8 +83,9 @@ void replyFromAskedAddress(QUdpSocket &socket, const QNetworkDatagram &query, QB
 
 } // namespace
 
-DnsServer::DnsServer(std::unique_ptr<DnsZone> zone)
-    : m_zone(std::move(zone))
+DnsServer::DnsServer(int maxClients, std::unique_ptr<DnsZone> zone)
+    : m_maxClients(maxClients)
+    , m_zone(std::move(zone))
     , m_udp(new QUdpSocket(this))
     , m_tcp(new QTcpServer(this))
 {
@@ -145,7 +145,7 @@ void DnsServer::readDatagrams()
 void DnsServer::accept()
 {
     while (QTcpSocket *client = m_tcp->nextPendingConnection()) {
-        if (m_clients >= maxClients) {
+        if (m_clients >= m_maxClients) {
             client->abort();
             client->deleteLater();
             continue;

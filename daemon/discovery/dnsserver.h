@@ -28,7 +28,8 @@ class DnsServer : public QObject
     Q_OBJECT
 
 public:
-    explicit DnsServer(std::unique_ptr<DnsZone> zone);
+    /// maxClients: over TCP.
+    DnsServer(int maxClients, std::unique_ptr<DnsZone> zone);
     ~DnsServer() override;
 
     /// Returns why it cannot listen there.
@@ -42,6 +43,7 @@ private:
     void accept();
     void readStream(QTcpSocket &client);
 
+    const int m_maxClients;
     const std::unique_ptr<DnsZone> m_zone;
     QUdpSocket *const m_udp;
     QTcpServer *const m_tcp;

@@ -3,6 +3,8 @@
 
 #include "http/channel.h"
 
+#include <arpa/inet.h>
+#include <netinet/in.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <sys/socket.h>
@@ -18,12 +20,20 @@
 namespace nesoi
 {
 
-namespace
+QByteArray clientAddress(int connection)
 {
-
-constexpr char handshakeRecord = 0x16; ///< The first byte of every TLS connection.
-
-} // namespace
+    sockaddr_in6 address{}; // Also large enough for IPv4.
+    socklen_t size = sizeof address;
+    auto *const generic = reinterpret_cast<sockaddr *>(&address);
+    if (getpeername(connection, generic, &size) != 0)
+        return {};
+    const in6_addr &ipv6 = address.sin6_addr;
+    const void *ipv4 = generic->sa_family == AF_INET ? &reinterpret_cast<const sockaddr_in *>(&address)->sin_addr
+        : IN6_IS_ADDR_V4MAPPED(&ipv6)                ? static_cast<const void *>(&ipv6.s6_addr[12])
+                                                     : nullptr;
+    std::array<char, INET6_ADDRSTRLEN> text{};
+    return inet_ntop(ipv4 ? AF_INET : AF_INET6, ipv4 ? ipv4 : &ipv6, text.data(), text.size());
+}
 
 Channel::Channel(int descriptor, TlsSession tls)
     : m_descriptor(descriptor)
@@ -39,7 +49,8 @@ Channel::~Channel()
 Channel::Handshake Channel::continueHandshake()
 {
     char first = 0;
-    if (SSL_in_before(m_tls.get()) != 0 && recv(m_descriptor, &first, 1, MSG_PEEK) == 1 && first != handshakeRecord) {
+    if (SSL_in_before(m_tls.get()) != 0 && recv(m_descriptor, &first, 1, MSG_PEEK) == 1
+        && first != tlsHandshakeRecord) {
         m_tls.reset();
         return Handshake::Refused;
     }

@@ -5,7 +5,7 @@
 
 #include "http/tlsserver.h"
 
-#include <QtGlobal>
+#include <QByteArray>
 
 #include <span>
 
@@ -13,6 +13,11 @@ struct iovec;
 
 namespace nesoi
 {
+
+inline constexpr char tlsHandshakeRecord = 0x16; ///< The first byte of every TLS connection.
+
+/// Returns the IP address of the client of a connection, or an empty text if it has disconnected.
+[[nodiscard]] QByteArray clientAddress(int connection);
 
 /// The two byte streams of a connection, over TCP or over TLS. Owns the descriptor, which does not block.
 ///

@@ -5,7 +5,6 @@
 
 #include "http/httpworker.h"
 
-#include <arpa/inet.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/epoll.h>
@@ -30,6 +29,7 @@ constexpr qsizetype outputFree = 4096; ///< Responses up to this size are sent e
 constexpr auto maxTurn = std::chrono::milliseconds(5);
 constexpr qint64 uploadStep = 256 * 1024; ///< An Upload has the time of a request for each this many bytes.
 constexpr int lingerMs = 2000;
+constexpr int reservedMs = 2000; ///< The longest wait for a client in the Reserve, unless it is another node.
 constexpr qsizetype lingerBytes = 4 * 1024 * 1024;
 
 /// Returns what a BodySource counts in the budget. Besides its part, it may keep replaced resources in memory.
@@ -62,20 +62,9 @@ Problem overloaded(QByteArray detail)
     return {503, "overloaded", std::move(detail)};
 }
 
-/// Returns the IP address of the client of a connection, or an empty text if it has disconnected.
-QByteArray clientAddress(int connection)
+Problem connectionLimit()
 {
-    sockaddr_in6 address{}; // Also large enough for IPv4.
-    socklen_t size = sizeof address;
-    auto *const generic = reinterpret_cast<sockaddr *>(&address);
-    if (getpeername(connection, generic, &size) != 0)
-        return {};
-    const in6_addr &ipv6 = address.sin6_addr;
-    const void *ipv4 = generic->sa_family == AF_INET ? &reinterpret_cast<const sockaddr_in *>(&address)->sin_addr
-        : IN6_IS_ADDR_V4MAPPED(&ipv6)                ? static_cast<const void *>(&ipv6.s6_addr[12])
-                                                     : nullptr;
-    std::array<char, INET6_ADDRSTRLEN> text{};
-    return inet_ntop(ipv4 ? AF_INET : AF_INET6, ipv4 ? ipv4 : &ipv6, text.data(), text.size());
+    return overloaded("This node has reached its connection limit: try another node, or try again in a second.");
 }
 
 quint8 methodIndex(QByteArrayView method)
@@ -94,15 +83,16 @@ void markIfOutdated(Response &response, const HttpBudget &budget)
 
 } // namespace
 
-HttpConnection::HttpConnection(HttpWorker &worker, int descriptor, quint64 id, std::atomic<int> &counter)
+HttpConnection::HttpConnection(HttpWorker &worker, int descriptor, quint64 id, Place place)
     : m_worker(worker)
     , m_id(id)
-    , m_counter(counter)
-    , m_channel(descriptor, worker.m_budget.tls.accept(descriptor))
+    , m_place(place)
+    , m_channel(descriptor, // These two are known to be plain HTTP, so they need not queue up behind handshakes.
+                place == Place::Probe || place == Place::Node ? TlsSession() : worker.m_budget.tls.accept(descriptor))
     , m_client(clientAddress(descriptor))
-    , m_needsTls(m_channel.isEncrypted())
+    , m_needsTls(worker.m_budget.tls.isLoaded())
     , m_watched(EPOLLIN)
-    , m_state(m_needsTls ? State::Handshaking : State::Reading)
+    , m_state(m_channel.isEncrypted() ? State::Handshaking : State::Reading)
 {
     setDeadline(m_worker.m_budget.limits.idleTimeoutMs);
     m_worker.watch(*this, m_watched, true);
@@ -303,6 +293,7 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
     const QByteArrayView rest = input.sliced(position);
     if (rest.isEmpty() || rest == "\r" || rest.size() < m_needed)
         return false;
+    m_isEssential = m_worker.m_budget.reserve.isEssential(rest);
 
     const HttpLimits &limits = m_worker.m_budget.limits;
     ParsedHead parsed = parseRequestHead(rest, limits.maxHead);
@@ -313,6 +304,10 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
     auto *head = std::get_if<RequestHead>(&parsed);
     if (!head)
         return false;
+    if (isInReserve() && !m_isEssential) {
+        refuse(connectionLimit(), Refusal::TooManyConnections, rest);
+        return false;
+    }
     if (m_needsTls && !m_channel.isEncrypted() && !allowance(*head).isPlainHttp) {
         refuse({400, "https-required", "This node needs HTTPS: begin its address with https://."}, Refusal::Tls, rest);
         return false;
@@ -417,9 +412,13 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
         return false;
     }
 
+    // Ordinary clients also send the probe that is allowed without TLS. It counts only if it makes use of that.
+    if (m_isEssential && (m_needsTls != m_channel.isEncrypted() || !allowance(head).isPlainHttp))
+        m_worker.m_budget.reserve.addProber(m_client);
+
     m_startedAt = Clock::now();
     m_http10 = head.http10;
-    m_closeAfter = !head.keepAlive;
+    m_closeAfter = !head.keepAlive || isInReserve();
     m_headOnly = head.method == "HEAD";
     m_method = methodIndex(head.method);
     m_handling = {};
@@ -436,7 +435,8 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
             },
             std::move(upload));
         if (!m_responder) {
-            refuse({431, "head-too-large", "A header may hold at most 100 KiB, and all headers together 256 KiB."},
+            refuse({431, "head-too-large",
+                    "A header may hold at most 100 KiB, all headers together 256 KiB, and the URL 64 KiB."},
                    Refusal::Parser, head.forwarded);
             return false;
         }
@@ -494,7 +494,7 @@ void HttpConnection::chargeInput()
         return;
     const qint64 total = m_worker.m_budget.inputBuffered.fetch_add(more, std::memory_order_relaxed) + more;
     const bool isUnhandled = m_state == State::Reading || m_state == State::Postponed;
-    if (more > 0 && total > m_worker.m_budget.limits.maxInputBuffered && isUnhandled)
+    if (more > 0 && total > m_worker.m_budget.limits.maxInputBuffered + extraBytes() && isUnhandled)
         refuse(overloaded("Too many large requests are being received at once: try again in a second."),
                Refusal::InputBudget, unfinishedRequest());
 }
@@ -630,7 +630,8 @@ bool HttpConnection::reserveOutput(const Response &response)
     HttpBudget &budget = m_worker.m_budget;
     const qint64 size = m_source ? sourceCharge(budget.limits) : response.body.size();
     // Sources last long, so they leave a quarter to other responses.
-    const qint64 limit = m_source ? budget.limits.maxOutputBuffered / 4 * 3 : budget.limits.maxOutputBuffered;
+    const qint64 limit
+        = m_source ? budget.limits.maxOutputBuffered / 4 * 3 : budget.limits.maxOutputBuffered + extraBytes();
     qint64 buffered = budget.outputBuffered.load(std::memory_order_relaxed);
     while (buffered + size <= limit) {
         if (budget.outputBuffered.compare_exchange_weak(buffered, buffered + size, std::memory_order_relaxed)) {
@@ -771,15 +772,20 @@ void HttpConnection::turnAway()
         close();
         return;
     }
-    refuse(
-        {503, "overloaded", "This node has reached its connection limit: try another node, or try again in a second."},
-        Refusal::TooManyConnections);
+    refuse(connectionLimit(), Refusal::TooManyConnections);
 }
 
 /// Closes the sending side and waits. Closing at once while the client is still sending would reset the connection and
 /// lose the response (RFC 9112, 9.6).
 void HttpConnection::linger()
 {
+    if (isInReserve()) { // The next essential request must not wait for this client to leave.
+        if (!m_worker.m_budget.reserve.take(Place::Refused)) {
+            close();
+            return;
+        }
+        m_worker.m_budget.release(std::exchange(m_place, Place::Refused));
+    }
     m_channel.finishSending();
     m_state = State::Lingering;
     setDeadline(lingerMs);
@@ -841,7 +847,7 @@ void HttpConnection::close()
     m_worker.m_budget.outputBuffered.fetch_sub(m_outputCharged, std::memory_order_relaxed);
     m_charged = 0;
     m_outputCharged = 0;
-    m_counter.fetch_sub(1, std::memory_order_relaxed);
+    m_worker.m_budget.release(m_place);
     m_worker.forget(*this);
 }
 
@@ -855,6 +861,8 @@ void HttpConnection::watch(quint32 events)
 
 void HttpConnection::setDeadline(int milliseconds)
 {
+    if (isInReserve() && m_place != Place::Node)
+        milliseconds = std::min(milliseconds, reservedMs);
     m_deadline = Clock::now() + std::chrono::milliseconds(milliseconds);
 }
 

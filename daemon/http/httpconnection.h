@@ -10,11 +10,11 @@
 #include "http/requestbody.h"
 #include "http/requesthandler.h"
 #include "http/requesthead.h"
+#include "http/reserve.h"
 #include "http/response.h"
 
 #include <QByteArray>
 
-#include <atomic>
 #include <chrono>
 #include <memory>
 
@@ -44,8 +44,8 @@ public:
     using Clock = std::chrono::steady_clock;
 
     /// Takes ownership of the descriptor (non-blocking). Uses TLS if the worker's HttpBudget has a certificate. id:
-    /// unique within a worker. counter: counts this connection; decremented when it is closed.
-    HttpConnection(HttpWorker &worker, int descriptor, quint64 id, std::atomic<int> &counter);
+    /// unique within a worker. place: already taken; released when the connection is closed.
+    HttpConnection(HttpWorker &worker, int descriptor, quint64 id, Place place);
     ~HttpConnection();
     Q_DISABLE_COPY_MOVE(HttpConnection)
 
@@ -126,10 +126,12 @@ private:
     void chargeInput();
     void chargeOutput();
     void setDeadline(int milliseconds);
+    [[nodiscard]] bool isInReserve() const { return m_place != Place::Client && m_place != Place::Refused; }
+    [[nodiscard]] qint64 extraBytes() const { return m_isEssential ? Reserve::extraBytes : 0; }
 
     HttpWorker &m_worker;
     const quint64 m_id;
-    std::atomic<int> &m_counter;
+    Place m_place;
     Channel m_channel;
     const QByteArray m_client; ///< Its IP address.
     const bool m_needsTls; ///< Plain HTTP needs an Allowance.
@@ -152,6 +154,7 @@ private:
     Handling m_handling;
     std::unique_ptr<HttpServer::Responder> m_responder; ///< Null: ResponseHead prints the response.
     quint8 m_method = 0; ///< Index into HttpMetrics::methods.
+    bool m_isEssential = false; ///< Reserve::isEssential()
     bool m_headOnly = false;
     bool m_http10 = false;
     bool m_closeAfter = false;

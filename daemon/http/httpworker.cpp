@@ -29,6 +29,14 @@ constexpr auto longLent = std::chrono::milliseconds(5); ///< A healthy disk neve
 
 } // namespace
 
+void HttpBudget::release(Place place)
+{
+    if (place == Place::Client)
+        connections.fetch_sub(1, std::memory_order_relaxed);
+    else
+        reserve.release(place);
+}
+
 HttpWorker::HttpWorker(HttpBudget &budget, HandlerFactory makeHandler)
     : m_budget(budget)
     , m_makeHandler(std::move(makeHandler))
@@ -63,15 +71,15 @@ void HttpWorker::start(int number)
     m_ready.wait();
 }
 
-void HttpWorker::adopt(int descriptor, bool turnAway)
+void HttpWorker::adopt(int descriptor, Place place)
 {
     m_open.fetch_add(1, std::memory_order_relaxed);
-    m_mailbox->post([this, descriptor, turnAway] {
+    m_mailbox->post([this, descriptor, place] {
         m_metrics.accepted.add();
         const quint64 id = ++m_lastId;
         auto &connection = m_connections[id];
-        connection = std::make_unique<HttpConnection>(*this, descriptor, id, m_budget.counter(turnAway));
-        if (turnAway)
+        connection = std::make_unique<HttpConnection>(*this, descriptor, id, place);
+        if (place == Place::Refused)
             connection->turnAway();
     });
 }

@@ -7,6 +7,7 @@
 #include "http/httplimits.h"
 #include "http/httpmetrics.h"
 #include "http/requesthandler.h"
+#include "http/reserve.h"
 #include "http/tlsserver.h"
 
 #include <QByteArray>
@@ -31,13 +32,11 @@ struct HttpBudget {
     std::atomic<bool> isStale{false}; ///< All responses say that the node may lack changes of other nodes.
     std::atomic<int> workers{0};
     std::atomic<int> connections{0}; ///< Connections that are served or waiting to be served.
-    /// Connections beyond the limit. They stay open until their clients have read the 503.
-    std::atomic<int> turnedAway{0};
+    Reserve reserve;
     std::atomic<qint64> inputBuffered{0};
     std::atomic<qint64> outputBuffered{0};
 
-    /// Returns the counter for a connection.
-    [[nodiscard]] std::atomic<int> &counter(bool isTurnedAway) { return isTurnedAway ? turnedAway : connections; }
+    void release(Place place); ///< Of a connection that no longer needs it.
 };
 
 /// A thread that serves connections. It waits for them with epoll, because Qt's event loop polls every descriptor in
@@ -62,9 +61,9 @@ public:
     /// for the name of the thread.
     void start(int number);
 
-    /// Takes over a connected, non-blocking descriptor that is already counted in the budget. turnAway: the client
-    /// receives a 503, and the connection is closed.
-    void adopt(int descriptor, bool turnAway);
+    /// Takes over a connected, non-blocking descriptor whose place is already taken in the budget. With Place::Refused,
+    /// the client receives a 503, and the connection is closed.
+    void adopt(int descriptor, Place place);
     /// Counts a client that was disconnected without a response.
     void noteTurnedAway();
     /// Returns whether a client's write blocks the thread. Then it should get no new clients.

@@ -3,15 +3,16 @@
 
 #include "http/listener.h"
 
+#include "http/channel.h"
 #include "logging.h"
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <utility>
 
@@ -23,16 +24,11 @@ namespace
 
 constexpr int backlog = 4096;
 constexpr int retryMs = 100;
+constexpr int firstBytesMs = 1000; ///< A client beyond the limit that stays silent for this long is refused.
+constexpr int decisionsMs = 20;
 constexpr int maxAtOnce = 256; ///< Number of connections to accept before the main thread handles other events.
 
 } // namespace
-
-int maxTurnedAway()
-{
-    rlimit files{};
-    getrlimit(RLIMIT_NOFILE, &files); // Read each time, because it may change while the node is running (prlimit).
-    return static_cast<int>(std::min<rlim_t>(1024, files.rlim_cur / 8));
-}
 
 Listener::Listener(HttpBudget &budget, std::vector<HttpWorker *> workers, QObject *parent)
     : QObject(parent)
@@ -46,6 +42,16 @@ Listener::Listener(HttpBudget &budget, std::vector<HttpWorker *> workers, QObjec
         if (m_notifier)
             m_notifier->setEnabled(true);
     });
+    m_decisions.setInterval(decisionsMs);
+    connect(&m_decisions, &QTimer::timeout, this, &Listener::decideAll);
+}
+
+Listener::~Listener()
+{
+    for (auto &[id, waiting] : m_waiting) {
+        waiting.notifier.reset();
+        ::close(waiting.descriptor);
+    }
 }
 
 bool Listener::listen(const QHostAddress &address, quint16 port)
@@ -62,6 +68,8 @@ void Listener::close()
 {
     m_notifier.reset();
     m_server.close();
+    while (!m_waiting.empty())
+        decide(m_waiting.begin()->first, true);
 }
 
 void Listener::acceptAll()
@@ -92,17 +100,90 @@ void Listener::pause(int error)
 void Listener::deal(int descriptor)
 {
     m_exhausted = false;
-    const bool turnAway = m_budget.connections.load(std::memory_order_relaxed) >= m_budget.limits.maxConnections;
+    if (const auto place = takePlace(descriptor))
+        handOver(descriptor, *place);
+    else
+        wait(descriptor);
+}
+
+/// Lets a connection wait for a place. If necessary, it displaces the oldest one that is no prober, so idle clients
+/// cannot block others.
+void Listener::wait(int descriptor)
+{
+    while (!m_budget.reserve.take(Place::Undecided)) {
+        const auto oldest = std::ranges::find_if(m_waiting, [](const auto &one) { return !one.second.isProber; });
+        decide((oldest != m_waiting.end() ? oldest : m_waiting.begin())->first, true);
+    }
+    const quint64 id = ++m_lastId;
+    auto notifier = std::make_unique<QSocketNotifier>(descriptor, QSocketNotifier::Read);
+    connect(notifier.get(), &QSocketNotifier::activated, this, [this, id] {
+        m_waiting.at(id).notifier->setEnabled(false); // The bytes stay unread. If they do not suffice, the timer helps.
+        decide(id, false);
+    });
+    m_waiting.emplace(id,
+                      Waiting{descriptor, std::move(notifier), QDeadlineTimer(firstBytesMs),
+                              m_budget.reserve.isProber(clientAddress(descriptor))});
+    if (!m_decisions.isActive())
+        m_decisions.start();
+}
+
+/// Hands a waiting connection over if it gets a place. mustLeave: it is refused otherwise.
+void Listener::decide(quint64 id, bool mustLeave)
+{
+    const int descriptor = m_waiting.at(id).descriptor;
+    const auto place = takePlace(descriptor);
+    if (!place && !mustLeave)
+        return;
+    m_waiting.erase(id);
+    m_budget.reserve.release(Place::Undecided);
+    handOver(descriptor, place.value_or(Place::Refused));
+}
+
+void Listener::decideAll()
+{
+    for (auto next = m_waiting.begin(); next != m_waiting.end();) {
+        const auto &[id, waiting] = *next++;
+        const bool isLate = waiting.deadline.hasExpired();
+        if (isLate || !waiting.notifier->isEnabled())
+            decide(id, isLate);
+    }
+    if (m_waiting.empty())
+        m_decisions.stop();
+}
+
+/// Takes a place for a connection, or returns Place::Refused without taking it. Returns nothing if it has to wait.
+std::optional<Place> Listener::takePlace(int descriptor)
+{
+    if (m_budget.connections.load(std::memory_order_relaxed) < m_budget.limits.maxConnections) {
+        m_budget.connections.fetch_add(1, std::memory_order_relaxed);
+        return Place::Client;
+    }
+    std::array<char, 64> first{};
+    const ssize_t size = recv(descriptor, first.data(), first.size(), MSG_PEEK);
+    if (size <= 0)
+        return size < 0 && errno == EAGAIN ? std::nullopt : std::optional(Place::Refused);
+    Reserve &reserve = m_budget.reserve;
+    if (first.front() == tlsHandshakeRecord && m_budget.tls.isLoaded()) {
+        if (reserve.isProber(clientAddress(descriptor)) && reserve.take(Place::KnownTls))
+            return Place::KnownTls;
+        return reserve.take(Place::OtherTls) ? Place::OtherTls : Place::Refused;
+    }
+    const auto place = reserve.placeFor({first.data(), size});
+    return place && (*place == Place::Refused || reserve.take(*place)) ? place : std::nullopt;
+}
+
+/// Gives a connection to a worker. If too many are being refused, it is closed without a response.
+void Listener::handOver(int descriptor, Place place)
+{
     HttpWorker &worker = nextWorker();
-    if (turnAway && m_budget.turnedAway.load(std::memory_order_relaxed) >= maxTurnedAway()) {
+    if (place == Place::Refused && !m_budget.reserve.take(place)) {
         ::close(descriptor);
         worker.noteTurnedAway();
         return;
     }
     const int on = 1;
     setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-    m_budget.counter(turnAway).fetch_add(1, std::memory_order_relaxed);
-    worker.adopt(descriptor, turnAway);
+    worker.adopt(descriptor, place);
 }
 
 /// Returns the next worker in turn; one that hangs only if all do.

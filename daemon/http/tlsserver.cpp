@@ -125,6 +125,12 @@ std::optional<QString> TlsServer::load(const QString &certificateFile, const QSt
     return std::nullopt;
 }
 
+bool TlsServer::isLoaded() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_context != nullptr;
+}
+
 TlsSession TlsServer::accept(int descriptor) const
 {
     const std::lock_guard lock(m_mutex);

@@ -29,6 +29,7 @@ public:
     /// something is wrong, nothing changes. The error is one sentence that says what to do.
     [[nodiscard]] std::optional<QString> load(const QString &certificateFile, const QString &keyFile);
 
+    [[nodiscard]] bool isLoaded() const;
     /// Returns the TLS session for a new connection; null if load() has not been called yet: the node uses plain HTTP.
     [[nodiscard]] TlsSession accept(int descriptor) const;
 

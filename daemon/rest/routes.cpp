@@ -203,6 +203,19 @@ std::vector<RouteRule> routeRules()
     return rules;
 }
 
+QByteArrayList essentialRequests()
+{
+    QByteArrayList requests;
+    for (const Route &route : routeTable) {
+        const QByteArray path(route.pattern);
+        if (route.access == Access::Members)
+            requests += "POST " + path;
+        else if (path == "/livez" || path == "/readyz" || path == "/metrics")
+            requests += QByteArrayList{"GET " + path, "HEAD " + path};
+    }
+    return requests;
+}
+
 const QByteArrayList &routeLabels()
 {
     static const auto labels = [] {

@@ -52,6 +52,9 @@ struct Route {
 /// Returns the rules for QHttpServer, in the order of routes().
 [[nodiscard]] std::vector<RouteRule> routeRules();
 
+/// Returns the requests that a full node still serves, for Reserve::setEssential().
+[[nodiscard]] QByteArrayList essentialRequests();
+
 /// Returns the names of routes in the metrics. Handling::route is an index into them.
 [[nodiscard]] const QByteArrayList &routeLabels();
 inline constexpr size_t waitingLabel = 1; ///< Of a read that had to wait.

@@ -865,7 +865,7 @@ void TestHostile::refusedClientsTakeNoPlaces()
     std::vector<RawClient> turnedAway;
     for (int i = 0; i < 50; ++i) {
         turnedAway.push_back(client());
-        QCOMPARE(statusOf(turnedAway.back().readResponse()), 503);
+        QCOMPARE(statusOf(turnedAway.back().request("GET", "/app")), 503);
     }
     QCOMPARE(metric("nesoi_http_connections"), 10);
     served.pop_back();
@@ -877,7 +877,7 @@ void TestHostile::refusedClientsTakeNoPlaces()
     QVERIFY(awaitConnections(1));
 }
 
-/// With 80 descriptors, 10 clients receive a 503. More are disconnected without a response.
+/// With 80 descriptors, 3 clients receive a 503. More are disconnected without a response.
 void TestHostile::refusedClientsLeaveDescriptorsToOthers()
 {
     QVERIFY(startNode({u"--max-connections"_s, u"20"_s}));
@@ -901,7 +901,7 @@ void TestHostile::refusedClientsLeaveDescriptorsToOthers()
         told += response.has_value();
     }
     const qint64 rounds = 1 + millisecondsSince(begin) / 1000; // A refused client keeps its place for longer than that.
-    QVERIFY2(told >= 10 && told <= 10 * rounds, QByteArray::number(told));
+    QVERIFY2(told >= 3 && told <= 3 * rounds, QByteArray::number(told));
     QCOMPARE(metric("nesoi_http_connections"), 20);
     QTRY_COMPARE(metric("nesoi_http_refused_total{reason=\"too_many_connections\"}"), 200);
     QTRY_COMPARE(metric("nesoi_http_connections_total"), 220);

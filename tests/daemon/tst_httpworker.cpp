@@ -270,7 +270,7 @@ private:
     {
         budget.connections.fetch_add(1);
         newestSocket = accept4(m_listening, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
-        worker->adopt(newestSocket, false);
+        worker->adopt(newestSocket, Place::Client);
     }
 
     int m_listening;
