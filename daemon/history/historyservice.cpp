@@ -55,13 +55,14 @@ void HistoryService::start()
     m_thread.start();
 }
 
-/// Runs work on the thread, or refuses it if too much is waiting there.
+/// Runs work on the thread, or refuses it if too much is waiting there. waiting: counts the work of its kind.
 template <typename Answer, typename Work>
-void HistoryService::run(const std::function<void(Answer &&)> &answer, const Answer &refusal, Work work)
+void HistoryService::run(std::atomic<int> &waiting, const std::function<void(Answer &&)> &answer, const Answer &refusal,
+                         Work work)
 {
-    const bool isRefused = ++m_waiting > maxWaitingReaders;
-    const auto begin = [this, answer, refusal, work, isRefused] {
-        --m_waiting;
+    const bool isRefused = ++waiting > maxWaitingReaders;
+    const auto begin = [&waiting, answer, refusal, work, isRefused] {
+        --waiting;
         if (isRefused)
             answer(Answer(refusal));
         else
@@ -72,12 +73,12 @@ void HistoryService::run(const std::function<void(Answer &&)> &answer, const Ans
 
 void HistoryService::find(const HistoryQuery &query, const std::function<void(Found &&)> &answer)
 {
-    run<Found>(answer, tooManyReaders(), [this, query, answer] { m_loop->find(query, answer); });
+    run<Found>(m_waiting, answer, tooManyReaders(), [this, query, answer] { m_loop->find(query, answer); });
 }
 
 void HistoryService::read(const VersionName &version, const std::function<void(Text &&)> &answer)
 {
-    run<Text>(answer, tooManyReaders(), [this, version, answer] { m_loop->read(version, answer); });
+    run<Text>(m_waiting, answer, tooManyReaders(), [this, version, answer] { m_loop->read(version, answer); });
 }
 
 void HistoryService::rebuild(const StateQuery &query, const std::function<void(Rebuilt &&)> &answer)
@@ -90,7 +91,7 @@ void HistoryService::rebuild(const StateQuery &query, const std::function<void(R
     std::shared_ptr<void> reservation(nullptr, [reserved = m_reservedBytes, bytes](void *) { *reserved -= bytes; });
     if (before > 0 && before + bytes > maxReservedBytes)
         reservation.reset();
-    run<Rebuilt>(answer, tooManyReaders(), [this, query, reservation, answer] {
+    run<Rebuilt>(m_waiting, answer, tooManyReaders(), [this, query, reservation, answer] {
         if (reservation.use_count() == 0)
             answer(tooManyReaders());
         else
@@ -107,9 +108,8 @@ void HistoryService::print(const std::shared_ptr<StatePrinter> &printer, const S
 void HistoryService::respondToPeer(const QByteArray &request,
                                    const std::function<void(std::optional<QByteArray> &&)> &answer)
 {
-    // Clients must not keep other nodes from copying the history. Each node sends only a few requests at once.
-    QMetaObject::invokeMethod(
-        m_loop.get(), [this, request, answer] { answer(m_loop->respondToPeer(request)); }, Qt::QueuedConnection);
+    run<std::optional<QByteArray>>(m_waitingPeers, answer, std::nullopt,
+                                   [this, request, answer] { answer(m_loop->respondToPeer(request)); });
 }
 
 } // namespace nesoi

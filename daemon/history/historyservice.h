@@ -82,7 +82,7 @@ public:
 
 private:
     template <typename Answer, typename Work>
-    void run(const std::function<void(Answer &&)> &answer, const Answer &refusal, Work work);
+    void run(std::atomic<int> &waiting, const std::function<void(Answer &&)> &answer, const Answer &refusal, Work work);
 
     const Store &m_store;
     std::atomic<bool> m_isCopied{false};
@@ -91,6 +91,7 @@ private:
     QThread m_thread;
     std::unique_ptr<HistoryLoop> m_loop; ///< Lives on that thread and is deleted with it.
     std::atomic<int> m_waiting{0}; ///< Requests that the thread has not begun.
+    std::atomic<int> m_waitingPeers{0}; ///< Counted apart, so that clients cannot keep a node from copying the history.
 };
 
 } // namespace nesoi
