@@ -29,7 +29,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Dead nodes in {{ $labels.job }}: {{ $value }}."
-          description: Find them with nesoi members. Start them, or remove them with DELETE /cluster/members/ID.
+          description: Find them with nesoi members. Start them, or remove them with nesoi members --remove ID.
 
       - alert: NesoiNodeCutOff
         expr: nesoi_cluster_cut_off == 1
