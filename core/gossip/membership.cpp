@@ -20,6 +20,7 @@ constexpr int minProbes = 9; // With 5 % loss each way, all of them are lost onc
 constexpr int probesAfterReport = 3;
 constexpr int suspicionIntervals = 2;
 constexpr int probesPerInterval = 5;
+constexpr MonotonicMs lateHeartbeatIntervals = 30; // The last heartbeat of a stopped member has spread by then.
 
 /// Inserts an id into a sorted list, or erases it.
 void insertOrErase(std::vector<NodeId> &ids, NodeId id, bool put)
@@ -89,6 +90,8 @@ KnownMember *Membership::reportHeartbeat(NodeId id, quint64 generation, quint64 
     else
         member->detector.reportHeartbeat(now);
     setState(*member, MemberState::Alive, now);
+    if (now - member->liveSince > lateHeartbeatIntervals * m_settings.intervalMs)
+        member->mayBePredecessor = false; // It runs beside this node, whichever address it reports.
     return member;
 }
 

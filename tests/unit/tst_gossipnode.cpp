@@ -57,6 +57,7 @@ public:
     MonotonicMs now = 1000;
     qsizetype largestDatagram = 0;
     qint64 maxResponseBytes = 100'000;
+    std::optional<NetworkAddress> guessedAddress; ///< What all nodes take for their own address, as in containers.
 
     /// Adds nodes that have the first one as their seed.
     explicit Cluster(size_t nodes, GossipSettings nodeSettings = {})
@@ -75,7 +76,7 @@ public:
         GossipIdentity identity{.id = id.value_or(idOf(index)),
                                 .generation = ++node.generation,
                                 .startedAtMs = (wallAtStart + now * 1000) / 1000,
-                                .address = addressOf(index),
+                                .address = guessedAddress.value_or(addressOf(index)),
                                 .version = "0.1.0"};
         node.gossip = std::make_unique<GossipNode>(identity, settings, *node.store, [this] { return m_random(); });
         node.gossip->setSeeds(std::move(seeds));
@@ -301,6 +302,7 @@ private Q_SLOTS:
     void anOldDeletionIsSentToAMemberThatMissedIt();
     void anOldDeletionWithLargeFieldsIsSentToo();
     void anOldDeletionIsSentAgainAfterAFullDisk();
+    void aRunningMemberWithTheSameAddressIsNoPredecessor();
     void equalInputsGiveEqualOutputs();
 };
 
@@ -839,6 +841,24 @@ void TestGossipNode::anOldDeletionIsSentAgainAfterAFullDisk()
     cluster[1].hasFullDisk = false;
     cluster.gossip(1).setHealthy(true);
     QVERIFY(cluster.runUntil(4000, [&] { return !cluster[1].store->find(path); }));
+}
+
+void TestGossipNode::aRunningMemberWithTheSameAddressIsNoPredecessor()
+{
+    Cluster cluster(4);
+    cluster.guessedAddress = addressOf(3); // No node runs there, so nodes 1 and 2 know each other only through node 0.
+    for (size_t i = 0; i < 3; ++i) {
+        cluster[i].generation = 1;
+        cluster.start(i);
+    }
+    cluster.run(60 * MonotonicMs(cluster.settings.intervalMs));
+    QCOMPARE(cluster.stateOf(2, 1), MemberState::Alive);
+    QCOMPARE(std::ssize(cluster.gossip(1).roster().members), 2);
+
+    cluster.kill(2);
+    QVERIFY(cluster.runUntil(30'000, [&] { return cluster.stateOf(2, 1) == MemberState::Dead; }));
+    cluster.run(5000);
+    QVERIFY(cluster.allSee(2, MemberState::Dead));
 }
 
 void TestGossipNode::equalInputsGiveEqualOutputs()
