@@ -43,7 +43,7 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     updateDetails(message);
     updateEntries(message);
     if (sender->generation == 1 && sender->state != MemberState::Left)
-        sender->firstRun = {.address = sender->address, .heardAt = now};
+        sender->firstRun = {.address = sender->address, .heardAt = now, .startedAtMs = head.startedAtMs};
     // After a restore of its data file, the sender may have reached the heartbeat and the revision of its former
     // process. These details make it continue with a higher generation.
     if (const MemberDetails &known = sender->details; head.kind == MessageKind::Syn && known.revision != 0

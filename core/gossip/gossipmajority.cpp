@@ -48,7 +48,7 @@ MonotonicMs heardFromMajority(const Membership &members, int majority)
 }
 
 /// Returns the members at whose address a node with a new data file has been heard since their last sign of life. That
-/// node must also have appeared later, or a delayed datagram of its predecessor would count against it.
+/// node must also have started and appeared later, or a delayed datagram of its predecessor would count against it.
 std::set<NodeId> replacedByOthers(const Membership &members)
 {
     std::map<NetworkAddress, const KnownMember *> lastHeard;
@@ -66,6 +66,7 @@ std::set<NodeId> replacedByOthers(const Membership &members)
             continue;
         const KnownMember &successor = *found->second;
         if (successor.firstRun.heardAt > member->heardAt
+            && successor.firstRun.startedAtMs >= member->firstRun.startedAtMs
             && std::min(successor.firstRun.heardAt, successor.liveSince) >= member->liveSince)
             replaced.insert(member->id);
     }

@@ -53,6 +53,7 @@ struct KnownMember {
     struct FirstRun {
         NetworkAddress address{};
         MonotonicMs heardAt = -1;
+        quint64 startedAtMs = 0;
     } firstRun{};
 
     [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }

@@ -303,6 +303,7 @@ private Q_SLOTS:
     void anOldDeletionWithLargeFieldsIsSentToo();
     void anOldDeletionIsSentAgainAfterAFullDisk();
     void aRunningMemberWithTheSameAddressIsNoPredecessor();
+    void aLateDatagramOfAPredecessorReplacesNoMember();
     void equalInputsGiveEqualOutputs();
 };
 
@@ -859,6 +860,26 @@ void TestGossipNode::aRunningMemberWithTheSameAddressIsNoPredecessor()
     QVERIFY(cluster.runUntil(30'000, [&] { return cluster.stateOf(2, 1) == MemberState::Dead; }));
     cluster.run(5000);
     QVERIFY(cluster.allSee(2, MemberState::Dead));
+}
+
+void TestGossipNode::aLateDatagramOfAPredecessorReplacesNoMember()
+{
+    Cluster cluster(2);
+    cluster.start(0);
+    const auto hear = [&cluster](NodeId sender, quint64 startedAtMs) {
+        cluster.run(tickMs);
+        const MessageHeader header{
+            .kind = MessageKind::Syn, .sender = sender, .generation = 1, .heartbeat = 1, .startedAtMs = startedAtMs};
+        cluster.gossip(0).receive(addressOf(1), encode({.header = header}, clusterHash(cluster.settings.cluster)),
+                                  cluster.now, wallAtStart + cluster.now * 1000);
+    };
+    const auto savedAsLeft
+        = [&cluster] { return std::ranges::count(cluster.gossip(0).roster().members, true, &RosterEntry::hasLeft); };
+    hear(idOf(2), 2000);
+    hear(idOf(1), 1000);
+    QCOMPARE(savedAsLeft(), 0);
+    hear(idOf(3), 3000);
+    QCOMPARE(savedAsLeft(), 2);
 }
 
 void TestGossipNode::equalInputsGiveEqualOutputs()
