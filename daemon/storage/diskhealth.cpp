@@ -40,10 +40,11 @@ std::optional<StorageError> DiskHealth::run(const Operation &operation)
     return error;
 }
 
-/// Records the result of an operation, and logs when writes begin to fail or succeed again.
+/// Records the result of an operation, and logs when writes begin to fail or succeed again. A small write may still
+/// fit on a full disk, so its success proves nothing.
 void DiskHealth::record(const std::optional<StorageError> &error)
 {
-    if (!error && !m_failingSince)
+    if (!error && (!m_failingSince || m_log.mayLackSpace()))
         return;
     const auto now = SteadyClock::now();
     if (!error) {

@@ -30,10 +30,11 @@ public:
 
     /// Performs a disk operation and records its result.
     std::optional<StorageError> run(const Operation &operation);
-    /// If the last operation failed, tests once a second whether the disk accepts writes again. This is also needed
+    /// While isFailing(), tests once a second whether the disk accepts writes again. This is also needed
     /// under load: a write that fails because the disk is full frees no space, but a probe may.
     void probeWhenDue();
-    [[nodiscard]] bool isFailing() const { return m_failingSince.has_value(); } ///< The last operation failed.
+    /// Returns whether an operation has failed, and none has succeeded since that was as large as the refused ones.
+    [[nodiscard]] bool isFailing() const { return m_failingSince.has_value(); }
     [[nodiscard]] Time nextProbe() const { return m_nextProbe; }
 
     /// Returns an error if watch() has found that the current operation hangs.
@@ -41,7 +42,7 @@ public:
     /// Returns why the disk does not accept writes, or nothing if it does.
     [[nodiscard]] std::optional<StorageError> error() const;
     /// Finds and logs an operation that has not finished for 5 s. Call it at least once a second. Returns false while
-    /// there is an error(), and for a second after each failure, even if smaller operations have succeeded since.
+    /// there is an error(), and for a second after each failure.
     [[nodiscard]] bool watch();
 
 private:
@@ -61,7 +62,7 @@ private:
     std::atomic<Time::duration> m_hangingOperation{}; ///< m_operationBegan of the last one that has hung.
     std::atomic<bool> m_hasFailed = false; ///< Since the last watch().
     mutable std::mutex m_mutex; ///< Guards m_error.
-    std::optional<StorageError> m_error; ///< Of the last operation.
+    std::optional<StorageError> m_error; ///< Of the last failed operation, while isFailing().
 };
 
 } // namespace nesoi

@@ -192,7 +192,7 @@ struct SqliteLog::Private {
     QByteArray nativeWal;
     bool joinsCluster = false;
     qint64 historyBudget = 0;
-    qint64 failedBytes = 0; // Size of the rows that could not be written last.
+    qint64 failedBytes = 0; // Size of the largest rows that were refused, until the disk has taken as much.
     History history;
     std::vector<qint64> outdated; // In rows.
     Statistics counters;
@@ -459,12 +459,15 @@ std::optional<StorageError> SqliteLog::Private::append(std::span<Record *const> 
     qint64 sequence = lastSequence;
     for (auto record = records.begin(); written && record != records.end(); ++record)
         written = insert(**record, ++sequence);
+    qint64 bytes = 0;
+    for (const Record *record : records)
+        bytes += rowBytes(*record);
     if (auto error = commit(written)) {
-        failedBytes = 0;
-        for (const Record *record : records)
-            failedBytes += rowBytes(*record);
+        failedBytes = std::max(failedBytes, bytes);
         return error;
     }
+    if (bytes + pageSize > failedBytes) // SQLite writes whole pages.
+        failedBytes = 0;
 
     for (Record *record : records)
         record->sequence = quint64(++lastSequence);
@@ -749,6 +752,11 @@ std::optional<StorageError> SqliteLog::probe()
     }
     d->failedBytes = 0;
     return std::nullopt;
+}
+
+bool SqliteLog::mayLackSpace() const
+{
+    return d->failedBytes > 0;
 }
 
 std::optional<StorageError> SqliteLog::checkpoint()

@@ -117,6 +117,8 @@ public:
     [[nodiscard]] std::optional<StorageError> prune(int maxRows);
     /// Tests with a write that changes nothing whether the disk accepts writes again.
     [[nodiscard]] std::optional<StorageError> probe();
+    /// Returns whether the disk has refused records, and has not taken a write or a probe of that size since.
+    [[nodiscard]] bool mayLackSpace() const;
     /// Moves the write-ahead log into the file (for a clean shutdown).
     [[nodiscard]] std::optional<StorageError> checkpoint();
 

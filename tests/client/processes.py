@@ -86,6 +86,9 @@ class Node:
     def send_signal(self, number: int) -> None:
         self._process.send_signal(number)
 
+    def log(self) -> str:
+        return self._log.read_text()
+
     def limit_files(self, size: int = resource.RLIM_INFINITY) -> None:
         """Lets writes beyond this size of a file fail, as on a full disk. Without a size, it ends the limit."""
         resource.prlimit(self._process.pid, resource.RLIMIT_FSIZE, (size, resource.RLIM_INFINITY))

@@ -111,6 +111,11 @@ class StaleMarks(StaleTest):
             self.good.put(f"/srv/web/{number}", {"endpoints": {}})
             eventually("the node has the host", lambda: str(number) in self.full.alive_hosts("web"), LIMIT)
             self.assertEqual(self.ask(SHOP).headers[STALE], "true")
+            self.assertEqual(metric(self.full, "nesoi_storage_ready"), 0)
+        self.assertNotIn("Writes succeed again", self.full.log())
+        self.full.limit_files()
+        eventually("the node has caught up", lambda: self.full.request("GET", "/readyz")[0] == 200, LIMIT)
+        self.assertEqual(len(self.full.get(SHOP)["config"]), 900_000)
 
     def test_conditional_writes_are_refused_before_they_reach_the_leader(self):
         self.fill_disk()
