@@ -165,7 +165,9 @@ void GossipNode::Private::tellOfDead(const KnownMember &to, const IdRange &range
         const bool isSoonForgotten = now - dead.since > settings.forgetAfterMs - settings.forgetAfterMs / 24;
         const auto theirs = std::ranges::lower_bound(known, id, {}, &DigestEntry::id);
         const bool isKnown = theirs != known.end() && theirs->id == id;
-        const bool isNews = !isKnown && (dead.wasSeenDying || to.heartbeat < newcomerHeartbeats);
+        // A removed member stays in lost(). The receiver would count it for the majority.
+        const bool isNews
+            = !isKnown && dead.state == MemberState::Dead && (dead.wasSeenDying || to.heartbeat < newcomerHeartbeats);
         const bool mayBeSuccessor = to.address == dead.address && (!isKnown || theirs->revision == 0);
         if (range.contains(id) && !isSoonForgotten && (isNews || mayBeSuccessor))
             unknown.push_back(id);

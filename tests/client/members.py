@@ -46,3 +46,8 @@ class Members(ClientTest):
             self.assertEqual((result.returncode, result.stdout), (0, f"removed {id}\n"))
         self.assertRegex(self.call(first, "members", "--ids").stdout, rf"(?m)^{id} +127.0.0.1:{second.port} +left ")
         self.assertEqual(first.get("/cluster")["majority"], 1)
+
+        newcomer = self.start_node("--seed", f"127.0.0.1:{first.port}")
+        eventually("the new node has the history", lambda: "Copied the history" in newcomer.log(), LIMIT)
+        self.assertNotIn("is dead", newcomer.log())
+        self.assertNotIn(id, [member["id"] for member in newcomer.get("/cluster")["members"]])
