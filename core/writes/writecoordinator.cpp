@@ -144,9 +144,14 @@ void WriteCoordinator::tick()
     }
     for (const quint64 id : late) {
         const Write &write = m_writes.at(id);
-        finish(id,
-               {.problem = tooFewCopies(write.copies(), write.required),
-                .decidedBy = write.outcome ? write.outcome->decidedBy : DecidedBy::None});
+        Problem problem = tooFewCopies(write.copies(), write.required);
+        if (write.outcome && !write.outcome->newSecret.isEmpty()) // A repeated write would not show the secret.
+            problem.detail = "Only " + QByteArray::number(write.copies()) + " of " + QByteArray::number(write.required)
+                + " disks have confirmed the new token. It exists, but its secret cannot be shown: see /cluster, "
+                  "then delete the token and create it again.";
+        finish(
+            id,
+            {.problem = std::move(problem), .decidedBy = write.outcome ? write.outcome->decidedBy : DecidedBy::None});
     }
     m_turns.tick(now);
     m_responder.tick();

@@ -3,6 +3,7 @@
 
 # The client nesoi with real nodes.
 foreach(case
+    Advice
     Applying
     ApplyingRollouts
     BareFiles

@@ -4,10 +4,11 @@
 """nesoi members."""
 
 import os
+import signal
 import subprocess
 
 from patience import eventually
-from processes import LIMIT, ClientTest, clean_environment
+from processes import LIMIT, ClientTest, Node, clean_environment
 
 
 class Members(ClientTest):
@@ -51,3 +52,34 @@ class Members(ClientTest):
         eventually("the new node has the history", lambda: "Copied the history" in newcomer.log(), LIMIT)
         self.assertNotIn("is dead", newcomer.log())
         self.assertNotIn(id, [member["id"] for member in newcomer.get("/cluster")["members"]])
+
+
+class Advice(ClientTest):
+    """Errors and warnings name the step that helps."""
+
+    def start_keyed_node(self, *options: object) -> Node:
+        key, self.admin = self.folder / "key", self.folder / "admin"
+        if not key.exists():
+            subprocess.run([self.nesoid, "--new-cluster-key", key], check=True)
+            self.admin.write_bytes(subprocess.check_output([self.nesoid, "--cluster-key-file", key, "--admin-token"]))
+        node = self.start_node("--cluster-key-file", key, *options)
+        node.token = self.admin.read_text().strip()
+        return node
+
+    def test_only_an_administrator_removes_a_node(self):
+        node, token = self.start_keyed_node(), self.folder / "token"
+        token.write_text(node.put("/tokens/ops", {"allow": {"/": "write"}})["token"])
+        result = self.call(node, "members", "--remove", "0" * 15 + "2", "--token-file", token)
+        self.assertEqual(result.returncode, 1)
+        self.assertIn('needs an administrator\'s token, and "ops" is not one', result.stderr)
+
+    def test_a_new_token_without_its_copies_must_be_created_again(self):
+        first = self.start_keyed_node()
+        second = self.start_keyed_node("--seed", f"127.0.0.1:{first.port}")
+        eventually("the second node confirms copies",
+                   lambda: first.request("PUT", "/app/a?copies=2", {"name": "a", "config": 1})[0] < 300, LIMIT)
+        second.send_signal(signal.SIGSTOP)
+        result = self.call(first, "put", "/tokens/shop", "--copies", 2, "--token-file", self.admin,
+                           text='{"name": "shop", "allow": {}}')
+        self.assertIn("delete the token and create it again", result.stderr)
+        self.assertEqual(first.request("GET", "/tokens/shop")[0], 200)

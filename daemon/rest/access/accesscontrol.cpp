@@ -98,6 +98,13 @@ QByteArrayList ownNames(const QByteArray &publicUrl)
             QUrl::fromEncoded(publicUrl).host(QUrl::EncodeUnicode).toLower().toUtf8()};
 }
 
+Problem noAdministrator(const Token &token)
+{
+    return {403, "forbidden",
+            "This request needs an administrator's token, and \"" + token.name
+                + "\" is not one: use the token that nesoid --admin-token prints."};
+}
+
 QByteArray named(Right right, const QByteArray &path)
 {
     return toText(right).toByteArray() + " permission on " + path;
@@ -269,7 +276,9 @@ Result<TokenPointer, Problem> AccessControl::authorize(const Request &request, A
     const auto missing = missingRight(*token, request, needed, resource);
     if (!missing)
         return token;
-    return hasToken ? forbidden(*token, *missing) : missingToken();
+    if (!hasToken)
+        return missingToken();
+    return needed == Access::Administrator ? noAdministrator(*token) : forbidden(*token, *missing);
 }
 
 /// Returns whether the request may come from a web page that pretends that this node is its own origin (DNS rebinding):
