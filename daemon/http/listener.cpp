@@ -26,6 +26,7 @@ constexpr int backlog = 4096;
 constexpr int retryMs = 100;
 constexpr int firstBytesMs = 1000; ///< A client beyond the limit that stays silent for this long is refused.
 constexpr int decisionsMs = 20;
+constexpr int limitWarningMs = 60'000;
 constexpr int maxAtOnce = 256; ///< Number of connections to accept before the main thread handles other events.
 
 } // namespace
@@ -157,6 +158,13 @@ std::optional<Place> Listener::takePlace(int descriptor)
     if (m_budget.connections.load(std::memory_order_relaxed) < m_budget.limits.maxConnections) {
         m_budget.connections.fetch_add(1, std::memory_order_relaxed);
         return Place::Client;
+    }
+    if (m_limitWarning.hasExpired()) {
+        m_limitWarning.setRemainingTime(limitWarningMs);
+        qCWarning(lcHttp,
+                  "This node has reached its connection limit of %d, and refuses further clients. Raise "
+                  "--max-connections and the limit on open files, or spread the clients over more nodes.",
+                  m_budget.limits.maxConnections);
     }
     std::array<char, 64> first{};
     const ssize_t size = recv(descriptor, first.data(), first.size(), MSG_PEEK);

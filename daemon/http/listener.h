@@ -67,6 +67,7 @@ private:
     std::map<quint64, Waiting> m_waiting; ///< In the order of their arrival.
     quint64 m_lastId = 0;
     QTimer m_decisions; ///< Runs while connections wait.
+    QDeadlineTimer m_limitWarning; ///< Until it expires, the connection limit is not logged again.
     bool m_exhausted = false; ///< The lack of descriptors was already logged.
 };
 

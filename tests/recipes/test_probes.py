@@ -102,6 +102,7 @@ class FullNode(RecipeTest):
         with self.connect(node) as connection, connection.makefile("rb") as responses:
             connection.sendall(b"GET /livez HTTP/1.1\r\nHost: node\r\n\r\nGET /events HTTP/1.1\r\nHost: node\r\n\r\n")
             self.assertEqual(responses.read().count(b"HTTP/1.1 "), 1)
+        self.assertEqual(node.log().count("has reached its connection limit of 3"), 1)
         clients.pop().close()
         eventually("a client is served again", lambda: self.status(node, "/app") == 200)
 
