@@ -69,8 +69,7 @@ int showMembers(CommonOptions &common, bool showsIds)
     for (const ConfigValue &node : memberOf(cluster, "members").children) {
         // A node that is not ready announces the lowest priority.
         if (memberOf(node, "state").text == "alive" && memberOf(node, "priority").text == "-1000")
-            log(memberOf(node, "address").text
-                + " is not ready, unless it has --priority -1000. Its /readyz says why.");
+            log(memberOf(node, "address").text + " does not seem to be ready: its /readyz says why.");
     }
     return Success;
 }

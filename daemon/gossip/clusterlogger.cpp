@@ -7,6 +7,8 @@
 #include "gossip/hostaddress.h"
 #include "logging.h"
 
+#include <QByteArrayList>
+
 #include <algorithm>
 #include <cmath>
 #include <utility>
@@ -24,6 +26,20 @@ constexpr MonotonicMs dataWarningPause = 60'000;
 QByteArray nameOf(const Member &member)
 {
     return member.address.toText() + " (" + member.id.toHex() + ')';
+}
+
+/// Returns the advice for a node that has not found its cluster.
+QByteArray adviceOnSeeds(const GossipNode &gossip)
+{
+    constexpr qsizetype maxNamed = 5;
+    QByteArrayList silent;
+    for (const NetworkAddress &seed : gossip.silentSeeds()) {
+        if (const QByteArray text = seed.toText(); silent.size() < maxNamed && !silent.contains(text))
+            silent.append(text);
+    }
+    const QByteArray advice
+        = "Check --seed, that the seeds are running, and that the firewall allows UDP and TCP between the nodes.";
+    return silent.isEmpty() ? advice : QByteArray("No seed responds at " + silent.join(", ") + ". " + advice);
 }
 
 constexpr size_t maxSenders = 20; ///< Per minute, because sender addresses can be forged.
@@ -45,7 +61,7 @@ const char *reasonOf(EnvelopeError error)
 
 } // namespace
 
-void ClusterLogger::note(const ClusterView &view, MonotonicMs now)
+void ClusterLogger::note(const ClusterView &view, const GossipNode &gossip, MonotonicMs now)
 {
     for (const Member &member : view.members) {
         if (member.id == view.self)
@@ -57,13 +73,13 @@ void ClusterLogger::note(const ClusterView &view, MonotonicMs now)
         = [&view](NodeId id) { return std::ranges::find(view.members, id, &Member::id) == view.members.end(); };
     std::erase_if(m_states, [&isGone](const auto &known) { return isGone(known.first); });
     std::erase_if(m_wrongClocks, isGone);
-    noteData(view, now);
+    noteData(view, gossip, now);
     noteLeader(view);
-    noteMajority(view);
+    noteMajority(view, gossip);
     noteRefused(view.gossip, now);
 }
 
-void ClusterLogger::noteData(const ClusterView &view, MonotonicMs now)
+void ClusterLogger::noteData(const ClusterView &view, const GossipNode &gossip, MonotonicMs now)
 {
     if (view.hasData) {
         if (!std::exchange(m_warnsOfDataAt, std::nullopt))
@@ -78,9 +94,10 @@ void ClusterLogger::noteData(const ClusterView &view, MonotonicMs now)
                && std::ranges::count(view.members, 0, &Member::partsToCompare) == std::ssize(view.members)) {
         m_warnsOfDataAt = now + dataWarningPause;
         qCWarning(lcGossip,
-                  "This node lacks the cluster's data and refuses requests. Check that it can reach a node with data "
-                  "over UDP and TCP. If there is none, bootstrap the cluster: start this node once with --begin-alone "
-                  "if-empty, or with --begin-alone always if all complete copies are lost.");
+                  "This node lacks the cluster's data and refuses requests. %s Only if this is the first node of a new "
+                  "cluster, start it once with --begin-alone if-empty. If all complete copies of the data are lost, "
+                  "use --begin-alone always.",
+                  adviceOnSeeds(gossip).constData());
     }
 }
 
@@ -166,16 +183,19 @@ void ClusterLogger::noteLeader(const ClusterView &view)
         qCInfo(lcGossip, "%s is now the leader.", nameOf(*leader).constData());
 }
 
-void ClusterLogger::noteMajority(const ClusterView &view)
+void ClusterLogger::noteMajority(const ClusterView &view, const GossipNode &gossip)
 {
     const bool isCutOff = view.isCutOff && (view.isReady || m_isCutOff); // Each node is cut off when it starts.
     if (isCutOff && !m_isCutOff) {
         const auto live = std::ranges::count_if(view.members, &Member::isLive);
-        qCWarning(lcGossip,
-                  "This node is cut off: it sees %d of the %d nodes that make a majority.%s Check the network and the "
-                  "other nodes. Remove nodes that will not return with DELETE /cluster/members/ID.",
-                  int(live), view.majority,
-                  view.horizon.isHeld ? " No host expires on this node until --cut-off-hold has passed." : "");
+        const bool knowsDead = std::ranges::count(view.members, MemberState::Dead, &Member::state) > 0;
+        const QByteArray advice = knowsDead ? QByteArray("Check the network and the other nodes. Remove nodes that "
+                                                         "will not return with nesoi members --remove ID.")
+                                            : adviceOnSeeds(gossip);
+        qCWarning(lcGossip, "This node is cut off: it sees %d of the %d nodes that make a majority.%s %s", int(live),
+                  view.majority,
+                  view.horizon.isHeld ? " No host expires on this node until --cut-off-hold has passed." : "",
+                  advice.constData());
     } else if (isCutOff && m_isHeld && !view.horizon.isHeld) {
         qCWarning(lcGossip, "This node is still cut off, and --cut-off-hold has passed: hosts expire again.");
     } else if (!isCutOff && m_isCutOff) {

@@ -23,14 +23,14 @@ public:
     /// A larger offset causes a warning. Below half of it, the clock is right again.
     static constexpr double wrongClockMs = 2000;
 
-    void note(const ClusterView &view, MonotonicMs now);
+    void note(const ClusterView &view, const GossipNode &gossip, MonotonicMs now);
 
 private:
     void noteState(const Member &member);
     void noteClock(const Member &member);
-    void noteData(const ClusterView &view, MonotonicMs now);
+    void noteData(const ClusterView &view, const GossipNode &gossip, MonotonicMs now);
     void noteLeader(const ClusterView &view);
-    void noteMajority(const ClusterView &view);
+    void noteMajority(const ClusterView &view, const GossipNode &gossip);
     void noteRefused(const GossipNode::Statistics &gossip, MonotonicMs now);
 
     std::map<NodeId, MemberState> m_states;

@@ -380,7 +380,7 @@ void GossipLoop::publish()
                                          .isCutOff = view->isCutOff,
                                          .isReady = view->isReady}));
     m_published = now;
-    m_logger.note(*view, now);
+    m_logger.note(*view, *m_gossip, now);
     const bool isReady = view->isReady;
     const bool isFirst = isReady && !m_hasBeenReady;
     m_hasBeenReady = m_hasBeenReady || isReady;

@@ -8,7 +8,7 @@ import signal
 import subprocess
 
 from patience import eventually
-from processes import LIMIT, ClientTest, Node, clean_environment
+from processes import LIMIT, ClientTest, Node, clean_environment, free_port
 
 
 class Members(ClientTest):
@@ -42,6 +42,7 @@ class Members(ClientTest):
 
         second.kill()
         eventually("the node is cut off", lambda: first.get("/cluster")["cut_off"], LIMIT)
+        self.assertIn("nesoi members --remove ID", first.log())
         for _ in range(2):  # A script can repeat it.
             result = self.call(first, "members", "--remove", id)
             self.assertEqual((result.returncode, result.stdout), (0, f"removed {id}\n"))
@@ -83,3 +84,13 @@ class Advice(ClientTest):
                            text='{"name": "shop", "allow": {}}')
         self.assertIn("delete the token and create it again", result.stderr)
         self.assertEqual(first.request("GET", "/tokens/shop")[0], 200)
+
+    def test_a_node_that_has_never_met_its_seeds_points_at_them(self):
+        seed = f"127.0.0.1:{free_port()}"
+        waiting = self.new_node("--seed", seed, "--begin-alone", "never")
+        waiting.start("/livez")
+        self.assertIn(b"firewall", waiting.request("GET", "/readyz")[1])
+        alone = self.start_node("--seed", seed, "--gossip-interval", 100)
+        eventually("the node warns", lambda: "is cut off" in alone.log(), LIMIT)
+        self.assertIn(f"No seed responds at {seed}.", alone.log())
+        self.assertNotIn("--remove", alone.log())

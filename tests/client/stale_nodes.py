@@ -215,7 +215,7 @@ class StaleNodes(StaleTest):
 
     def test_members_names_a_stale_node(self):
         self.fill_disk()
-        eventually("another node knows it", lambda: f"127.0.0.1:{self.full.port} is not ready"
+        eventually("another node knows it", lambda: f"127.0.0.1:{self.full.port} does not seem to be ready"
                    in self.expect(0, "members", *naming(self.good)).stderr, LIMIT)
 
     def test_heartbeats_go_to_the_next_node(self):

@@ -75,6 +75,7 @@ class DataFiles(ReleaseTest):
             node.program, node.seeds = self.present.nesoid, ["10.66.0.200"]  # No node runs there.
             node.launch({"NESOI_BEGIN_ALONE": "never"})
             eventually("the node warns", lambda: "lacks the cluster's data" in node.log())
+            self.assertIn("refuses requests. No seed responds at 10.66.0.200", node.log())
             self.assertEqual(node.ask("GET", "/app/shop").status, 503)
 
     @for_each_release(lambda release: release.can_join_present_nodes)

@@ -51,7 +51,13 @@ std::optional<Response> getReadiness(const ApiCall &call)
         return Response::of({503, "stopping", "This node is stopping: ask another one."});
     if (const auto storageError = call.node.writer.storageError())
         return Response::of({503, "storage", storageError->toUtf8()});
-    if (!call.node.gossip.view()->isReady)
+    const auto view = call.node.gossip.view();
+    if (!view->hasData)
+        return Response::of(
+            {503, "starting",
+             "This node has not compared its data with another node yet: ask another one. If this lasts, check its "
+             "seeds (--seed), and that the firewall allows UDP and TCP between the nodes."});
+    if (!view->isReady)
         return Response::of(
             {503, "starting",
              "This node has not compared its data with another node yet: ask another one, or try again in a second."});
