@@ -20,7 +20,6 @@ template <typename Labels>
 [[nodiscard]] std::vector<std::string> patchNames(const Labels &labels, std::string_view host)
 {
     std::vector<std::string> names;
-    names.reserve(std::size(labels) + 1);
     for (const auto &label : labels)
         names.emplace_back(label.begin(), label.end());
     if (!host.empty() && std::ranges::find(names, host) == names.end())
