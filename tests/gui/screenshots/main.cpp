@@ -19,6 +19,7 @@
 #include "filedrop.h"
 #include "keyfile.h"
 #include "pages/applications/applicationspage.h"
+#include "pages/applications/rolloutview.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/compare/comparewithdialog.h"
 #include "pages/search/searchpage.h"
@@ -207,6 +208,9 @@ bool Photographer::takeRollout()
     bool isGood = ConsoleFixture::waitUntil([&] { return start() == 201; }) && ConsoleFixture::waitUntil(isTakenBack);
     DocumentEditor &tabs = editor().views();
     tabs.setCurrentIndex(tabs.count() - 1);
+    const RolloutWatch &watch = editor().findChild<RolloutView *>()->watch();
+    const auto isShown = [&] { return watch.reading().etag == rest.get("/app/shop/rollout").field("ETag"); };
+    isGood = isGood && ConsoleFixture::waitUntil(isShown);
     isGood = take(u"rollout"_s) && isGood;
     tabs.setCurrentIndex(tabs.count() - 2);
     isGood = take(u"schema"_s) && isGood;
