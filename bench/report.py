@@ -257,7 +257,7 @@ class Report:
             lines += _table(["", *(TITLES.get(key, key) for key in self._watchers), "Consul ÷ nesoid", "goal", "reached?"],
                             [self._watcher_row(key) for key in WATCHER_ROWS])
         if self._busy:
-            lines += ["", "Redis with `appendfsync always`, on an idle machine and beside programs that keep all cores busy:", ""]
+            lines += ["", "Beside etcd and Redis (`appendfsync always`), on an idle machine and while all cores are busy:", ""]
             lines += _table(["", *(kind.title for kind in BUSY_SERVERS), "nesoid ÷ Redis", "goal", "reached?"],
                             [self._redis_row(key) for key in next(iter(self._busy.values()))])
         if self._baseline:
