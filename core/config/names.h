@@ -20,6 +20,7 @@ template <typename Labels>
 [[nodiscard]] std::vector<std::string> patchNames(const Labels &labels, std::string_view host)
 {
     std::vector<std::string> names;
+    names.reserve(static_cast<std::size_t>(std::size(labels)) + 1);
     for (const auto &label : labels)
         names.emplace_back(label.begin(), label.end());
     if (!host.empty() && std::ranges::find(names, host) == names.end())
