@@ -42,21 +42,28 @@ bool isFromNode(const HttpResponse &response)
     return response.body.find("urn:nesoi:") != std::string::npos;
 }
 
-/// state: from outdatedState().
-std::string outdatedText(const std::string &url, const std::string &state)
+std::string outdatedText(const std::string &url, Freshness freshness)
 {
     return withoutPassword(url)
-        + (state == "stale" ? " is stale (its disk refuses writes, or it is catching up with the other nodes)"
-                            : " is cut off from the majority of its cluster");
+        + (freshness == Freshness::Stale
+               ? " is stale (its disk refuses writes, or it is catching up with the other nodes)"
+               : " is cut off from the majority of its cluster");
 }
 
 } // namespace
 
-std::string outdatedState(const HttpResponse &response)
+Freshness freshnessOf(const HttpResponse &response)
 {
     if (response.isStale)
+        return Freshness::Stale;
+    return response.isCutOff ? Freshness::CutOff : Freshness::Current;
+}
+
+std::string describe(Freshness freshness)
+{
+    if (freshness == Freshness::Stale)
         return "stale";
-    return response.isCutOff ? "cut off" : "";
+    return freshness == Freshness::CutOff ? "cut off" : "current";
 }
 
 bool isUnavailable(const HttpResponse &response)
@@ -241,7 +248,7 @@ void NodeRequest::skipNode(HttpResponse response)
     m_hasMetUnavailableNode |= (hasFailed(response) && isFromNode(response)) || isTooStale(response);
     if (isTooStale(response)) {
         m_staleNode = m_staleNode.value_or(m_node);
-        response.error = outdatedText("It", "stale")
+        response.error = outdatedText("It", Freshness::Stale)
             + ", so this command cannot compare with its data. Name another node in --node, or check the disk.";
     }
     m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
@@ -309,7 +316,7 @@ void NodeRequest::fail()
 void NodeRequest::avoidNode(HttpResponse response, bool isProbe)
 {
     if (!m_outdatedNode) {
-        m_outdatedNode = OutdatedNode{m_node, outdatedState(response), std::nullopt};
+        m_outdatedNode = OutdatedNode{m_node, freshnessOf(response), std::nullopt};
         if (!isProbe)
             m_outdatedNode->response = std::move(response);
     }
@@ -339,8 +346,8 @@ void NodeRequest::searchBetterNode()
                 return;
             }
             cancel();
-            if (m_nodes.warnedState.empty() && m_nodes.current != node)
-                log(outdatedText(m_nodes.urls[m_outdatedNode->index], m_outdatedNode->state) + ", so "
+            if (m_nodes.freshness == Freshness::Current && m_nodes.current != node)
+                log(outdatedText(m_nodes.urls[m_outdatedNode->index], m_outdatedNode->freshness) + ", so "
                     + withoutPassword(m_nodes.urls[node]) + " is tried.");
             m_nodes.current = m_node = node;
             m_isTried[node] = true;
@@ -370,12 +377,12 @@ void NodeRequest::accept(HttpResponse response)
     else if (response.status >= 300 && !proxy.empty() && !isFromNode(response))
         response.hint = "The request went" + proxy + '.';
     m_nodes.localAddress = response.localAddress;
-    const std::string state = outdatedState(response);
-    const std::string earlier = std::exchange(m_nodes.warnedState, state);
-    if (state != earlier && state.empty())
-        log(withoutPassword(url) + " is now in use, and it is not " + earlier + '.');
-    else if (state != earlier)
-        log("Warning: " + outdatedText(url, state) + ". Its data may be out of date"
+    const Freshness freshness = freshnessOf(response);
+    const Freshness earlier = std::exchange(m_nodes.freshness, freshness);
+    if (freshness != earlier && freshness == Freshness::Current)
+        log(withoutPassword(url) + " is now in use, and it is not " + describe(earlier) + '.');
+    else if (freshness != earlier)
+        log("Warning: " + outdatedText(url, freshness) + ". Its data may be out of date"
             + (response.isStale ? "." : ", and changes reach the other nodes only later."));
     finish(std::move(response));
 }

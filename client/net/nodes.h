@@ -16,6 +16,9 @@
 namespace nesoi
 {
 
+/// What a node has said about its data.
+enum class Freshness { Current, CutOff, Stale };
+
 /// The nodes of a cluster, and how to reach them.
 struct Nodes {
     std::vector<std::string> urls; ///< Such as "http://127.0.0.1:6553"; at least one
@@ -26,14 +29,16 @@ struct Nodes {
     std::size_t current = 0; ///< Index of the node that gets the next request
     std::string localAddress; ///< The address of this machine when a node responded last
     Clock::time_point nextSearch; ///< Until then, a node that is cut off or stale is used without a search.
-    std::string warnedState; ///< outdatedState() of the last response
+    Freshness freshness = Freshness::Current; ///< Of the last response
 };
 
 /// Returns a sentence that says why a request failed.
 std::string problemOf(const HttpResponse &response);
 
-/// Returns why the data of a node may be out of date: "cut off" or "stale". Empty: the node has named no reason.
-std::string outdatedState(const HttpResponse &response);
+Freshness freshnessOf(const HttpResponse &response);
+
+/// Returns "current", "cut off" or "stale".
+std::string describe(Freshness freshness);
 
 /// Returns whether a node or its proxy says that it cannot work at the moment, so that another node may be better.
 bool isUnavailable(const HttpResponse &response);
@@ -64,7 +69,7 @@ public:
 private:
     struct OutdatedNode {
         std::size_t index = 0;
-        std::string state; ///< outdatedState()
+        Freshness freshness = Freshness::Current;
         std::optional<HttpResponse> response; ///< Nothing if it has not received the request yet
     };
 

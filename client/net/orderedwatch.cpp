@@ -137,7 +137,7 @@ void OrderedWatch::receiveInRound(std::size_t node, const HttpResponse &response
         return;
     }
     if (response.mayBeOutdated())
-        m_round.obstacle = url + " is " + outdatedState(response);
+        m_round.obstacle = url + " is " + describe(freshnessOf(response));
     if (isOlder && m_round.olderNode.empty())
         m_round.olderNode = url;
     if (isOlder && (!m_round.older || newestVersion(members) > m_round.olderVersion)) {
