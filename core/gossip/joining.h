@@ -10,7 +10,7 @@ namespace nesoi
 {
 
 /// Decides how a node with a new data file gets the cluster's data: which members it may copy from, and when it begins
-/// a cluster instead (docs/operating/cluster.md). The node serves clients only when hasData() is true.
+/// a cluster instead (docs/reference/cluster.md). The node serves clients only when hasData() is true.
 ///
 /// Until then the node publishes its state() and sends no fingerprint, so no other node copies data from it. There is
 /// one exception: a fingerprint from such a node proposes to begin a new cluster.

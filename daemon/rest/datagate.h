@@ -12,7 +12,7 @@
 namespace nesoi
 {
 
-/// Keeps requests away from a node that lacks the cluster's data (docs/operating/cluster.md, "Add a node").
+/// Keeps requests away from a node that lacks the cluster's data (docs/reference/cluster.md, "A node without data").
 ///
 /// Threads: one instance per HTTP worker, on its thread.
 class DataGate
