@@ -294,7 +294,7 @@ void ClusterClientTest::closesItsConnectionsToANodeThatItHasLeft()
 
     client.moveTo(addressOf(second));
     // One connection reads the metric. The time is shorter than the --idle-timeout of the node.
-    QTRY_COMPARE_WITH_TIMEOUT(metric(first, "nesoi_http_connections").value_or(0), 1.0, 30'000);
+    QVERIFY(QTest::qWaitFor([&] { return metric(first, "nesoi_http_connections") == 1.0; }, 30'000));
 }
 
 void ClusterClientTest::leavesANodeWithoutData()
