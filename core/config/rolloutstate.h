@@ -27,6 +27,8 @@ inline constexpr std::array<std::string_view, 6> rolloutStateNames{"running", "p
         : std::optional(static_cast<RolloutState>(found - rolloutStateNames.begin()));
 }
 
+inline constexpr int defaultRolloutTimeout = 60; ///< In seconds.
+
 /// The attributes of a host by which an instance and the leader talk about rollouts (docs/internals/rollouts.md).
 namespace host_attribute
 {
@@ -34,6 +36,9 @@ inline constexpr const char *used = "using";
 inline constexpr const char *refused = "refused";
 inline constexpr const char *trial = "nesoi_trial";
 inline constexpr const char *rolloutSupport = "nesoi_rollout";
+inline constexpr const char *turnSupport = "nesoi_turns"; ///< Compat(0.2.0): Its `nesoi run` lacks this attribute.
+inline constexpr const char *unproven = "nesoi_unproven";
+inline constexpr const char *stopped = "stopped"; ///< Only in /srv/SERVICE/HOST/report.
 inline constexpr const char *fileSupport = "nesoi_files"; ///< Compat(0.1.0): Its `nesoi run` lacks this attribute.
 } // namespace host_attribute
 

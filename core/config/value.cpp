@@ -66,6 +66,13 @@ const ConfigValue *ConfigValue::find(std::string_view name) const
     return type == Type::Object && member != children.end() ? &*member : nullptr;
 }
 
+const ConfigValue &ConfigValue::at(std::string_view name) const
+{
+    static const ConfigValue null;
+    const ConfigValue *member = find(name);
+    return member != nullptr ? *member : null;
+}
+
 void ConfigValue::set(std::string name, ConfigValue value)
 {
     const auto member = std::ranges::find(children, name, &ConfigValue::key);

@@ -29,6 +29,8 @@ struct ConfigValue {
 
     /// Returns the member with this key. Returns null if there is none, or if this is no object. Takes linear time.
     [[nodiscard]] const ConfigValue *find(std::string_view name) const;
+    /// Like find(), but returns a JSON null if there is no such member.
+    [[nodiscard]] const ConfigValue &at(std::string_view name) const;
     /// Replaces a member of an object in its place, or appends it. Takes linear time.
     void set(std::string name, ConfigValue value);
     /// Removes the member with this key, if this is an object that has one. Takes linear time.

@@ -186,7 +186,7 @@ void Notifier::changed(const Change &change, bool isRevived, MonotonicMs now)
     if (change.before != change.after) // Otherwise a host has come back without a write.
         summary.reason = reasonOf(record);
     const bool isMereRefresh = isRefresh(change) && !isRevived;
-    const bool changesSubject = record.pathKind() != Kind::Schema && record.pathKind() != Kind::Rollout;
+    const bool changesSubject = record.pathKind() != Kind::Schema && record.traits().isListed;
     std::optional<ChatNote> chatNote;
     bool isNoteKnown = isMereRefresh; // A note may take long to make, and a refresh has none.
     for (const RecordPointer &stored : hooks) {

@@ -28,6 +28,15 @@ Result<Document, Problem> refuseRolloutDocument(const ResourcePath &path, QByteA
     return Problem{400, "not-a-document", "Only nodes write " + path.text() + ": start a rollout with POST."};
 }
 
+Result<Document, Problem> parseReportDocument(const ResourcePath &path, QByteArrayView body,
+                                              const DocumentLimits &limits, const DocumentContext &)
+{
+    auto object = parseCanonicalObject(body, limits.maxDepth);
+    if (!object)
+        return object.error();
+    return printDocument(path, *std::move(object));
+}
+
 } // namespace
 
 constexpr std::array<KindTraits, kindCount> resourceKinds{{
@@ -74,6 +83,23 @@ constexpr std::array<KindTraits, kindCount> resourceKinds{{
      .level = 1,
      .parse = refuseRolloutDocument,
      .keyOrder = KeyOrder::Kept,
+     .isListed = false,
+     .isBulkEditable = false},
+    {.kind = Kind::Turns,
+     .part = "turns",
+     .owner = Kind::Rollout,
+     .label = "rollout_turns",
+     .level = 2,
+     .parse = refuseRolloutDocument,
+     .isListed = false,
+     .isBulkEditable = false},
+    {.kind = Kind::Report,
+     .part = "report",
+     .owner = Kind::Host,
+     .label = "host_report",
+     .level = 2,
+     .parse = parseReportDocument,
+     .addedMembers = addedToAll,
      .isListed = false,
      .isBulkEditable = false},
     {.kind = Kind::Maintenance,

@@ -36,6 +36,8 @@ enum class ResourceKind : quint8 {
     Token,
     Schema,
     Rollout,
+    Turns, ///< Of a Rollout: which instances may change their version.
+    Report, ///< What the instance of a host tells the leader of a rollout, even if the host is not registered.
     Maintenance, ///< While it exists, its host is out of service.
     AllMaintenance,
     Revocation, ///< Of the secret of a token (store/revocation.h). Clients never see it.

@@ -109,7 +109,7 @@ public:
     [[nodiscard]] ResourcePath hooks() const;
     /// Returns the Schema or the Rollout of subject(), which must be an Application, or the Maintenance of a Host.
     [[nodiscard]] ResourcePath part(Kind kind) const;
-    [[nodiscard]] bool isPart() const { return !traits().part.isEmpty(); } ///< Schema, Rollout or Maintenance.
+    [[nodiscard]] bool isPart() const { return !traits().part.isEmpty(); } ///< Such as Schema or Maintenance.
 
     bool operator==(const ResourcePath &other) const { return m_text == other.m_text; }
     /// Compares the texts by bytes, with "/" before every other character. So members of a collection stay together,

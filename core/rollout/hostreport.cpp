@@ -28,13 +28,13 @@ QByteArray reportedText(const ConfigValue *value)
     return value && value->type == ConfigValue::Type::String ? toByteArray(value->text) : QByteArray();
 }
 
-RolloutHost parseRefusal(const Record &host, const ConfigValue &refused)
+RolloutHost parseRefusal(const ResourcePath &host, const ConfigValue &refused)
 {
     const QByteArray cause = reportedText(refused.find("cause"));
     QString detail = QString::fromUtf8(reportedText(refused.find("detail"))).left(maxRefusalDetail);
     if (!detail.isEmpty() && detail.back().isHighSurrogate())
         detail.chop(1);
-    return {host.pathText().toByteArray(), ResourcePath::isName(cause) ? cause : QByteArray("verify"),
+    return {host.text(), ResourcePath::isName(cause) ? cause : QByteArray("verify"),
             detail.isEmpty() ? QByteArray("It has refused the change.") : detail.toUtf8()};
 }
 
@@ -60,11 +60,16 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
     const auto document = parseStrictJson(asStd(host.body()));
     const ConfigValue *used = document ? attributeFor(*document, host_attribute::used, application) : nullptr;
     const ConfigValue *refused = document ? attributeFor(*document, host_attribute::refused, application) : nullptr;
-    if (!used && !refused)
+    const ConfigValue *stopped = document ? attributeFor(*document, host_attribute::stopped, application) : nullptr;
+    const bool isReport = host.pathKind() == ResourceKind::Report;
+    if (!used && !refused && !(isReport && stopped))
         return std::nullopt;
 
-    HostReport report{.usedVersion = reportedText(used),
-                      .trialId = reportedText(document->find(host_attribute::trial))};
+    HostReport report{.takesTurns = document->at(host_attribute::turnSupport).text == "1",
+                      .isUnproven = document->at(host_attribute::unproven).text == "true",
+                      .usedVersion = reportedText(used),
+                      .trialId = reportedText(document->find(host_attribute::trial)),
+                      .stoppedVersion = reportedText(stopped)};
     report.support = parseRolloutSupport(document->find(host_attribute::rolloutSupport), application);
     if (const ConfigValue *names = document->find("labels")) {
         for (const ConfigValue &label : names->children)
@@ -72,7 +77,7 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
     }
     if (refused) {
         report.refusedVersion = reportedText(refused->find("version"));
-        report.refusal = parseRefusal(host, *refused);
+        report.refusal = parseRefusal(isReport ? host.path().collection() : host.path(), *refused);
     }
     return report;
 }

@@ -23,13 +23,16 @@ struct HostReport {
     enum class Support : quint8 { OldClient, NoReload, TriesCandidates }; ///< From `nesoi_rollout`.
 
     Support support = Support::OldClient;
+    bool takesTurns = false; ///< From `nesoi_turns`.
+    bool isUnproven = false; ///< From `nesoi_unproven`: it cannot show that its program has loaded a file.
     QByteArray usedVersion{};
     QByteArray trialId{}; ///< From `nesoi_trial`. It changes if `nesoi run` is started again.
     std::vector<QByteArray> labels{};
     QByteArray refusedVersion{}; ///< Empty if the host has refused nothing.
     RolloutHost refusal{};
+    QByteArray stoppedVersion{}; ///< The rollout during which it was told to stop while it was healthy.
 
-    /// Returns nothing if the host neither uses the application nor has refused a version of it.
+    /// host: the record of a host, or of its report. Returns nothing if it does not name the application.
     [[nodiscard]] static std::optional<HostReport> parse(const Record &host, const ResourcePath &application);
 };
 

@@ -24,9 +24,10 @@ namespace
 using JsonType = JsonMember::Type;
 using ValueType = ConfigValue::Type;
 
-constexpr std::array<QByteArrayView, 15> rolloutMembers{"application", "bake",    "base",    "base_tag",   "client",
-                                                        "ended_at",    "failure", "reason",  "skipped",    "state",
-                                                        "step",        "steps",   "timeout", "updated_at", "version"};
+constexpr std::array<QByteArrayView, 22> rolloutMembers{
+    "application", "bake",        "base",      "base_tag", "client",     "ended_at", "failure", "max_unavailable",
+    "now",         "old_clients", "reached",   "reason",   "skipped",    "state",    "step",    "steps",
+    "timeout",     "tolerate",    "tolerated", "unproven", "updated_at", "version"};
 
 QByteArray momentText(qint64 moment)
 {
@@ -94,6 +95,29 @@ RolloutSteps parseRolloutSteps(const ConfigValue &array)
     return steps;
 }
 
+std::vector<QByteArray> pathsIn(const CanonicalObject &object, QByteArrayView key)
+{
+    const ConfigValue array = valueIn(object, key);
+    std::vector<QByteArray> paths;
+    paths.reserve(array.children.size());
+    for (const ConfigValue &path : array.children)
+        paths.push_back(toByteArray(path.text));
+    return paths;
+}
+
+void parsePace(const CanonicalObject &object, Rollout &rollout)
+{
+    rollout.maxUnavailable = InstanceShare::parse(asStd(stringIn(object, "max_unavailable")));
+    rollout.tolerate = InstanceShare::parse(asStd(stringIn(object, "tolerate"))).value_or(InstanceShare());
+    const ConfigValue tolerated = valueIn(object, "tolerated");
+    std::ranges::transform(tolerated.children, std::back_inserter(rollout.tolerated), parseRolloutHost);
+    rollout.oldClients = pathsIn(object, "old_clients");
+    rollout.unproven = pathsIn(object, "unproven");
+    if (const JsonMember *reached = object.find("reached"))
+        rollout.reached = reached->text.toUInt();
+    rollout.returnsNow = valueIn(object, "now").text == "true";
+}
+
 /// Reads all but the candidate. Returns whether it is valid.
 bool parseProgress(const CanonicalObject &object, Rollout &rollout)
 {
@@ -115,6 +139,7 @@ bool parseProgress(const CanonicalObject &object, Rollout &rollout)
     rollout.reason = stringIn(object, "reason");
     const ConfigValue skipped = valueIn(object, "skipped");
     std::ranges::transform(skipped.children, std::back_inserter(rollout.skipped), parseRolloutHost);
+    parsePace(object, rollout);
     if (object.find("failure"))
         rollout.failure = parseRolloutHost(valueIn(object, "failure"));
     return rollout.step >= 1 && rollout.step <= std::ssize(rollout.steps)
@@ -212,6 +237,21 @@ Document Rollout::print() const
     setCompact("bake", JsonType::Number, printDuration(bake));
     if (timeout)
         setCompact("timeout", JsonType::Number, printDuration(*timeout));
+    if (maxUnavailable) {
+        setString("max_unavailable", toByteArray(maxUnavailable->toText()));
+        setString("tolerate", toByteArray(tolerate.toText()));
+    }
+    if (!tolerated.empty())
+        setCompact("tolerated", JsonType::Array, printCompactArray(tolerated, printRolloutHost));
+    const auto printPath = [](const QByteArray &host) { return jsonString(host); };
+    if (!oldClients.empty())
+        setCompact("old_clients", JsonType::Array, printCompactArray(oldClients, printPath));
+    if (!unproven.empty())
+        setCompact("unproven", JsonType::Array, printCompactArray(unproven, printPath));
+    if (reached)
+        setCompact("reached", JsonType::Number, QByteArray::number(qint64(*reached)));
+    if (returnsNow)
+        setCompact("now", JsonType::Boolean, "true");
     if (!reason.isEmpty())
         setString("reason", reason);
     if (failure)
@@ -230,10 +270,39 @@ QByteArray Rollout::version() const
     return momentText(startedAt);
 }
 
+size_t Rollout::turnsGiven(const RolloutTurns &turns) const
+{
+    size_t passed = 0;
+    size_t all = 0;
+    for (size_t i = 0; i < steps.size(); ++i) {
+        passed += i + 1 < size_t(step) ? steps[i].size() : 0;
+        all += steps[i].size();
+    }
+    return turns.isTrying(asStd(version()), size_t(step)) ? std::clamp(turns.count, passed, all) : passed;
+}
+
+void Rollout::cutShort(RolloutState later, const RolloutTurns &turns)
+{
+    if (maxUnavailable && state == RolloutState::Running)
+        reached = turnsGiven(turns);
+    state = later;
+}
+
 bool Rollout::isCandidate(const Record &application) const
 {
     return application.body().size() == candidate.text.size()
         && textHashOf(candidate.path, application.body()) == textHashOf(candidate.path, candidate.text);
+}
+
+RolloutTurns turnsIn(const RecordPointer &record)
+{
+    const auto value = parseStrictJson(record ? asStd(record->body()) : "");
+    return value ? RolloutTurns::parse(*value) : RolloutTurns();
+}
+
+Document printTurns(const ResourcePath &rollout, const RolloutTurns &turns)
+{
+    return printDocument(rollout.part(ResourceKind::Turns), *parseCanonicalObject(toByteArray(turns.print()), 3));
 }
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "config/rolloutstate.h"
+#include "config/rolloutturns.h"
 #include "resource/document.h"
 #include "store/record.h"
 
@@ -38,7 +39,7 @@ struct Rollout {
     static constexpr int maxSteps = 100;
     static constexpr qint64 rankSpan = 1000; ///< All ranks are below this.
     static constexpr qint64 maxDuration = qint64(7) * 24 * 3600 * 1'000'000; ///< Of bake and timeout.
-    static constexpr qint64 defaultTimeout = 60'000'000;
+    static constexpr qint64 defaultTimeout = qint64(defaultRolloutTimeout) * 1'000'000;
 
     Document candidate; ///< The application as it will be, without its time.
     qint64 startedAt = 0;
@@ -49,6 +50,14 @@ struct Rollout {
     std::vector<RolloutHost> skipped{};
     qint64 bake = 0;
     std::optional<qint64> timeout{};
+    /// Of each service. Compat(0.2.0): Nothing if such a node was a member at the start. Then no host takes turns.
+    std::optional<InstanceShare> maxUnavailable{};
+    InstanceShare tolerate{}; ///< How many hosts may fail after the first step.
+    std::vector<RolloutHost> tolerated{};
+    std::vector<QByteArray> oldClients{}; ///< Compat(0.2.0): They take no turns, but change with their whole step.
+    std::vector<QByteArray> unproven{}; ///< The hosts that cannot show that they have loaded the candidate.
+    std::optional<size_t> reached{}; ///< How many hosts had had their turn when it was cut short.
+    bool returnsNow = false; ///< The hosts return from the aborted candidate without waiting for their turns.
     QByteArray client{}; ///< Who has started it.
     QByteArray reason{};
     std::optional<RolloutHost> failure{};
@@ -63,8 +72,21 @@ struct Rollout {
     [[nodiscard]] ResourcePath path() const { return candidate.path.part(ResourceKind::Rollout); }
     [[nodiscard]] QByteArray version() const; ///< The time of the start, written like updated_at.
     [[nodiscard]] bool hasEnded() const { return state > RolloutState::Promoting; }
+    [[nodiscard]] bool isRolledBack() const
+    {
+        return state == RolloutState::Aborted || state == RolloutState::TakenBack;
+    }
+    /// Returns how many hosts of a running rollout have had their turn.
+    [[nodiscard]] size_t turnsGiven(const RolloutTurns &turns) const;
+    /// Gives it a later state. If it was running, this also notes how far it has come.
+    void cutShort(RolloutState later, const RolloutTurns &turns);
     /// Returns whether this version of the application has the content of the candidate.
     [[nodiscard]] bool isCandidate(const Record &application) const;
 };
+
+/// record: of a rollout's turns; may be null or a tombstone.
+[[nodiscard]] RolloutTurns turnsIn(const RecordPointer &record);
+/// rollout: its path.
+[[nodiscard]] Document printTurns(const ResourcePath &rollout, const RolloutTurns &turns);
 
 } // namespace nesoi

@@ -3,6 +3,7 @@
 
 #include "rollout/rolloutdriver.h"
 
+#include "config/format.h"
 #include "store/recordfields.h"
 
 #include <algorithm>
@@ -22,15 +23,20 @@ bool haveSameVersion(const RecordPointer &a, const RecordPointer &b)
 }
 
 /// Returns whether a rollout needs nothing from the leader. It parses nothing, because most rollouts have ended.
-bool isRolloutSettled(const Record &rollout, const RecordPointer &application)
+bool isRolloutSettled(const Record &rollout, const RecordPointer &application, const RolloutTurns &turns)
 {
     if (!application || application->isTombstone())
         return false;
     const std::optional<RolloutState> state = rolloutStateOf(rollout.body());
-    if (state != RolloutState::Promoted)
-        return !state || state > RolloutState::Promoting;
+    if (!state || state <= RolloutState::Superseded)
+        return !state || state == RolloutState::Superseded;
     const std::optional<RecordVersion> base = rolloutBaseOf(rollout.body());
-    return !base || application->version() > *base;
+    if (!base || application->version() > *base)
+        return true;
+    const auto has = [&rollout](const char *key) { return !topLevelMember(rollout.body(), key).isNull(); };
+    const QByteArray version = topLevelMember(rollout.body(), "version").toByteArray().replace('"', "");
+    return state != RolloutState::Promoted
+        && (!has("max_unavailable") || has("now") || turns.hasReturned(asStd(version)));
 }
 
 /// Returns the write of the application. Each leader that repeats it gives it the same time, so later writes win.
@@ -42,12 +48,17 @@ WriteRequest promotionOf(const Rollout &rollout)
     return request;
 }
 
+WriteRequest deletionAt(const ResourcePath &path)
+{
+    return {.operation = WriteRequest::Operation::Delete, .document = {.path = path, .text = {}}, .client = "nesoi"};
+}
+
 WriteRequest deletionOf(const Record &rollout, qint64 clusterNow)
 {
     const qint64 time = std::max(clusterNow, rollout.time.toMicroseconds() + Rollout::rankSpan);
-    return {.operation = WriteRequest::Operation::Delete,
-            .document = {.path = rollout.path(), .text = {}, .ticks = HybridTime::fromMicroseconds(time).ticks},
-            .client = "nesoi"};
+    WriteRequest request = deletionAt(rollout.path());
+    request.document.ticks = HybridTime::fromMicroseconds(time).ticks;
+    return request;
 }
 
 } // namespace
@@ -55,7 +66,8 @@ WriteRequest deletionOf(const Record &rollout, qint64 clusterNow)
 std::vector<RecordPointer> RolloutMove::apply(Batch &batch)
 {
     const ResourcePath path = from->path();
-    if (!haveSameVersion(batch.current(path), from) || !haveSameVersion(batch.current(path.subject()), application))
+    if (!haveSameVersion(batch.current(path), from) || !haveSameVersion(batch.current(path.subject()), application)
+        || !haveSameVersion(batch.current(path.part(ResourceKind::Turns)), turns))
         return {};
     std::vector<RecordPointer> records;
     for (WriteRequest &write : writes) {
@@ -121,7 +133,10 @@ void RolloutDriver::beginToLead(qint64 now)
 {
     m_leadsSince = now;
     for (auto &[path, watch] : m_watches)
-        watch = {.since = now, .record = watch.record, .rollout = std::move(watch.rollout)};
+        watch = {.since = now,
+                 .record = watch.record,
+                 .rollout = std::move(watch.rollout),
+                 .rollback = std::move(watch.rollback)};
     for (const RecordPointer &record : m_store.liveRecords(ResourceKind::Rollout))
         m_noticed.insert(record->path());
 }
@@ -132,12 +147,17 @@ bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situati
     const qint64 now = situation.steadyNow;
     const RecordPointer record = m_store.find(path);
     const RecordPointer application = m_store.findIncludingTombstone(path.subject());
-    if (!record || isRolloutSettled(*record, application))
+    if (!record)
         return false;
-    if (!haveSameVersion(record, watch.record))
-        watch = {.since = watch.since, .record = record, .rollout = Rollout::parse(*record)};
-    if (!watch.step && watch.rollout && watch.rollout->state == RolloutState::Running)
-        watch.step.emplace(*watch.rollout, watch.since, now);
+    const RecordPointer turns = m_store.findIncludingTombstone(path.part(ResourceKind::Turns));
+    if (!haveSameVersion(std::exchange(watch.turnsRecord, turns), turns)) {
+        watch.turns = turnsIn(turns);
+        watch.finding = Finding::None;
+        watch.nextMoveAt = 0;
+    }
+    if (isRolloutSettled(*record, application, watch.turns))
+        return false;
+    read(watch, record, application, now);
     if (!watch.rollout && application && !application->isTombstone())
         return false;
 
@@ -155,6 +175,27 @@ bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situati
     return true;
 }
 
+/// Adapts a watch to the record of its rollout.
+void RolloutDriver::read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now) const
+{
+    if (!haveSameVersion(std::exchange(watch.record, record), record)) {
+        const std::optional<Rollout> before = std::exchange(watch.rollout, Rollout::parse(*record));
+        // The next rollout may have begun before this node has seen the end of the last one.
+        if (!watch.rollback && before && before->maxUnavailable && watch.rollout
+            && before->startedAt != watch.rollout->startedAt)
+            watch.rollback.emplace(*before, now);
+        watch.step.reset();
+        watch.finding = Finding::None;
+        watch.nextMoveAt = 0;
+    }
+    if (watch.rollback && watch.rollback->isOver(watch.turns, application))
+        watch.rollback.reset();
+    if (!watch.rollback && watch.rollout && watch.rollout->isRolledBack())
+        watch.rollback.emplace(*watch.rollout, now);
+    if (!watch.step && watch.rollout && watch.rollout->state == RolloutState::Running)
+        watch.step.emplace(*watch.rollout, watch.since);
+}
+
 RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer &application, qint64 now) const
 {
     const std::optional<Rollout> &rollout = watch.rollout;
@@ -167,45 +208,62 @@ RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer 
         return Finding::Delete;
     if (!hasEnded && (!application || application->version() != rollout->base))
         return Finding::Replaced;
-    if (!watch.step)
+    if (!watch.step && !rollout->isRolledBack())
         return now >= m_leadsSince + catchUp ? Finding::Promote : Finding::None;
-    StepWatch::Verdict verdict = watch.step->update(m_store, m_isAlive, now);
-    watch.failure = std::move(verdict.failure);
-    if (watch.failure)
+    watch.verdict = watch.step ? watch.step->update(m_store, m_isAlive, watch.turns, now) : StepWatch::Verdict();
+    if (watch.rollback) // No host gets a candidate before all have returned from the last one.
+        watch.verdict.turns = watch.rollback->update(m_store, m_isAlive, watch.turns, now);
+    if (watch.verdict.failure)
         return Finding::Failed;
-    return verdict.hasSucceeded ? Finding::Succeeded : Finding::None;
+    if (watch.verdict.turns)
+        return Finding::NextTurns;
+    return watch.verdict.hasSucceeded ? Finding::Succeeded : Finding::None;
 }
 
 RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const
 {
-    RolloutMove move{.from = watch.record, .application = application, .to = watch.rollout};
+    RolloutMove move{.from = watch.record, .application = application, .turns = watch.turnsRecord, .to = watch.rollout};
     if (watch.finding == Finding::Delete || !move.to) {
         move.to.reset();
         move.writes.push_back(deletionOf(*watch.record, clusterNow));
+        if (move.turns && !move.turns->isTombstone())
+            move.writes.push_back(deletionAt(move.turns->path()));
+        deleteReports(move);
         return move;
     }
     Rollout &rollout = *move.to;
+    if (watch.finding == Finding::NextTurns) {
+        move.toTurns = watch.verdict.turns;
+        move.writes.push_back({.document = printTurns(rollout.path(), *move.toTurns), .client = "nesoi"});
+        if (move.toTurns->hasReturned(asStd(rollout.version())))
+            deleteReports(move);
+        return move;
+    }
     if (rollout.state == RolloutState::Promoted) { // Only this half of a promotion has arrived.
         move.writes.push_back(promotionOf(rollout));
         return move;
     }
     rollout.endedAt = std::max(clusterNow, rollout.startedAt + Rollout::rankSpan);
     if (watch.finding == Finding::Succeeded) {
+        watch.step->conclude(rollout, watch.verdict);
         beginNextStep(rollout);
     } else if (watch.finding == Finding::Failed) {
-        rollout.state = RolloutState::TakenBack;
-        rollout.failure = watch.failure;
+        watch.step->conclude(rollout, watch.verdict);
+        rollout.cutShort(RolloutState::TakenBack, watch.turns);
+        rollout.failure = watch.verdict.failure;
     } else if (watch.finding == Finding::Replaced) {
         // After a clock was set back, writes keep the updated_at of the base. Instances would take them for the base,
         // and stay with a promoted candidate.
         const bool isPromoted = application && rollout.isCandidate(*application)
             && application->time.toMicroseconds() > rollout.base.time.toMicroseconds();
-        rollout.state = isPromoted ? RolloutState::Promoted : RolloutState::Superseded;
+        rollout.cutShort(isPromoted ? RolloutState::Promoted : RolloutState::Superseded, watch.turns);
     } else {
         rollout.state = RolloutState::Promoted;
         move.writes.push_back(promotionOf(rollout));
     }
     move.writes.push_back({.document = rollout.print(), .client = "nesoi"});
+    if (rollout.hasEnded() && !rollout.isRolledBack())
+        deleteReports(move);
     return move;
 }
 
@@ -231,6 +289,24 @@ void RolloutDriver::beginNextStep(Rollout &rollout) const
     }
     // The promotion is a move of its own. So a leader that follows usually knows of it, and does not take it back.
     rollout.state = RolloutState::Promoting;
+}
+
+/// The move settles its rollout. So this deletes the reports that name no other rollout which is still watched.
+void RolloutDriver::deleteReports(RolloutMove &move) const
+{
+    const ResourcePath settled = move.from->path();
+    const auto isWatched = [&](const ConfigValue &entry) {
+        const auto application = ResourcePath::parse(QByteArrayView(entry.key));
+        return application && application->kind() == ResourceKind::Application && *application != settled.subject()
+            && m_watches.contains(application->part(ResourceKind::Rollout));
+    };
+    for (const RecordPointer &record : m_store.liveRecords(ResourceKind::Report)) {
+        const auto report = parseStrictJson(asStd(record->body()));
+        if (!report
+            || (std::ranges::none_of(report->at(host_attribute::refused).children, isWatched)
+                && std::ranges::none_of(report->at(host_attribute::stopped).children, isWatched)))
+            move.writes.push_back(deletionAt(record->path()));
+    }
 }
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "gossip/expiryhorizon.h"
+#include "rollout/returnwatch.h"
 #include "rollout/rollout.h"
 #include "rollout/stepwatch.h"
 #include "store/batch.h"
@@ -20,10 +21,12 @@ namespace nesoi
 struct RolloutMove {
     RecordPointer from; ///< The record of the rollout that it is based on.
     RecordPointer application; ///< The record or tombstone of the application that it is based on; may be null.
+    RecordPointer turns; ///< The record of the rollout's turns that it is based on; may be null.
     std::optional<Rollout> to; ///< Nothing: the record is deleted.
+    std::optional<RolloutTurns> toTurns{}; ///< If it is set, only the turns change.
     std::vector<WriteRequest> writes{};
 
-    /// Adds all writes to a batch, or none if one of the two records has changed. Returns the new records.
+    /// Adds all writes to a batch, or none if one of the three records has changed. Returns the new records.
     /// Call it once, on the thread that writes.
     [[nodiscard]] std::vector<RecordPointer> apply(Batch &batch);
 };
@@ -65,13 +68,16 @@ public:
     [[nodiscard]] Progress advance(const Situation &situation);
 
 private:
-    enum class Finding : quint8 { None, Succeeded, Failed, Promote, Replaced, Delete };
+    enum class Finding : quint8 { None, NextTurns, Succeeded, Failed, Promote, Replaced, Delete };
     struct Watch {
         qint64 since = 0;
         RecordPointer record{};
         std::optional<Rollout> rollout{}; ///< Nothing if the record is unreadable.
+        std::optional<ReturnWatch> rollback{}; ///< Of this rollout, or of one that it has replaced.
+        RecordPointer turnsRecord{};
+        RolloutTurns turns{};
         std::optional<StepWatch> step{};
-        std::optional<RolloutHost> failure{};
+        StepWatch::Verdict verdict{};
         Finding finding = Finding::None;
         qint64 foundAt = 0;
         qint64 nextMoveAt = 0;
@@ -79,9 +85,11 @@ private:
 
     void beginToLead(qint64 now);
     [[nodiscard]] bool follow(const ResourcePath &path, Watch &watch, const Situation &situation, Progress &progress);
+    void read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now) const;
     [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, qint64 now) const;
     [[nodiscard]] RolloutMove decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const;
     void beginNextStep(Rollout &rollout) const;
+    void deleteReports(RolloutMove &move) const;
 
     const Store &m_store;
     const IsHostAlive m_isAlive;

@@ -32,20 +32,18 @@ bool hasOnlyDigits(QByteArrayView text)
 }
 
 /// Returns no sizes if the text is invalid.
-std::vector<RolloutOptions::Size> parseStepSizes(const QByteArray &text)
+std::vector<InstanceShare> parseStepSizes(const QByteArray &text)
 {
     if (text.count(',') >= maxStepSizes)
         return {};
-    std::vector<RolloutOptions::Size> sizes;
+    std::vector<InstanceShare> sizes;
     std::array<int, 2> last{}; // The last count, and the last percentage.
     for (const QByteArray &item : text.split(',')) {
-        const bool isPercentage = item.endsWith('%');
-        const QByteArray digits = isPercentage ? item.chopped(1) : item;
-        const int number = hasOnlyDigits(digits) ? digits.toInt() : 0;
-        if (number <= last.at(isPercentage) || (isPercentage && number > 100))
+        const std::optional<InstanceShare> size = InstanceShare::parse(asStd(item));
+        if (!size || size->number <= last.at(size->isPercentage))
             return {};
-        last.at(isPercentage) = number;
-        sizes.push_back({number, isPercentage});
+        last.at(size->isPercentage) = size->number;
+        sizes.push_back(*size);
     }
     return sizes;
 }
@@ -81,6 +79,16 @@ Result<RolloutOptions, Problem> RolloutOptions::parse(const Parameters &paramete
         if (options.timeout.value_or(0) < 1'000'000)
             return badRolloutOption("?timeout must be a number of seconds from 1 to 604800 (a week).");
     }
+    if (parameters.maxUnavailable)
+        options.maxUnavailable = InstanceShare::parse(asStd(*parameters.maxUnavailable));
+    if (!options.maxUnavailable || options.maxUnavailable->number == 0)
+        return badRolloutOption("?max_unavailable must be a number of instances or a percentage above 0, such as 2 or "
+                                "25%. In a URL, write %25 for %.");
+    const std::optional<InstanceShare> tolerance = InstanceShare::parse(asStd(parameters.tolerate.value_or("0")));
+    if (!tolerance)
+        return badRolloutOption("?tolerate must be a number of instances or a percentage, such as 2 or 10%. In a URL, "
+                                "write %25 for %.");
+    options.tolerate = *tolerance;
     return options;
 }
 

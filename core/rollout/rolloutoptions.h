@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/rolloutturns.h"
 #include "resource/problem.h"
 #include "result.h"
 
@@ -22,17 +23,17 @@ struct RolloutOptions {
         std::optional<QByteArray> label{};
         std::optional<QByteArray> bake{};
         std::optional<QByteArray> timeout{};
-    };
-    /// How many instances have the candidate after a step.
-    struct Size {
-        int number = 1;
-        bool isPercentage = false;
+        std::optional<QByteArray> maxUnavailable{};
+        std::optional<QByteArray> tolerate{};
     };
 
-    std::vector<Size> sizes{}; ///< A last step with all instances is implied.
+    /// How many instances have the candidate after each step. A last step with all instances is implied.
+    std::vector<InstanceShare> sizes{};
     QByteArray label{}; ///< If not empty, the instances with this label are a step before all others.
     qint64 bake = 30'000'000;
     std::optional<qint64> timeout{};
+    std::optional<InstanceShare> maxUnavailable = InstanceShare{25, true}; ///< Rollout::maxUnavailable
+    InstanceShare tolerate{};
 
     /// Returns the options, or a 400 Problem.
     [[nodiscard]] static Result<RolloutOptions, Problem> parse(const Parameters &parameters);

@@ -95,7 +95,7 @@ RolloutSteps divideIntoSteps(const std::vector<PlannedHost> &hosts, const Rollou
     const qint64 changed = std::ranges::count_if(hosts, &PlannedHost::isChanged);
     const qint64 whole = changed > 0 ? changed : std::ssize(hosts);
     std::vector<qint64> ends{std::ranges::count_if(hosts, &PlannedHost::hasLabel)};
-    for (const RolloutOptions::Size &size : options.sizes) {
+    for (const InstanceShare &size : options.sizes) {
         if (!size.isPercentage || size.number < 100)
             ends.push_back(size.isPercentage ? (whole * size.number + 99) / 100 : size.number);
     }
@@ -151,7 +151,7 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
 {
     PatchedChange change(base.body(), candidate.text);
     std::vector<PlannedHost> hosts;
-    std::vector<RolloutHost> skipped;
+    RolloutPlan plan;
     for (RecordQueue all = store.allMembers(ResourcePath::services()).first; !all.isEmpty();) {
         const RecordPointer host = all.takeFirst();
         const std::optional<HostReport> report = HostReport::parse(*host, candidate.path);
@@ -160,20 +160,28 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
         const ResourcePath path = host->path();
         const QByteArray cause = store.maintenanceOf(path) ? "maintenance" : causeToSkip(*report, isAlive(path));
         if (!cause.isEmpty()) {
-            skipped.push_back({path.text(), cause});
+            plan.skipped.push_back({path.text(), cause});
             continue;
         }
+        if (options.maxUnavailable && !report->takesTurns)
+            plan.oldClients.push_back(path.text());
+        if (report->isUnproven)
+            plan.unproven.push_back(path.text());
         hosts.push_back({.path = path,
                          .hasLabel = !options.label.isEmpty() && std::ranges::count(report->labels, options.label) > 0,
                          .isChanged = change.reaches(report->labels, path.name().toByteArray()),
                          .isMaster = isMaster(host->body())});
     }
     if (hosts.empty())
-        return noInstances("of " + candidate.path.text(), skipped);
-    if (!options.label.isEmpty() && std::ranges::none_of(hosts, &PlannedHost::hasLabel))
-        return noInstances("of " + candidate.path.text() + " with this label", skipped);
+        return noInstances("of " + candidate.path.text(), plan.skipped);
+    if (!options.label.isEmpty() && std::ranges::none_of(hosts, &PlannedHost::hasLabel)) {
+        Problem problem = noInstances("of " + candidate.path.text() + " with this label", plan.skipped);
+        problem.subtype = "no-label";
+        return problem;
+    }
     sortPlannedHosts(hosts);
-    return RolloutPlan{divideIntoSteps(hosts, options), std::move(skipped)};
+    plan.steps = divideIntoSteps(hosts, options);
+    return plan;
 }
 
 } // namespace nesoi

@@ -15,6 +15,8 @@ namespace nesoi
 struct RolloutPlan {
     RolloutSteps steps;
     std::vector<RolloutHost> skipped;
+    std::vector<QByteArray> oldClients; ///< Rollout::oldClients
+    std::vector<QByteArray> unproven; ///< Rollout::unproven
 };
 
 /// Returns the plan for the hosts that use an application, or the 409 Problem `no-instances`. It reads all hosts.

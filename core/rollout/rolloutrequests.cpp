@@ -80,9 +80,17 @@ Problem rolloutHasEnded(const ResourcePath &path, QByteArrayView state)
             "It is too late, because the rollout is " + state.toByteArray() + ": see " + path.text() + '.'};
 }
 
+/// What a client asks of a rollout.
+struct StateRequest {
+    RolloutState state;
+    QByteArray version; ///< Empty: any rollout.
+    bool returnsNow = false;
+};
+
 Result<Document, Problem> withRequestedState(const ResourcePath &path, const RecordPointer &current,
-                                             const QByteArray &version, RolloutState state, qint64 now)
+                                             const StateRequest &request, const RolloutTurns &turns, qint64 now)
 {
+    const auto &[state, version, returnsNow] = request;
     if (!current)
         return noRollout(path);
     std::optional<Rollout> rollout = Rollout::parse(*current);
@@ -97,7 +105,8 @@ Result<Document, Problem> withRequestedState(const ResourcePath &path, const Rec
         return rolloutHasEnded(path, "rolled back");
     if (rollout->hasEnded())
         return rolloutHasEnded(path, rolloutStateName(rollout->state));
-    rollout->state = state;
+    rollout->cutShort(state, turns);
+    rollout->returnsNow = returnsNow;
     rollout->endedAt = std::max(now, rollout->startedAt);
     return rollout->print();
 }
@@ -112,12 +121,12 @@ std::optional<Problem> checkBaseOfRollout(const Document &document, const Batch 
     return std::nullopt;
 }
 
-WriteRequest requestState(const Store &store, const ResourcePath &path, const QByteArray &version,
-                          const RolloutCaller &caller, RolloutState state)
+WriteRequest requestState(const Store &store, const ResourcePath &path, const RolloutCaller &caller,
+                          const StateRequest &request)
 {
-    const auto derive = [path, version, state, now = caller.now](const RecordPointer &current) {
-        return withRequestedState(path, current, version, state, now);
-    };
+    const auto derive
+        = [path, request, turns = turnsIn(store.find(path.part(ResourceKind::Turns))), now = caller.now](
+              const RecordPointer &current) { return withRequestedState(path, current, request, turns, now); };
     return confirmedWrite(store, path, caller, derive, checkBaseOfRollout);
 }
 
@@ -133,6 +142,8 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
                     .base = start.base->version(),
                     .bake = start.options.bake,
                     .timeout = start.options.timeout,
+                    .maxUnavailable = start.options.maxUnavailable,
+                    .tolerate = start.options.tolerate,
                     .client = caller.client,
                     .reason = caller.reason};
     if (rollout.isCandidate(*start.base))
@@ -142,6 +153,8 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
         return plan.error();
     rollout.steps = std::move(plan->steps);
     rollout.skipped = std::move(plan->skipped);
+    rollout.oldClients = std::move(plan->oldClients);
+    rollout.unproven = std::move(plan->unproven);
 
     const auto derive = [rollout, last = store.findIncludingTombstone(rollout.path()),
                          now = caller.now](const RecordPointer &previous) -> Result<Document, Problem> {
@@ -169,13 +182,34 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
 WriteRequest promoteRollout(const Store &store, const ResourcePath &path, const QByteArray &version,
                             const RolloutCaller &caller)
 {
-    return requestState(store, path.part(ResourceKind::Rollout), version, caller, RolloutState::Promoting);
+    return requestState(store, path.part(ResourceKind::Rollout), caller, {RolloutState::Promoting, version});
 }
 
 WriteRequest abortRollout(const Store &store, const ResourcePath &path, const QByteArray &version,
                           const RolloutCaller &caller)
 {
-    return requestState(store, path.part(ResourceKind::Rollout), version, caller, RolloutState::Aborted);
+    return requestState(store, path.part(ResourceKind::Rollout), caller, {RolloutState::Aborted, version});
+}
+
+WriteRequest abortRolloutNow(const Store &store, const ResourcePath &path, const QByteArray &version,
+                             const RolloutCaller &caller)
+{
+    const ResourcePath own = path.part(ResourceKind::Rollout);
+    const RecordPointer record = store.find(own);
+    const std::optional<Rollout> rollout = record ? Rollout::parse(*record) : std::nullopt;
+    if (!rollout || !rollout->isRolledBack() || (!version.isEmpty() && version != rollout->version()))
+        return requestState(store, own, caller, {RolloutState::Aborted, version, true});
+    // The record of the rollout has no later rank to say this.
+    const Document returned
+        = printTurns(own, {.version = rollout->version().toStdString(), .phase = RolloutTurns::Phase::Returned});
+    const auto derive
+        = [returned, own, meant = rollout->version()](const RecordPointer &current) -> Result<Document, Problem> {
+        if (turnsIn(current).version > asStd(meant))
+            return rolloutHasEnded(own, "not the latest one");
+        return returned;
+    };
+    return confirmedWrite(store, returned.path, caller, derive,
+                          [](const Document &, const Batch &) { return std::optional<Problem>(); });
 }
 
 Problem noRollout(const ResourcePath &path)

@@ -42,6 +42,9 @@ struct RolloutStart {
 /// The same, to abort it.
 [[nodiscard]] WriteRequest abortRollout(const Store &store, const ResourcePath &path, const QByteArray &version,
                                         const RolloutCaller &caller);
+/// Like abortRollout(), but all hosts return at once. If the rollback has begun, this writes the rollout's turns.
+[[nodiscard]] WriteRequest abortRolloutNow(const Store &store, const ResourcePath &path, const QByteArray &version,
+                                           const RolloutCaller &caller);
 
 /// Returns the 404 Problem of an application without a rollout. path: of the rollout or its application.
 [[nodiscard]] Problem noRollout(const ResourcePath &path);

@@ -6,64 +6,126 @@
 #include "store/expiryindex.h"
 
 #include <algorithm>
+#include <set>
 #include <span>
+#include <string_view>
 #include <utility>
 
 namespace nesoi
 {
 
-StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince, qint64 now)
+StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince)
     : m_application(rollout.candidate.path)
     , m_version(rollout.version())
+    , m_step(rollout.step)
     , m_bake(rollout.bake)
     , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
+    , m_maxUnavailable(rollout.maxUnavailable.value_or(InstanceShare()))
     , m_watchedSince(watchedSince)
+    , m_stepBegin(rollout.turnsGiven({}))
+    , m_stepEnd(m_stepBegin + rollout.steps.at(size_t(m_step) - 1).size())
+    , m_turns{.version = m_version.toStdString(), .step = size_t(m_step), .count = m_stepBegin}
 {
-    for (const std::vector<ResourcePath> &step : std::span(rollout.steps).first(size_t(rollout.step))) {
-        for (const ResourcePath &host : step)
-            m_hosts.push_back({host, now});
+    std::set<QByteArray> tolerated;
+    for (const RolloutHost &host : rollout.tolerated)
+        tolerated.insert(host.path);
+    for (WatchedHost &watched : WatchedHost::allOf(rollout)) {
+        Host &host = m_hosts.emplace_back(Host{std::move(watched)});
+        host.hasTurn = host.step < m_step || (host.step == m_step && !host.takesTurns);
+        host.isTolerated = tolerated.contains(host.path.text());
     }
+    m_tolerance = m_step > 1 ? std::max(rollout.tolerate.of(m_hosts.size()), tolerated.size()) : 0;
 }
 
-StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAlive, qint64 now)
+StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAlive, const RolloutTurns &turns,
+                                     qint64 now)
 {
-    std::optional<RolloutHost> failure;
-    bool hasAllHosts = true;
+    follow(turns);
     for (Host &host : m_hosts) {
-        read(host, store.find(host.path), now);
-        const bool hasNotExpired = isAlive(host.path);
-        if (hasNotExpired && host.report && host.report->usedVersion == m_version)
-            host.missingSince.reset();
-        else
-            host.missingSince = host.missingSince.value_or(now);
-        hasAllHosts = hasAllHosts && !host.missingSince;
-        if (host.report && host.report->refusedVersion == m_version) // It says more than any other failure.
-            return {.failure = host.report->refusal};
-        if (!failure)
-            failure = failureOf(host, hasNotExpired, now);
+        const RecordPointer before = host.record;
+        if (!host.hasTurn && !host.takesTurns)
+            continue;
+        host.read(store, isAlive, m_application);
+        examine(host, before, now);
     }
-    if (!hasAllHosts || failure) {
-        m_bakingSince.reset();
-        return {.failure = failure};
+    if (std::optional<RolloutHost> failure = failureOfStep())
+        return {.failure = std::move(failure)};
+    if (std::ranges::any_of(m_hosts, [](const Host &host) { return host.isOnTrial() && host.missingSince; })) {
+        m_healthySince.reset();
+        m_emptySince.reset();
+        return {};
     }
-    if (!m_bakingSince) {
-        m_bakingSince = now;
-        for (Host &host : m_hosts)
-            host.bakedAt = host.record->time.toMicroseconds() + m_bake;
+    m_healthySince = m_healthySince.value_or(now);
+
+    const auto awaitsTurn = [](const Host &host) { return host.takesTurns && !host.hasTurn; };
+    const std::span<const Host> step = std::span(m_hosts).subspan(m_stepBegin, m_stepEnd - m_stepBegin);
+    if (std::ranges::any_of(step, awaitsTurn))
+        return {.turns = nextBatch(now)};
+    // If no host of this step is left, the next one that is available takes their place.
+    const std::span<const Host> rest = std::span(m_hosts).subspan(m_stepBegin);
+    if (std::ranges::none_of(rest, &Host::isOnTrial)) {
+        const auto substitute = std::ranges::find_if(
+            m_hosts, [&](const Host &host) { return awaitsTurn(host) && isAvailable(host, now); });
+        if (substitute != m_hosts.end())
+            return {.turns = turnsUpTo(size_t(substitute - m_hosts.begin()) + 1, now)};
     }
-    const auto isProven = [end = *m_bakingSince + m_bake](const Host &host) { return hasOutlivedBake(host, end); };
-    return {.hasSucceeded = now >= *m_bakingSince + m_bake && std::ranges::all_of(m_hosts, isProven)};
+    if (std::ranges::none_of(m_hosts, &Host::isOnTrial))
+        return awaitAnyHost(now);
+    m_emptySince.reset();
+    return {.hasSucceeded = bake(now)};
 }
 
-void StepWatch::read(Host &host, const RecordPointer &record, qint64 now)
+void StepWatch::follow(const RolloutTurns &turns)
 {
-    const RecordPointer before = std::exchange(host.record, record);
+    if (!turns.isTrying(m_turns.version, m_turns.step)) { // A record of another leader may have replaced it.
+        m_turns.count = m_stepBegin;
+        m_turns.absent.clear();
+    } else if (turns.count != m_turns.count || turns.absent != m_turns.absent) {
+        m_turns = turns;
+        m_healthySince.reset();
+    } else {
+        return;
+    }
+    m_turns.count = std::clamp(m_turns.count, m_stepBegin, m_hosts.size());
+    const std::set<std::string_view> absent(m_turns.absent.begin(), m_turns.absent.end());
+    for (size_t i = m_stepBegin; i < m_hosts.size(); ++i) {
+        Host &host = m_hosts[i];
+        if (!host.takesTurns)
+            continue;
+        // A turn that no record shows may not have reached its host. It is given again.
+        host.hasTurn = i < m_turns.count || (host.hasTurn && (host.usedVersion() == m_version || host.failure));
+        host.isSkipped = absent.contains(asStd(host.path.text()));
+    }
+}
+
+void StepWatch::examine(Host &host, const RecordPointer &before, qint64 now)
+{
+    noteRecord(host, before, now);
+    const bool usesCandidate = host.usedVersion() == m_version;
+    std::optional<RolloutHost> failure = host.refusalOf(m_version); // It says more than any other failure.
+    host.hasTurn = host.hasTurn || usesCandidate || failure;
+    host.isGone = host.hasTurn && !failure && (host.isSkipped || host.hasStopped(m_version));
+    if (!host.hasTurn || host.isGone || (host.isAlive && usesCandidate))
+        host.missingSince.reset();
+    else
+        host.missingSince = host.missingSince.value_or(now);
+    if (!failure && host.hasTurn && !host.isGone)
+        failure = failureOf(host, now);
+    if (!host.failure)
+        host.failedAt = now;
+    host.failure = host.isTolerated ? std::nullopt : std::move(failure);
+    host.isBaking = host.isBaking && host.isOnTrial() && !host.missingSince;
+}
+
+/// Counts restarts. before: the host's record at the last call.
+void StepWatch::noteRecord(Host &host, const RecordPointer &before, qint64 now)
+{
+    const RecordPointer &record = host.record;
     if (!record) {
-        if (!host.missingSince) {
+        if (before && host.isOnTrial() && !host.missingSince) {
             ++host.restarts;
             host.trialId.clear();
         }
-        host.report.reset();
         return;
     }
     if (before && before->version() == record->version())
@@ -71,35 +133,125 @@ void StepWatch::read(Host &host, const RecordPointer &record, qint64 now)
     host.heardAt = now;
     if (before && before->changedAt == record->changedAt)
         return;
-    host.report = HostReport::parse(*record, m_application);
     host.ttl = lifetimeOf(record->body()).ttl;
     if (before && record->replaces != before->changedAt) // The host may have been deleted between two calls.
-        m_bakingSince.reset();
-    if (!host.report || host.report->trialId.isEmpty())
+        host.isBaking = false;
+    if (!host.attributes || host.attributes->trialId.isEmpty() || !host.hasTurn)
         return;
     // An instance that is killed does not delete its host, and may be back before that expires.
-    if (const QByteArray last = std::exchange(host.trialId, host.report->trialId);
+    if (const QByteArray last = std::exchange(host.trialId, host.attributes->trialId);
         !last.isEmpty() && last != host.trialId) {
         ++host.restarts;
-        m_bakingSince.reset();
+        host.isBaking = false;
     }
 }
 
-std::optional<RolloutHost> StepWatch::failureOf(const Host &host, bool isAlive, qint64 now) const
+std::optional<RolloutHost> StepWatch::failureOf(const Host &host, qint64 now) const
 {
-    const QByteArray &path = host.path.text();
-    if (host.record && !isAlive && now >= m_watchedSince + std::max(expiryGrace, host.ttl.value_or(0)))
-        return RolloutHost{path, "expired", "Its heartbeats have stopped."};
+    if (hasExpired(host, now))
+        return RolloutHost{host.path.text(), "expired", "Its heartbeats have stopped."};
     // Compat(0.2.0): Released and present clients and consoles match "It " at the start of each "silent" sentence,
-    // "again and again" only in the first one, and "has ended" only in the second one.
+    // "again and again" only in this one, and "has ended" only in the first one of silence().
     if (host.restarts > maxRestarts)
-        return RolloutHost{path, "silent", "It has restarted again and again since the change."};
-    if (!host.missingSince || now < *host.missingSince + m_timeout)
-        return std::nullopt;
+        return RolloutHost{host.path.text(), "silent", "It has restarted again and again since the change."};
+    const qint64 timeout = m_timeout + (host.takesTurns ? reportGrace : 0);
+    return host.missingSince && now >= *host.missingSince + timeout ? std::optional(silence(host)) : std::nullopt;
+}
+
+RolloutHost StepWatch::silence(const Host &host) const
+{
     const QByteArray time = " within " + QByteArray::number(double(m_timeout) / 1e6) + " s.";
     if (!host.record)
-        return RolloutHost{path, "silent", "It has ended, and has not registered again" + time};
-    return RolloutHost{path, "silent", "It has not become healthy with the change" + time};
+        return {host.path.text(), "silent", "It has ended, and has not registered again" + time};
+    return {host.path.text(), "silent", "It has not become healthy with the change" + time};
+}
+
+/// Returns nothing unless more hosts have failed than the rollout tolerates.
+std::optional<RolloutHost> StepWatch::failureOfStep() const
+{
+    const auto hasFailed = [](const Host &host) { return host.failure || host.isTolerated; };
+    if (size_t(std::ranges::count_if(m_hosts, hasFailed)) <= m_tolerance)
+        return std::nullopt;
+    const auto weight = [this](const Host &host) {
+        return std::pair(host.failure.has_value(), host.refusalOf(m_version).has_value());
+    };
+    return std::ranges::max_element(m_hosts, {}, weight)->failure;
+}
+
+bool StepWatch::hasExpired(const Host &host, qint64 now) const
+{
+    return host.record && !host.isAlive && now >= m_watchedSince + std::max(expiryGrace, host.ttl.value_or(0));
+}
+
+/// Returns whether a host that has not had its turn can be expected to take it.
+bool StepWatch::isAvailable(const Host &host, qint64 now) const
+{
+    return host.record && !hasExpired(host, now) && !host.hasStopped(m_version);
+}
+
+std::optional<RolloutTurns> StepWatch::nextBatch(qint64 now) const
+{
+    const bool isFirstBatch = m_turns.count == m_stepBegin;
+    if (!isFirstBatch && now < *m_healthySince + TurnBudget::settleTime)
+        return std::nullopt;
+    TurnBudget budget(m_maxUnavailable);
+    for (const Host &host : m_hosts) {
+        const bool isServing = host.isAlive && (host.isOnTrial() || host.usedVersion() != m_version);
+        const bool isComingBack = host.failure && !isServing && now < host.failedAt + m_timeout;
+        const bool isUnread = !host.hasTurn && !host.takesTurns;
+        if (isServing || isComingBack || isUnread)
+            budget.count(host, isComingBack);
+    }
+    size_t count = m_turns.count;
+    for (; count < m_stepEnd; ++count) {
+        const Host &host = m_hosts[count];
+        if (!host.hasTurn && isAvailable(host, now) && !budget.take(host))
+            break;
+    }
+    return turnsUpTo(count, now);
+}
+
+/// Returns nothing if there is no new turn, or if it is not known yet whether one of the hosts has expired.
+std::optional<RolloutTurns> StepWatch::turnsUpTo(size_t count, qint64 now) const
+{
+    if (count <= m_turns.count)
+        return std::nullopt;
+    RolloutTurns turns = m_turns;
+    for (; turns.count < count; ++turns.count) {
+        const Host &host = m_hosts[turns.count];
+        if (host.hasTurn || !host.takesTurns)
+            continue;
+        if (!isAvailable(host, now))
+            turns.absent.push_back(host.path.text().toStdString());
+        else if (!host.isAlive)
+            return std::nullopt;
+    }
+    return turns;
+}
+
+/// All hosts that have had their turn are gone or have failed, and no other one can take it.
+StepWatch::Verdict StepWatch::awaitAnyHost(qint64 now)
+{
+    const auto failed = std::ranges::find_if(m_hosts, [](const Host &host) { return host.failure.has_value(); });
+    if (failed != m_hosts.end())
+        return {.failure = failed->failure};
+    m_emptySince = m_emptySince.value_or(now);
+    return {.failure = now < *m_emptySince + m_timeout ? std::nullopt : std::optional(silence(m_hosts[m_stepBegin]))};
+}
+
+/// All hosts on trial are alive with the candidate. Returns whether they have been for the whole bake.
+bool StepWatch::bake(qint64 now)
+{
+    if (std::ranges::any_of(m_hosts, [](const Host &host) { return host.isOnTrial() && !host.isBaking; })) {
+        m_bakingSince = now;
+        for (Host &host : m_hosts) {
+            host.isBaking = host.isOnTrial();
+            host.bakedAt = host.isBaking ? host.record->time.toMicroseconds() + m_bake : 0;
+        }
+    }
+    const qint64 end = m_bakingSince + m_bake;
+    const auto isProven = [end](const Host &host) { return !host.isOnTrial() || hasOutlivedBake(host, end); };
+    return now >= end && std::ranges::all_of(m_hosts, isProven);
 }
 
 /// Returns whether the host was still healthy after the bake. A failing one would seem alive until its ttl ends.
@@ -109,6 +261,30 @@ bool StepWatch::hasOutlivedBake(const Host &host, qint64 bakeEnd)
         return true;
     // A heartbeat may be an old one that has arrived late. Or its time is early because a clock was set back.
     return host.heardAt > bakeEnd + (host.record->time.toMicroseconds() >= host.bakedAt ? 0 : *host.ttl);
+}
+
+void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const
+{
+    for (const Host &host : m_hosts) {
+        if (host.failure && host.failure != verdict.failure && rollout.tolerated.size() < m_tolerance)
+            rollout.tolerated.push_back(*host.failure);
+        if (host.isGone && !(host.isSkipped && host.step < m_step))
+            rollout.skipped.push_back({host.path.text(), host.hasStopped(m_version) ? "stopped" : "dead"});
+    }
+    if (!verdict.hasSucceeded)
+        return;
+    RolloutSteps steps(rollout.steps.size());
+    for (const Host &host : std::span(m_hosts).subspan(m_stepBegin)) {
+        if (!host.isGone)
+            steps[size_t(host.hasTurn ? m_step : host.step) - 1].push_back(host.path);
+    }
+    // The number of the step is the rank of the record, so the steps that have begun stay even without any host.
+    for (size_t step = 0; step < size_t(m_step); ++step) {
+        if (steps[step].empty())
+            steps[step] = rollout.steps[step];
+    }
+    std::erase(steps, std::vector<ResourcePath>());
+    rollout.steps = std::move(steps);
 }
 
 } // namespace nesoi

@@ -3,9 +3,7 @@
 
 #pragma once
 
-#include "rollout/hostreport.h"
-#include "rollout/rollout.h"
-#include "store/store.h"
+#include "rollout/watchedhost.h"
 
 #include <optional>
 #include <vector>
@@ -13,7 +11,7 @@
 namespace nesoi
 {
 
-/// Watches the hosts that try a candidate, and finds out whether the current step succeeds or fails.
+/// Gives the hosts of the current step their turns, and finds out whether the step succeeds or fails.
 ///
 /// Times are microseconds of a steady clock. Not thread-safe.
 class StepWatch
@@ -22,43 +20,73 @@ public:
     /// A host may have expired only because the last leader has failed. So an expiry counts after this time, or after
     /// the host's ttl if that is longer.
     static constexpr qint64 expiryGrace = 5'000'000;
+    /// Added to the timeout of a host that takes turns. It gives up by itself, and its report has the true cause.
+    static constexpr qint64 reportGrace = 3'000'000;
     static constexpr int maxRestarts = 3; ///< Of one host in one step, after it had the candidate.
 
     struct Verdict {
         bool hasSucceeded = false;
         std::optional<RolloutHost> failure{};
+        std::optional<RolloutTurns> turns{}; ///< The record that releases the next batch.
     };
 
     /// watchedSince: since when this node has watched the rollout without a break.
-    StepWatch(const Rollout &rollout, qint64 watchedSince, qint64 now);
+    StepWatch(const Rollout &rollout, qint64 watchedSince);
 
-    /// Reads the hosts again. Call it several times a second.
-    [[nodiscard]] Verdict update(const Store &store, const IsHostAlive &isAlive, qint64 now);
+    /// Reads the hosts again. Call it several times a second. turns: the stored record.
+    [[nodiscard]] Verdict update(const Store &store, const IsHostAlive &isAlive, const RolloutTurns &turns, qint64 now);
+    /// Notes the hosts that were skipped or tolerated in the rollout. After a success, the current step then lists the
+    /// hosts that have passed it. verdict: the last one.
+    void conclude(Rollout &rollout, const Verdict &verdict) const;
 
 private:
-    struct Host {
-        ResourcePath path;
-        std::optional<qint64> missingSince; ///< Nothing while it is alive with the candidate.
-        RecordPointer record{}; ///< Null while it is not registered.
-        std::optional<HostReport> report{};
+    struct Host : WatchedHost {
+        bool hasTurn = false;
+        bool isGone = false; ///< It has had its turn, but was absent then or has been stopped.
+        bool isTolerated = false; ///< It has failed in an earlier step.
+        std::optional<RolloutHost> failure{};
+        qint64 failedAt = 0;
+        std::optional<qint64> missingSince{}; ///< Nothing while it is alive with the candidate.
         std::optional<qint64> ttl{};
         int restarts = 0;
         QByteArray trialId{}; ///< The last one since the last restart that was counted.
+        bool isBaking = false; ///< It has run without a break since the bake began.
         qint64 bakedAt = 0; ///< The end of the bake, by the times of its records.
         qint64 heardAt = 0; ///< When its record has arrived.
+
+        /// Returns whether the step waits for it.
+        [[nodiscard]] bool isOnTrial() const { return hasTurn && !isGone && !isTolerated && !failure; }
     };
 
-    void read(Host &host, const RecordPointer &record, qint64 now);
-    [[nodiscard]] std::optional<RolloutHost> failureOf(const Host &host, bool isAlive, qint64 now) const;
+    void follow(const RolloutTurns &turns);
+    void examine(Host &host, const RecordPointer &before, qint64 now);
+    void noteRecord(Host &host, const RecordPointer &before, qint64 now);
+    [[nodiscard]] std::optional<RolloutHost> failureOf(const Host &host, qint64 now) const;
+    [[nodiscard]] std::optional<RolloutHost> failureOfStep() const;
+    [[nodiscard]] bool hasExpired(const Host &host, qint64 now) const;
+    [[nodiscard]] bool isAvailable(const Host &host, qint64 now) const;
+    [[nodiscard]] std::optional<RolloutTurns> nextBatch(qint64 now) const;
+    [[nodiscard]] std::optional<RolloutTurns> turnsUpTo(size_t count, qint64 now) const;
+    [[nodiscard]] Verdict awaitAnyHost(qint64 now);
+    [[nodiscard]] bool bake(qint64 now);
+    [[nodiscard]] RolloutHost silence(const Host &host) const;
     [[nodiscard]] static bool hasOutlivedBake(const Host &host, qint64 bakeEnd);
 
     ResourcePath m_application;
     QByteArray m_version;
+    int m_step;
     qint64 m_bake;
     qint64 m_timeout;
+    InstanceShare m_maxUnavailable;
     qint64 m_watchedSince;
-    std::vector<Host> m_hosts;
-    std::optional<qint64> m_bakingSince; ///< Since when all hosts have been alive with the candidate.
+    std::vector<Host> m_hosts; ///< Of all steps.
+    size_t m_tolerance = 0; ///< How many hosts may have failed, in all steps.
+    size_t m_stepBegin = 0; ///< The index of the first host of the current step.
+    size_t m_stepEnd = 0;
+    RolloutTurns m_turns;
+    std::optional<qint64> m_healthySince; ///< Since when all hosts on trial have been alive with the candidate.
+    std::optional<qint64> m_emptySince; ///< Since when no host has been on trial.
+    qint64 m_bakingSince = 0;
 };
 
 } // namespace nesoi

@@ -77,6 +77,8 @@ bool repeatsHost(const WriteRequest &request, const RecordPointer &current)
 /// Returns whether a write moves on or promotes a rollout that has started. A full store must not prevent its end.
 bool continuesRollout(const Document &document, const RecordPointer &live)
 {
+    if (document.path.kind() == ResourceKind::Turns)
+        return true;
     return document.ticks != 0 && live
         && (document.path.kind() != ResourceKind::Rollout
             || topLevelMember(document.text, "version") == topLevelMember(live->body(), "version"));

@@ -63,6 +63,8 @@ Response notFound(const ResourcePath &path)
 {
     if (path.kind() == ResourceKind::Maintenance)
         return Response::of({404, "not-found", path.collection().text() + " is not out of service."});
+    if (path.kind() == ResourceKind::Turns)
+        return Response::of({404, "not-found", "No rollout of " + path.subject().text() + " has given any turns."});
     if (path.kind() == ResourceKind::Rollout)
         return Response::of(noRollout(path));
     return Response::of({404, "not-found",

@@ -3,6 +3,8 @@
 
 #include "rest/handlers/rollouthandler.h"
 
+#include "gossip/gossipservice.h"
+#include "gossip/level.h"
 #include "rest/handlers/applicationhandler.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/writes/copies.h"
@@ -58,11 +60,17 @@ Result<RolloutCaller, Problem> parseRolloutCaller(const ApiCall &call, const QBy
                          .now = call.node.liveness.now()};
 }
 
+/// Returns why not all nodes can give turns yet.
+std::optional<Problem> checkTurnSupport(const ApiCall &call, QByteArrayView feature)
+{
+    return checkLevel(call.node.gossip.view()->members, traitsOf(ResourceKind::Turns).level, feature);
+}
+
 /// status: of a success.
 Response rolloutResponse(const Store &store, const ResourcePath &path, WriteOutcome outcome, int status)
 {
     const bool isRepeated = outcome.problem && isRolloutAsRequested(*outcome.problem);
-    if (isRepeated) {
+    if (isRepeated || (!outcome.problem && outcome.record->pathKind() == ResourceKind::Turns)) {
         outcome.problem.reset();
         outcome.record = store.find(path);
         if (!outcome.record)
@@ -98,10 +106,18 @@ Result<RolloutStart, Problem> parseRolloutStart(const ApiCall &call)
     auto options = RolloutOptions::parse({.steps = target.value("steps"),
                                           .label = target.value("label"),
                                           .bake = target.value("bake"),
-                                          .timeout = target.value("timeout")});
+                                          .timeout = target.value("timeout"),
+                                          .maxUnavailable = target.value("max_unavailable"),
+                                          .tolerate = target.value("tolerate")});
     auto conditions = parseConditions(call.request);
     if (!options || !conditions)
         return options ? conditions.error() : options.error();
+    // Compat(0.2.0): Such a node may become the leader, so the rollout must do without turns.
+    if (auto problem = checkTurnSupport(call, "A limit for unavailable or failing instances")) {
+        if (target.value("max_unavailable") || target.value("tolerate"))
+            return *std::move(problem);
+        options->maxUnavailable.reset();
+    }
     const ResourcePath path = call.resource->subject();
     const RecordPointer base = call.node.store.find(path);
     if (!base)
@@ -113,9 +129,20 @@ Result<RolloutStart, Problem> parseRolloutStart(const ApiCall &call)
     return RolloutStart{base, *std::move(candidate), *std::move(options), *std::move(conditions)};
 }
 
-std::optional<Response> endRollout(const ApiCall &call, decltype(abortRollout) makeWrite, int status)
+/// Responds with the record that a write would store.
+Response previewRollout(const WriteRequest &write, qint64 now)
 {
-    const auto caller = parseRolloutCaller(call, {"version", "copies"});
+    auto document = write.derivation->derive(write.derivation->base);
+    if (!document)
+        return Response::of(document.error());
+    document->stamp(HybridTime::fromMicroseconds(now).toUpdatedAt());
+    return {.body = document->text};
+}
+
+std::optional<Response> endRollout(const ApiCall &call, const QByteArrayList &parameters,
+                                   decltype(abortRollout) makeWrite, int status)
+{
+    const auto caller = parseRolloutCaller(call, parameters);
     if (!caller)
         return Response::of(caller.error());
     const std::optional<QByteArray> version = call.target.value("version");
@@ -129,25 +156,34 @@ std::optional<Response> endRollout(const ApiCall &call, decltype(abortRollout) m
 
 std::optional<Response> postRollout(const ApiCall &call)
 {
-    const auto caller = parseRolloutCaller(call, {"format", "steps", "label", "bake", "timeout", "copies"});
-    if (!caller)
-        return Response::of(caller.error());
+    const auto caller = parseRolloutCaller(
+        call, {"format", "steps", "label", "bake", "timeout", "max_unavailable", "tolerate", "dry_run", "copies"});
+    const auto isDryRun = call.target.flag("dry_run");
+    if (!caller || !isDryRun)
+        return Response::of(caller ? isDryRun.error() : caller.error());
     const auto start = parseRolloutStart(call);
     if (!start)
         return Response::of(start.error());
     const auto isAlive = [&liveness = call.node.liveness](const ResourcePath &host) { return liveness.isAlive(host); };
     auto write = startRollout(call.node.store, isAlive, *start, *caller);
-    return write ? submitRollout(call, *std::move(write), 201) : Response::of(write.error());
+    if (!write)
+        return Response::of(write.error());
+    return *isDryRun ? previewRollout(*write, caller->now) : submitRollout(call, *std::move(write), 201);
 }
 
 std::optional<Response> postPromotion(const ApiCall &call)
 {
-    return endRollout(call, promoteRollout, 202);
+    return endRollout(call, {"version", "copies"}, promoteRollout, 202);
 }
 
 std::optional<Response> postAbort(const ApiCall &call)
 {
-    return endRollout(call, abortRollout, 200);
+    const auto isNow = call.target.flag("now");
+    if (!isNow)
+        return Response::of(isNow.error());
+    if (const auto problem = *isNow ? checkTurnSupport(call, "A rollback without batches") : std::nullopt)
+        return Response::of(*problem);
+    return endRollout(call, {"version", "now", "copies"}, *isNow ? abortRolloutNow : abortRollout, 200);
 }
 
 } // namespace nesoi

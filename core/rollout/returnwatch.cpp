@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/returnwatch.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi
+{
+
+ReturnWatch::ReturnWatch(const Rollout &rollout, qint64 now)
+    : m_application(rollout.candidate.path)
+    , m_version(rollout.version())
+    , m_base(rollout.base)
+    , m_baseVersion(rollout.base.time.toUpdatedAt())
+    , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
+    , m_maxUnavailable(rollout.maxUnavailable.value_or(InstanceShare()))
+    , m_quietUntil(now + TurnBudget::settleTime)
+{
+    for (WatchedHost &host : WatchedHost::allOf(rollout)) {
+        const bool wasReached
+            = host.takesTurns && rollout.reached ? m_hosts.size() < *rollout.reached : host.step <= rollout.step;
+        const bool isSkipped = host.isSkipped;
+        m_hosts.push_back({std::move(host), wasReached && !isSkipped});
+    }
+}
+
+bool ReturnWatch::isOver(const RolloutTurns &turns, const RecordPointer &application) const
+{
+    return turns.hasReturned(asStd(m_version)) || turns.version > asStd(m_version)
+        || (application && application->version() > m_base);
+}
+
+std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHostAlive &isAlive,
+                                                const RolloutTurns &turns, qint64 now)
+{
+    RolloutTurns next{.version = m_version.toStdString(), .phase = RolloutTurns::Phase::Returning};
+    next.count = turns.isReturning(next.version) ? turns.count : 0;
+    if (std::exchange(m_count, next.count) != next.count)
+        m_quietUntil = now + TurnBudget::settleTime;
+
+    TurnBudget budget(m_maxUnavailable);
+    bool isBatchOpen = now < m_quietUntil;
+    for (size_t i = 0; i < m_hosts.size(); ++i) {
+        Host &host = m_hosts[i];
+        host.read(store, isAlive, m_application);
+        examine(host, i < m_count, now);
+        isBatchOpen = isBatchOpen || (host.isReturning && isDown(host, now));
+        if (host.isAlive || host.isWaiting || isDown(host, now))
+            budget.count(host, isDown(host, now));
+    }
+    if (isBatchOpen)
+        return std::nullopt;
+    if (std::ranges::none_of(m_hosts, &Host::isWaiting))
+        return RolloutTurns{.version = next.version, .phase = RolloutTurns::Phase::Returned};
+
+    bool releasesAny = false;
+    for (; next.count < m_hosts.size(); ++next.count) {
+        const Host &host = m_hosts[next.count];
+        if (host.isWaiting && !budget.take(host))
+            break;
+        releasesAny = releasesAny || host.isWaiting;
+    }
+    return releasesAny ? std::optional(next) : std::nullopt;
+}
+
+void ReturnWatch::examine(Host &host, bool hasTurn, qint64 now) const
+{
+    const bool hasStopped = host.hasStopped(m_version);
+    // This includes the candidates of earlier rollouts. An expired host may only be cut off from the nodes.
+    const bool hasCandidate = !hasStopped && host.usedVersion() > m_baseVersion && host.usedVersion() <= m_version;
+    host.wasReached = host.wasReached || hasCandidate;
+    const bool hasWaited
+        = std::exchange(host.isWaiting, hasCandidate && host.takesTurns && !hasTurn && !host.refusalOf(m_version));
+    if (hasTurn && !host.isReturning && (hasCandidate || hasWaited)) {
+        host.isReturning = true;
+        host.downSince.reset();
+    }
+    if (hasStopped) {
+        host.settlesAt = 0;
+    } else if (!host.isWaiting && (hasCandidate || (host.wasReached && !host.isAlive))) {
+        host.downSince = host.downSince.value_or(now);
+        host.settlesAt = now + TurnBudget::settleTime;
+    }
+}
+
+bool ReturnWatch::isDown(const Host &host, qint64 now) const
+{
+    return host.downSince && now < std::min(host.settlesAt, *host.downSince + m_timeout);
+}
+
+} // namespace nesoi

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/watchedhost.h"
+
+#include <set>
+#include <utility>
+
+namespace nesoi
+{
+
+std::vector<WatchedHost> WatchedHost::allOf(const Rollout &rollout)
+{
+    const std::set<QByteArray> oldClients(rollout.oldClients.begin(), rollout.oldClients.end());
+    std::set<QByteArray> skipped;
+    for (const RolloutHost &host : rollout.skipped)
+        skipped.insert(host.path);
+    std::vector<WatchedHost> hosts;
+    for (size_t step = 0; step < rollout.steps.size(); ++step) {
+        for (const ResourcePath &path : rollout.steps[step])
+            hosts.push_back({.path = path,
+                             .service = path.collection().name().toByteArray(),
+                             .step = int(step) + 1,
+                             .takesTurns = rollout.maxUnavailable && !oldClients.contains(path.text()),
+                             .isSkipped = skipped.contains(path.text())});
+    }
+    return hosts;
+}
+
+void WatchedHost::read(const Store &store, const IsHostAlive &hasNotExpired, const ResourcePath &application)
+{
+    const RecordPointer latest = store.findIncludingTombstone(path);
+    const RecordPointer before = std::exchange(record, latest && !latest->isTombstone() ? latest : RecordPointer());
+    if (!record)
+        attributes.reset();
+    else if (!before || before->changedAt != record->changedAt)
+        attributes = HostReport::parse(*record, application);
+    if (latest)
+        registeredAt = record ? record->changedAt : latest->replaces;
+    isAlive = record && hasNotExpired(path);
+
+    const RecordPointer reported = takesTurns ? store.find(path.part(ResourceKind::Report)) : RecordPointer();
+    if (std::exchange(reportRecord, reported) != reported)
+        report = reported ? HostReport::parse(*reported, application) : std::nullopt;
+}
+
+std::optional<RolloutHost> WatchedHost::refusalOf(const QByteArray &version) const
+{
+    if (attributes && attributes->refusedVersion == version)
+        return attributes->refusal;
+    return report && report->refusedVersion == version ? std::optional(report->refusal) : std::nullopt;
+}
+
+bool WatchedHost::hasStopped(const QByteArray &version) const
+{
+    // An instance that comes back within its ttl may continue the old record with heartbeats.
+    const HybridTime lastSign = record ? record->time : registeredAt;
+    return report && report->stoppedVersion >= version && lastSign < reportRecord->time;
+}
+
+TurnBudget::TurnBudget(InstanceShare limit)
+    : m_limit(limit)
+{
+}
+
+void TurnBudget::count(const WatchedHost &host, bool isDown)
+{
+    Service &service = m_services[host.service];
+    ++service.size;
+    service.unavailable += isDown ? 1 : 0;
+}
+
+bool TurnBudget::take(const WatchedHost &host)
+{
+    Service &service = m_services[host.service];
+    return service.unavailable++ < m_limit.batchOf(service.size);
+}
+
+} // namespace nesoi

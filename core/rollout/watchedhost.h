@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rollout/hostreport.h"
+#include "rollout/rollout.h"
+#include "store/store.h"
+
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace nesoi
+{
+
+/// What the leader knows about one host in the steps of a rollout.
+struct WatchedHost {
+    ResourcePath path;
+    QByteArray service{}; ///< Its name.
+    int step = 1;
+    bool takesTurns = false;
+    bool isSkipped = false;
+
+    RecordPointer record{}; ///< Null while it is not registered.
+    bool isAlive = false; ///< It is registered, and has not expired.
+    std::optional<HostReport> attributes{}; ///< Of the record.
+    HybridTime registeredAt{}; ///< The last change of the record, also if that is deleted now.
+    RecordPointer reportRecord{}; ///< /srv/SERVICE/HOST/report
+    std::optional<HostReport> report{};
+
+    /// Returns the hosts in the order of the steps. Call read() for each.
+    [[nodiscard]] static std::vector<WatchedHost> allOf(const Rollout &rollout);
+
+    void read(const Store &store, const IsHostAlive &hasNotExpired, const ResourcePath &application);
+
+    [[nodiscard]] QByteArray usedVersion() const { return attributes ? attributes->usedVersion : QByteArray(); }
+    [[nodiscard]] std::optional<RolloutHost> refusalOf(const QByteArray &version) const;
+    /// Returns whether it was told to stop during this rollout or a later one, and has not registered again.
+    [[nodiscard]] bool hasStopped(const QByteArray &version) const;
+};
+
+/// Fills one batch, in which the hosts of a rollout change their version.
+class TurnBudget
+{
+public:
+    /// A host must be healthy for this time before the next batch, so that load balancers have noticed it.
+    static constexpr qint64 settleTime = 2'000'000;
+
+    explicit TurnBudget(InstanceShare limit);
+
+    /// Call it first for each host that belongs to its service. isDown: it is unavailable already.
+    void count(const WatchedHost &host, bool isDown);
+    /// Returns false if the host must wait for a later batch.
+    [[nodiscard]] bool take(const WatchedHost &host);
+
+private:
+    struct Service {
+        size_t size = 0;
+        size_t unavailable = 0;
+    };
+
+    InstanceShare m_limit;
+    std::map<QByteArray, Service> m_services;
+};
+
+} // namespace nesoi
