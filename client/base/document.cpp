@@ -84,9 +84,7 @@ ConfigValue parseResponse(std::string_view body)
 
 const ConfigValue &memberOf(const ConfigValue &object, std::string_view name)
 {
-    static const ConfigValue null;
-    const ConfigValue *member = object.find(name);
-    return member != nullptr ? *member : null;
+    return object.at(name);
 }
 
 std::string stringMember(const ConfigValue &object, std::string_view name)

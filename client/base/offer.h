@@ -5,6 +5,7 @@
 
 #include "base/configuration.h"
 
+#include <chrono>
 #include <map>
 #include <memory>
 #include <optional>
@@ -22,6 +23,8 @@ struct Offer {
     std::string document{}; ///< The response of the node; only for Source::Application
     std::string position{}; ///< OrderedWatch::position(); only for Source::Application
     std::optional<double> timeout{}; ///< That of the rollout in seconds, if its user has set one
+    /// When the leader of the rollout stops waiting for this instance to become healthy, if that is known
+    std::optional<std::chrono::steady_clock::time_point> dueAt{};
 
     [[nodiscard]] bool isCandidate() const { return source == Source::Rollout; }
     [[nodiscard]] const std::string &version() const { return configuration.version; }

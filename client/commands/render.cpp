@@ -28,14 +28,28 @@ int printRendered(Nodes nodes, const std::string &file, const Instance &instance
         return WrongUsage;
     }
     EventLoop loop;
-    TemplateSources sources(loop, nodes, instance, [] {});
+    TemplateSources sources(loop, nodes, [] {});
     sources.follow(*source, {});
     while (!sources.hasValuesFor(*source)) {
         if (const ExitCode failure = sources.failureOf(*source); failure != Success)
             return failure;
         loop.processEvents();
     }
-    const Result<std::string, Error> bytes = sources.render(*source);
+    TemplateValues values = sources.hostsFor(*source);
+    for (const std::string &name : source->applications) {
+        const HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", "/app/" + name));
+        const Error problem{response.status == 404 ? "It does not exist." : problemOf(response)};
+        Result<Configuration, Error> configuration
+            = response.status == 200 ? configurationFor(instance, response.body) : problem;
+        if (!configuration) {
+            log("A template needs /app/" + name + ": " + configuration.error().text);
+            return failureOfSource(response);
+        }
+        if (!configuration->warning.empty())
+            log("/app/" + name + ": " + configuration->warning);
+        values["app/" + name] = std::move(configuration->values);
+    }
+    const Result<std::string, Error> bytes = renderTemplate(*source, values);
     if (!bytes) {
         log(bytes.error().text);
         return Failure;

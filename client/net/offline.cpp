@@ -46,15 +46,6 @@ bool isPrivateFolder(const std::filesystem::path &folder)
         && (status.st_mode & 077U) == 0;
 }
 
-std::optional<std::string> readRegularFile(const std::string &path)
-{
-    std::error_code error;
-    if (!std::filesystem::is_regular_file(path, error))
-        return std::nullopt;
-    Result<std::string, Error> bytes = readFile(std::filesystem::absolute(path, error), maxOfflineBytes);
-    return bytes ? std::optional(*std::move(bytes)) : std::nullopt;
-}
-
 /// Returns the entry that stands in for an extended attribute. It has the last word of the attribute's name.
 CacheEntry attributeEntry(const std::string &file, const std::string &attribute)
 {
@@ -77,23 +68,16 @@ void writeAttribute(const std::string &file, const char *attribute, const std::s
         std::ignore = attributeEntry(file, attribute).write(value);
 }
 
-/// Returns an empty path if something of another user is there, which may happen in a folder such as /tmp.
-std::filesystem::path goodFileBeside(const std::string &file)
+std::filesystem::path absolutePathOf(const std::string &file)
 {
     std::error_code error;
-    std::filesystem::path path = std::filesystem::absolute(file, error);
-    path.replace_filename('.' + path.filename().string() + ".nesoi-good");
-    using Status = struct stat;
-    Status status{};
-    if (lstat(path.c_str(), &status) == 0 && (!S_ISREG(status.st_mode) || status.st_uid != geteuid()))
-        path.clear();
-    return path;
+    return std::filesystem::absolute(file, error);
 }
 
-CacheEntry goodFileInCache(const std::string &file)
+std::string resolvedPathOf(const std::string &file)
 {
     std::error_code error;
-    return {"good", {std::filesystem::weakly_canonical(std::filesystem::absolute(file, error), error).string()}};
+    return std::filesystem::weakly_canonical(absolutePathOf(file), error);
 }
 
 ConfigFormat guessFormat(const std::string &file, std::string_view text)
@@ -154,6 +138,59 @@ void CacheEntry::remove() const
         unlink(m_path.c_str());
 }
 
+SideFile::SideFile(const std::string &file, const std::string &kind)
+    : m_beside(absolutePathOf(file).replace_filename('.' + absolutePathOf(file).filename().string() + ".nesoi-" + kind))
+    , m_entry(kind, {resolvedPathOf(file)})
+{
+}
+
+SideFile::SideFile(CacheEntry entry)
+    : m_entry(std::move(entry))
+{
+}
+
+/// Returns an empty path if something of another user is there, which may happen in a folder such as /tmp.
+std::string SideFile::usablePath() const
+{
+    using Status = struct stat;
+    Status status{};
+    const bool isForeign
+        = lstat(m_beside.c_str(), &status) == 0 && (!S_ISREG(status.st_mode) || status.st_uid != geteuid());
+    return isForeign ? std::string() : m_beside;
+}
+
+std::optional<std::string> SideFile::read() const
+{
+    std::optional<std::string> bytes = readRegularFile(usablePath());
+    return bytes ? std::move(bytes) : m_entry.read();
+}
+
+bool SideFile::write(std::string_view bytes) const
+{
+    const std::string beside = usablePath();
+    if (!beside.empty() && writeRegularFile(beside, bytes).ok())
+        return true;
+    if (!m_entry.write(bytes))
+        return false;
+    unlink(beside.c_str()); // It would hide the entry.
+    return true;
+}
+
+void SideFile::remove() const
+{
+    unlink(usablePath().c_str());
+    m_entry.remove();
+}
+
+std::optional<std::string> readRegularFile(const std::string &path)
+{
+    std::error_code error;
+    if (!std::filesystem::is_regular_file(path, error))
+        return std::nullopt;
+    Result<std::string, Error> bytes = readFile(std::filesystem::absolute(path, error), maxOfflineBytes);
+    return bytes ? std::optional(*std::move(bytes)) : std::nullopt;
+}
+
 void recordFormat(const std::string &file, ConfigFormat format)
 {
     writeAttribute(file, formatAttribute, std::string(formatName(format)));
@@ -188,16 +225,12 @@ std::optional<Configuration> readLastFile(const std::string &file)
 
 bool keepGoodFile(const std::string &file, const Configuration &good)
 {
-    const std::string content = std::string(formatName(good.format)) + '\n' + good.bytes;
-    const std::filesystem::path beside = goodFileBeside(file);
-    return (!beside.empty() && writeRegularFile(beside, content).ok()) || goodFileInCache(file).write(content);
+    return SideFile(file, "good").write(std::string(formatName(good.format)) + '\n' + good.bytes);
 }
 
 std::optional<Configuration> readGoodFile(const std::string &file)
 {
-    std::optional<std::string> content = readRegularFile(goodFileBeside(file));
-    if (!content)
-        content = goodFileInCache(file).read();
+    const std::optional<std::string> content = SideFile(file, "good").read();
     const std::size_t lineEnd = content ? content->find('\n') : std::string::npos;
     if (lineEnd == std::string::npos)
         return std::nullopt;
@@ -207,8 +240,7 @@ std::optional<Configuration> readGoodFile(const std::string &file)
 
 void removeGoodFile(const std::string &file)
 {
-    unlink(goodFileBeside(file).c_str());
-    goodFileInCache(file).remove();
+    SideFile(file, "good").remove();
 }
 
 } // namespace nesoi

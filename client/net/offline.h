@@ -32,6 +32,30 @@ private:
     std::string m_path;
 };
 
+/// A hidden file beside a regular file, or else an entry in the cache. Only this user can read it.
+class SideFile
+{
+public:
+    /// The hidden file is .FILE.nesoi-KIND.
+    SideFile(const std::string &file, const std::string &kind);
+    /// Uses only the cache.
+    explicit SideFile(CacheEntry entry);
+
+    [[nodiscard]] std::optional<std::string> read() const;
+    /// Returns false if neither place is writable.
+    [[nodiscard]] bool write(std::string_view bytes) const;
+    void remove() const;
+
+private:
+    [[nodiscard]] std::string usablePath() const;
+
+    std::string m_beside;
+    CacheEntry m_entry;
+};
+
+/// Returns nothing unless the path names a regular file that can be read.
+std::optional<std::string> readRegularFile(const std::string &path);
+
 /// Records the format of a regular file for readLastFile(): in an extended attribute, or else in the cache.
 void recordFormat(const std::string &file, ConfigFormat format);
 

@@ -139,7 +139,7 @@ void runCommandKeeper(ProgramStart start, const std::string &temporaryFile, pid_
 {
     const sigset_t all = becomeKeeper();
     setsid();
-    dup2(STDERR_FILENO, STDOUT_FILENO);
+    dup2(start.discardsOutput ? open("/dev/null", O_WRONLY | O_CLOEXEC) : STDERR_FILENO, STDOUT_FILENO);
     start.input = open("/dev/null", O_RDONLY | O_CLOEXEC);
     const Result<pid_t, StartFailure> started = startProgram(start);
     closeDescriptorsExcept(pipe);

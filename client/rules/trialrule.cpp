@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "rules/trialrule.h"
+#include "config/rolloutstate.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -18,8 +19,9 @@ constexpr std::size_t maxCheckLapses = 2; ///< A reload or a frozen machine can 
 
 } // namespace
 
-TrialRule::TrialRule(std::chrono::seconds ttl)
+TrialRule::TrialRule(std::chrono::seconds ttl, Duration fallback)
     : m_ttl(ttl)
+    , m_fallback(fallback)
 {
 }
 
@@ -35,6 +37,7 @@ void TrialRule::setCandidate(const SharedOffer &candidate, Time now)
     if (candidate == m_candidate)
         return;
     m_candidate = candidate;
+    m_triedSince = now;
     m_failures = 0;
     m_lapses.reset();
     m_failsAt.reset();
@@ -51,10 +54,12 @@ TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
         if (!m_healthyAt)
             m_startTime = now - m_startedAt;
         m_healthyAt = now;
+        m_healthyCandidate = m_candidate;
         m_failures = 0;
         m_failsAt.reset();
     } else if (m_candidate && ++m_failures >= 2) { // One failure changes nothing: this machine may have been frozen.
-        m_failsAt = deadline();
+        const bool isAwaited = m_candidate->dueAt && m_candidate != m_healthyCandidate;
+        m_failsAt = isAwaited ? std::min(deadline(), *m_candidate->dueAt) : deadline();
     }
     if (m_candidate)
         return 1s;
@@ -63,12 +68,16 @@ TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
 
 TrialRule::Time TrialRule::deadline() const
 {
+    // A rollout must learn of a failure before the host expires. Otherwise each version gets its full time.
+    const Time earliest = m_candidate->isCandidate() ? Time() : m_triedSince;
     if (m_healthyAt)
-        return *m_healthyAt + m_ttl * 3 / 4;
+        return std::max(*m_healthyAt, earliest) + m_ttl * 3 / 4;
     if (m_candidate->timeout)
         return m_startedAt + std::chrono::ceil<Duration>(std::chrono::duration<double>(*m_candidate->timeout));
     // Without a measured start, the program gets as much time as the leader gives it.
-    return m_startedAt + std::max<Duration>(m_ttl, m_startTime ? 3 * *m_startTime : 60s);
+    const Duration usual = std::chrono::seconds(defaultRolloutTimeout);
+    const Duration unmeasured = m_candidate->isCandidate() ? usual : std::min(usual, m_fallback);
+    return std::max(m_startedAt, earliest) + std::max(m_ttl, m_startTime ? 3 * *m_startTime : unmeasured);
 }
 
 } // namespace nesoi

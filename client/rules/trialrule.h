@@ -12,16 +12,16 @@
 namespace nesoi
 {
 
-/// Decides from the results of --check when a candidate has failed, and how often to check meanwhile. It has no I/O and
-/// no clock.
+/// Decides from the results of the health check when a candidate has failed, and how often to check meanwhile. A
+/// version that --fallback watches is treated like a candidate. It has no I/O and no clock.
 class TrialRule
 {
 public:
     using Time = std::chrono::steady_clock::time_point;
     using Duration = std::chrono::steady_clock::duration;
 
-    /// ttl: that of the host.
-    explicit TrialRule(std::chrono::seconds ttl);
+    /// ttl: that of the host. fallback: the value of --fallback.
+    explicit TrialRule(std::chrono::seconds ttl, Duration fallback = {});
 
     void programStarted(Time now);
     /// candidate: what the program tries from now on, or null.
@@ -36,8 +36,11 @@ private:
     [[nodiscard]] Time deadline() const;
 
     Duration m_ttl;
+    Duration m_fallback;
     std::optional<Time> m_failsAt;
     SharedOffer m_candidate;
+    Time m_triedSince;
+    SharedOffer m_healthyCandidate; ///< The last one with which a check has succeeded
     int m_failures = 0; ///< Checks with the candidate since the last success
     std::bitset<60> m_lapses; ///< Which of the last checks with the candidate have failed right after a success
     Time m_startedAt;

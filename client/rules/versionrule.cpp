@@ -29,12 +29,6 @@ void VersionRule::setLocalCopy(SharedOffer copy)
     m_good = std::move(copy);
 }
 
-void VersionRule::retryApplication()
-{
-    if (m_good != m_application)
-        m_unverified = m_application;
-}
-
 VersionRule::Choice VersionRule::choose()
 {
     Choice choice;
@@ -44,7 +38,6 @@ VersionRule::Choice VersionRule::choose()
     if (candidate && candidate != m_acceptedCandidate && !needsVerification(*candidate))
         accept(choice.accepted.emplace_back(candidate));
     const bool isAccepted = candidate && candidate == m_acceptedCandidate;
-    choice.toVerify = m_unverified ? m_unverified : isAccepted ? nullptr : candidate;
 
     // The next version of the application may be the promoted candidate. The good one must not come in between.
     const bool awaitsApplication = m_unverified || (m_application && m_base > m_application->version());
@@ -53,6 +46,20 @@ VersionRule::Choice VersionRule::choose()
     else if (!awaitsApplication || !m_chosen || !m_chosen->isCandidate())
         m_chosen = m_good;
     return choice;
+}
+
+SharedOffer VersionRule::toVerify() const
+{
+    const SharedOffer candidate = usableCandidate();
+    return m_unverified ? m_unverified : candidate == m_acceptedCandidate ? nullptr : candidate;
+}
+
+SharedOffer VersionRule::unaccepted() const
+{
+    if (SharedOffer offer = toVerify())
+        return offer;
+    const bool isRefused = m_applicationRefusal && m_good != m_application && !hasFallenBack();
+    return isRefused && !usableCandidate() ? m_application : nullptr;
 }
 
 SharedOffer VersionRule::usableCandidate() const
@@ -103,6 +110,32 @@ bool VersionRule::refuseCandidate(RefusedVersion refusal)
     return true;
 }
 
+void VersionRule::fallBack(SharedOffer earlier, RefusedVersion refusal)
+{
+    if (m_unverified && m_unverified->version() == refusal.version)
+        m_unverified.reset();
+    if (m_good && m_good != m_current && m_good->version() > refusal.version)
+        return;
+    if (!m_chosen || !m_chosen->isCandidate())
+        m_chosen = earlier;
+    m_good = std::move(earlier);
+    if (!m_applicationRefusal || m_applicationRefusal->version <= refusal.version)
+        m_applicationRefusal = std::move(refusal);
+}
+
+void VersionRule::cancelFallback()
+{
+    if (!hasFallenBack())
+        return;
+    m_applicationRefusal.reset();
+    m_unverified = m_application;
+}
+
+bool VersionRule::hasFallenBack() const
+{
+    return m_applicationRefusal && (m_applicationRefusal->cause == "exit" || m_applicationRefusal->cause == "check");
+}
+
 void VersionRule::prepareStart()
 {
     m_trialEnd = {}; // If the good version cannot be written now, the next exit of the program is final.
@@ -115,7 +148,8 @@ void VersionRule::confirmDelivery(bool isStart, Time now)
     if (m_chosen->isCandidate()) {
         m_triedVersion = m_chosen->version();
         m_trialEnd = Time::max();
-    } else if (!isStart && m_current->isCandidate()) { // A program does not say when it has reloaded its file.
+    } else if (!isStart && m_current
+               && m_current->isCandidate()) { // A program does not say when it has reloaded its file.
         m_trialEnd = hasChanged() ? now + m_options.reloadTime : Time();
     }
     m_current = m_chosen;

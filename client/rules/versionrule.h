@@ -29,13 +29,12 @@ public:
     struct Options {
         bool usesFile = false; ///< The program gets the bytes of the file.
         bool usesValues = false; ///< The program gets the values, as variables.
-        bool verifies = false; ///< A new configuration needs the command of --verify.
+        bool verifies = false; ///< A new configuration must be verified or rendered before it is accepted.
         std::chrono::seconds reloadTime{}; ///< How long a running program may keep a version that was replaced
     };
 
     struct Choice {
         std::vector<SharedOffer> accepted; ///< The versions that choose() has accepted without a verification
-        SharedOffer toVerify; ///< The version that --verify must check from now on; null if there is none
     };
 
     explicit VersionRule(Options options);
@@ -48,8 +47,6 @@ public:
     void setRollout(std::string base, SharedOffer candidate);
     /// Makes the configuration of the last run the good version. Call it only if there is no good version.
     void setLocalCopy(SharedOffer copy);
-    /// Lets choose() consider the application again if it was refused.
-    void retryApplication();
 
     [[nodiscard]] Choice choose();
 
@@ -61,6 +58,10 @@ public:
     bool refuseApplication(RefusedVersion refusal);
     /// Returns to the good version if this candidate is chosen. Returns false if the refusal is known or outdated.
     bool refuseCandidate(RefusedVersion refusal);
+    /// The program has failed with the application. Makes an earlier version the good one, unless a later one is.
+    void fallBack(SharedOffer earlier, RefusedVersion refusal);
+    /// The program has also failed with the earlier version.
+    void cancelFallback();
     /// The program is about to start, so it runs no earlier candidate.
     void prepareStart();
     /// The program has got the chosen version. isStart: it starts next.
@@ -76,8 +77,10 @@ public:
     [[nodiscard]] const SharedOffer &good() const { return m_good; }
     /// Returns the version that the program must get, or null if it cannot start yet.
     [[nodiscard]] const SharedOffer &chosen() const { return m_chosen; }
-    /// Returns the version that the program will probably get next, or null.
-    [[nodiscard]] const SharedOffer &expected() const { return m_chosen ? m_chosen : m_unverified; }
+    /// Returns the version that needs accept() or a refusal, or null.
+    [[nodiscard]] SharedOffer toVerify() const;
+    /// Like toVerify(), but otherwise returns a refused version that another verification may accept.
+    [[nodiscard]] SharedOffer unaccepted() const;
     /// Returns null before the first confirmDelivery().
     [[nodiscard]] const SharedOffer &current() const { return m_current; }
 
@@ -89,7 +92,7 @@ public:
     [[nodiscard]] bool isTrying() const;
     /// Returns the version to refuse if the program fails now. Returns nothing if there is none to return from.
     [[nodiscard]] std::optional<std::string> versionToBlame(Time now) const;
-    /// Returns whether the refused application needs retryApplication() after a while.
+    /// Returns whether the refused application should be verified again after a while.
     [[nodiscard]] bool needsRetry() const;
     /// Returns what the host reports.
     [[nodiscard]] std::optional<RefusedVersion> refusal() const;
@@ -98,6 +101,7 @@ private:
     [[nodiscard]] SharedOffer usableCandidate() const;
     [[nodiscard]] bool needsVerification(const Offer &offer) const;
     [[nodiscard]] bool isRefused(const Offer &candidate) const;
+    [[nodiscard]] bool hasFallenBack() const;
 
     Options m_options;
     SharedOffer m_application;

@@ -6,45 +6,82 @@
 #include "run/environment.h"
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 
 namespace nesoi
 {
 
-ApplicationSet::ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options,
-                               const std::function<void()> &changed)
-    : m_options(options)
-    , m_sources(loop, nodes, options.instance, [this] { std::ranges::for_each(m_templates, &TemplateFile::update); })
+namespace
 {
-    const auto variables
-        = [this](const ApplicationWatch &watch, const Offer &offer) { return variablesWith(&watch, &offer); };
+
+/// Returns whether the program gets the application itself, and not only through templates.
+bool isDelivered(const ApplicationWatch &watch)
+{
+    return !watch.application().isOnlyInTemplates;
+}
+
+} // namespace
+
+ApplicationSet::ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, std::function<void()> changed)
+    : m_options(options)
+    , m_changed(std::move(changed))
+    , m_sources(loop, nodes,
+                [this] {
+                    std::ranges::for_each(m_templates, &TemplateFile::updateHosts);
+                    m_admission.update();
+                })
+    , m_admission(loop, m_watches, m_templates, options, [this] { processChange(); })
+{
     for (const RunOptions::Application &application : options.applications)
-        m_watches.emplace_back(loop, nodes, application, options, variables, changed);
-    const auto expectedVariables = [this] { return variablesWith(nullptr, nullptr); };
+        m_watches.emplace_back(loop, nodes, application, options, [this] { m_admission.update(); });
     for (const RunOptions::Rendering &rendering : options.renderings)
-        m_templates.emplace_back(loop, m_sources, rendering, options, expectedVariables, changed);
+        m_templates.emplace_back(loop, m_sources, rendering, options);
 }
 
 void ApplicationSet::start()
 {
     std::ranges::for_each(m_watches, &ApplicationWatch::start);
     std::ranges::for_each(m_templates, &TemplateFile::start);
+    m_admission.update();
 }
 
 void ApplicationSet::finish()
 {
-    std::ranges::for_each(m_watches, &ApplicationWatch::finish);
+    m_admission.stop();
+    for (ApplicationWatch &watch : m_watches)
+        watch.file().restoreGoodFile();
+    for (TemplateFile &file : m_templates)
+        file.file().restoreGoodFile();
 }
 
-void ApplicationSet::collectVerifications()
+void ApplicationSet::processChange()
 {
-    std::ranges::for_each(m_watches, &ApplicationWatch::collectVerification);
-    std::ranges::for_each(m_templates, &TemplateFile::collectVerification);
+    chooseRenderings();
+    m_changed();
+}
+
+void ApplicationSet::chooseRenderings()
+{
+    Offers chosen;
+    Offers good;
+    for (const ApplicationWatch &watch : m_watches) {
+        if (watch.isAvailable() && chosen.emplace(watch.application().name, watch.rule().chosen()).second)
+            good.emplace(watch.application().name, watch.rule().good());
+    }
+    for (TemplateFile &file : m_templates)
+        file.choose(chosen, good);
 }
 
 ApplicationSet::Applied ApplicationSet::apply(bool isStart)
 {
+    chooseRenderings();
+    if (isStart || hasChanged())
+        m_admission.pause();
     Applied applied;
     for (ApplicationWatch &watch : m_watches) {
+        if (!isDelivered(watch))
+            continue;
         const SharedOffer before = watch.rule().current();
         if (const std::optional<Error> problem = watch.apply(isStart)) {
             log(problem->text);
@@ -53,6 +90,16 @@ ApplicationSet::Applied ApplicationSet::apply(bool isStart)
             applied.hasChanged |= !before || watch.rule().differ(*before, *watch.rule().current());
         }
     }
+    if (applyTemplates(isStart, applied))
+        return applied;
+    const Applied again = apply(isStart);
+    return {again.isWritten, applied.hasChanged || again.hasChanged};
+}
+
+/// Returns false if it has refused a candidate, so that all files need the good version again.
+bool ApplicationSet::applyTemplates(bool isStart, Applied &applied)
+{
+    chooseRenderings(); // A candidate whose own file cannot be written is no longer chosen.
     for (TemplateFile &file : m_templates) {
         const bool hasChanged = file.hasChanged();
         if (const std::optional<Error> problem = file.apply(isStart)) {
@@ -62,7 +109,21 @@ ApplicationSet::Applied ApplicationSet::apply(bool isStart)
             applied.hasChanged |= hasChanged;
         }
     }
-    return applied;
+    bool hasRefused = false;
+    for (ApplicationWatch &watch : m_watches) {
+        const auto lacksIt = [&watch](const TemplateFile &file) { return file.lacks(watch.application().name); };
+        if (std::ranges::any_of(m_templates, lacksIt))
+            hasRefused |= watch.failDelivery();
+        else if (!isDelivered(watch) && watch.isAvailable())
+            watch.apply(isStart);
+    }
+    return !hasRefused;
+}
+
+void ApplicationSet::setHealthy(bool isHealthy)
+{
+    for (ApplicationWatch &watch : m_watches)
+        watch.setHealthy(isHealthy);
 }
 
 bool ApplicationSet::refuseTriedCandidates(const RefusedVersion &refusal)
@@ -73,16 +134,28 @@ bool ApplicationSet::refuseTriedCandidates(const RefusedVersion &refusal)
     return hasRefused;
 }
 
+bool ApplicationSet::blame(const RefusedVersion &failure)
+{
+    m_admission.update();
+    if (refuseTriedCandidates(failure))
+        return true;
+    bool fallsBack = false;
+    for (ApplicationWatch &watch : m_watches)
+        fallsBack |= watch.fallBack(failure) == FallbackRule::Verdict::FallBack;
+    return fallsBack;
+}
+
 bool ApplicationSet::isAvailable() const
 {
-    return std::ranges::all_of(m_watches, &ApplicationWatch::isAvailable)
+    const auto isReady = [](const ApplicationWatch &watch) { return watch.isAvailable() || !isDelivered(watch); };
+    return m_admission.hasSettled() && std::ranges::all_of(m_watches, isReady)
         && std::ranges::all_of(m_templates, &TemplateFile::isAvailable);
 }
 
 bool ApplicationSet::hasChanged() const
 {
-    return std::ranges::any_of(m_watches, &VersionRule::hasChanged, &ApplicationWatch::rule)
-        || std::ranges::any_of(m_templates, &TemplateFile::hasChanged);
+    const auto isNew = [](const ApplicationWatch &watch) { return isDelivered(watch) && watch.rule().hasChanged(); };
+    return std::ranges::any_of(m_watches, isNew) || std::ranges::any_of(m_templates, &TemplateFile::hasChanged);
 }
 
 SharedOffer ApplicationSet::triedCandidate() const
@@ -91,27 +164,24 @@ SharedOffer ApplicationSet::triedCandidate() const
     return watch != m_watches.end() ? watch->rule().current() : nullptr;
 }
 
+SharedOffer ApplicationSet::versionOnProbation() const
+{
+    for (const ApplicationWatch &watch : m_watches) {
+        if (SharedOffer offer = watch.versionOnProbation())
+            return offer;
+    }
+    return nullptr;
+}
+
 std::vector<std::string> ApplicationSet::variables() const
 {
     if (!m_options.environmentPrefix)
         return {};
     Environment environment(*m_options.environmentPrefix);
-    for (const ApplicationWatch &watch : m_watches)
-        environment.add(watch.path(), watch.rule().current()->configuration);
-    return environment.variablesFor(m_options.command);
-}
-
-/// changed: gets this offer in place of the one that it expects; may be null.
-std::optional<std::vector<std::string>> ApplicationSet::variablesWith(const ApplicationWatch *changed,
-                                                                      const Offer *offer) const
-{
-    if (!m_options.environmentPrefix)
-        return std::vector<std::string>();
-    if (std::ranges::any_of(m_watches, [](const ApplicationWatch &watch) { return !watch.rule().expected(); }))
-        return std::nullopt;
-    Environment environment(*m_options.environmentPrefix);
-    for (const ApplicationWatch &watch : m_watches)
-        environment.add(watch.path(), (&watch == changed ? *offer : *watch.rule().expected()).configuration);
+    for (const ApplicationWatch &watch : m_watches) {
+        if (isDelivered(watch))
+            environment.add(watch.path(), watch.rule().current()->configuration);
+    }
     return environment.variablesFor(m_options.command);
 }
 
@@ -119,7 +189,7 @@ Versions ApplicationSet::versions() const
 {
     Versions versions;
     for (const ApplicationWatch &watch : m_watches) {
-        if (!watch.rule().current()->version().empty())
+        if (isDelivered(watch) && !watch.rule().current()->version().empty())
             versions[watch.path()] = watch.rule().current()->version();
     }
     for (const TemplateFile &file : m_templates)
@@ -134,9 +204,17 @@ Refusals ApplicationSet::refusals() const
         if (const std::optional<RefusedVersion> refusal = watch.rule().refusal())
             refusals[watch.path()] = *refusal;
     }
-    for (const TemplateFile &file : m_templates)
-        file.addRefusals(refusals);
     return refusals;
+}
+
+Versions ApplicationSet::rolloutsToReport() const
+{
+    Versions versions;
+    for (const ApplicationWatch &watch : m_watches) {
+        if (std::string version = watch.rolloutToReport(); !version.empty())
+            versions[watch.path()] = std::move(version);
+    }
+    return versions;
 }
 
 } // namespace nesoi

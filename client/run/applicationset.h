@@ -3,12 +3,12 @@
 
 #pragma once
 
+#include "run/admission.h"
 #include "run/applicationwatch.h"
 #include "run/templatefile.h"
 
 #include <functional>
 #include <list>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,19 +25,27 @@ public:
         bool hasChanged = false; ///< Whether the program has got something new
     };
 
-    ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, const std::function<void()> &changed);
+    /// changed: called if apply() may have something to do, or a refusal may have changed.
+    ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, std::function<void()> changed);
 
     void start();
+    /// The program has exited for good. Leaves nothing in the files that is not known to be good.
     void finish();
-    void collectVerifications();
+    void collectVerification() { m_admission.collectVerification(); }
     Applied apply(bool isStart);
+    void setHealthy(bool isHealthy);
     /// Returns false if the program runs no candidate.
     bool refuseTriedCandidates(const RefusedVersion &refusal);
+    /// The program has failed. Returns true if apply() returns from a candidate, or from a version on probation.
+    bool blame(const RefusedVersion &failure);
 
+    /// Returns whether the program can start for the first time.
     [[nodiscard]] bool isAvailable() const;
     [[nodiscard]] bool hasChanged() const;
     /// Returns a candidate that the program tries, or null.
     [[nodiscard]] SharedOffer triedCandidate() const;
+    /// Returns a version that --fallback watches, or null.
+    [[nodiscard]] SharedOffer versionOnProbation() const;
 
     /// Returns the environment variables of the current versions.
     [[nodiscard]] std::vector<std::string> variables() const;
@@ -45,15 +53,20 @@ public:
     [[nodiscard]] Versions versions() const;
     /// Returns the attribute `refused` of the host.
     [[nodiscard]] Refusals refusals() const;
+    /// Returns the versions of the rollouts whose leader needs to know if the program stops or fails.
+    [[nodiscard]] Versions rolloutsToReport() const;
 
 private:
-    [[nodiscard]] std::optional<std::vector<std::string>> variablesWith(const ApplicationWatch *changed,
-                                                                        const Offer *offer) const;
+    void processChange();
+    void chooseRenderings();
+    [[nodiscard]] bool applyTemplates(bool isStart, Applied &applied);
 
     const RunOptions &m_options;
+    std::function<void()> m_changed;
     std::list<ApplicationWatch> m_watches;
     TemplateSources m_sources;
     std::list<TemplateFile> m_templates;
+    Admission m_admission;
 };
 
 } // namespace nesoi

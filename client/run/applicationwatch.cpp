@@ -10,18 +10,15 @@
 namespace nesoi
 {
 
-using namespace std::chrono_literals;
-
 ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptions::Application &application,
-                                   const RunOptions &options, Variables variables, std::function<void()> changed)
-    : m_path("/app/" + application.name)
-    , m_hasFile(!application.file.empty())
+                                   const RunOptions &options, std::function<void()> changed)
+    : m_application(application)
+    , m_path("/app/" + application.name)
     , m_options(options)
-    , m_variables(std::move(variables))
     , m_changed(std::move(changed))
-    , m_rule({.usesFile = m_hasFile,
-              .usesValues = !m_hasFile || options.environmentPrefix,
-              .verifies = !application.verifyCommand.empty(),
+    , m_rule({.usesFile = !application.file.empty(),
+              .usesValues = application.file.empty() || options.environmentPrefix,
+              .verifies = options.verifies() || options.isInTemplate(application),
               .reloadTime = ProcessTree::maxStopTime})
     , m_watch(
           loop, nodes, m_path, [this](const HttpResponse &response) { receive(response); },
@@ -29,34 +26,28 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
               if (!isAvailable())
                   useLocalCopy("cannot be read: The nodes that respond have an older version.");
           })
-    , m_copy(loop, nodes, application, options)
-    , m_verifyAgain(loop, [this] {
-        m_rule.retryApplication();
-        choose();
+    , m_file(loop, application.file)
+    , m_copy(m_file, nodes, application, options)
+    , m_fallbackFile(m_file, application, options)
+    , m_probationEnd(loop, [this] {
+        m_fallback->advanceTo(Clock::now());
+        followFallback();
     })
 {
     if (options.host && options.triesCandidates(application))
-        m_rollout.emplace(loop, nodes, m_path, options, [this] {
-            m_rule.setRollout(m_rollout->rule().base(), m_rollout->rule().candidate());
-            choose();
-        });
-    if (!application.verifyCommand.empty())
-        m_verifier.emplace(loop, application, options.verifyTimeout,
-                           [this](std::optional<RefusedVersion> refusal) { processVerification(std::move(refusal)); });
+        m_rollout.emplace(loop, nodes, m_path, options, [this] { followRollout(); });
 }
 
 void ApplicationWatch::start()
 {
-    m_copy.restoreGoodFile();
+    m_file.restoreGoodFile();
+    if (m_options.fallback > 0)
+        m_fallback.emplace(toDuration(m_options.fallback), m_options.host.has_value(), m_fallbackFile.read());
+    else // It would be outdated when the option is used again.
+        m_fallbackFile.remove();
     m_watch.start(m_copy.position());
     if (m_rollout)
         m_rollout->start();
-}
-
-void ApplicationWatch::collectVerification()
-{
-    if (m_verifier)
-        m_verifier->collectResult();
 }
 
 void ApplicationWatch::receive(const HttpResponse &response)
@@ -65,12 +56,16 @@ void ApplicationWatch::receive(const HttpResponse &response)
         receiveDocument(response.body);
     else if (response.status == 404 && isAvailable())
         log("The application " + m_path + " was deleted. The program keeps its configuration.");
+    else if (response.status == 404 && m_application.isOnlyInTemplates)
+        log("A template needs " + m_path + ": It does not exist.");
     else if (response.status == 404)
         log("The application " + m_path + " does not exist yet. The program starts when it is created.");
     else if (isAvailable())
         log("Changes to " + m_path + " cannot be received at the moment: " + problemOf(response));
     else
         useLocalCopy("cannot be read: " + problemOf(response));
+    if (!std::exchange(m_hasAsked, true))
+        m_changed();
 }
 
 void ApplicationWatch::receiveDocument(const std::string &text)
@@ -83,24 +78,49 @@ void ApplicationWatch::receiveDocument(const std::string &text)
     const SharedOffer &last = m_rule.application();
     if (!configuration->warning.empty() && (!last || configuration->version != last->version()))
         log(m_path + ": " + configuration->warning);
-    m_verifyAgain.stop();
     m_rule.setApplication(std::make_shared<const Offer>(
         Offer{.configuration = *std::move(configuration), .document = text, .position = m_watch.position()}));
+    const FallbackRule::State state = m_fallback ? m_fallback->state() : FallbackRule::State();
+    if (state.refusal && state.refusal->version == m_rule.application()->version()) {
+        if (!m_rule.current())
+            log(m_path + " (version " + state.refusal->version + ") is still refused: " + state.refusal->detail
+                + " The program gets the last good version.");
+        m_rule.fallBack(state.current, *state.refusal);
+    }
+    choose();
+}
+
+void ApplicationWatch::loadLocalCopy()
+{
+    const SharedOffer copy = m_rule.good() ? nullptr : m_copy.read();
+    if (!copy)
+        return;
+    if (!copy->configuration.warning.empty() && m_options.environmentPrefix)
+        log(copy->configuration.warning);
+    m_rule.setLocalCopy(copy);
     choose();
 }
 
 /// reason: continues a sentence that begins with the path.
 void ApplicationWatch::useLocalCopy(const std::string &reason)
 {
-    const SharedOffer copy = m_copy.read();
-    if (!copy) {
+    const bool hasCopy = m_rule.good() || m_copy.read();
+    if (hasCopy)
+        log("The program uses " + m_copy.source() + " as it is, because " + m_path + ' ' + reason);
+    else if (m_application.isOnlyInTemplates)
+        log("A template needs " + m_path + ", which " + reason);
+    else
         log("The program starts when it has a configuration. " + m_path + ' ' + reason);
-        return;
-    }
-    log("The program uses " + m_copy.source() + " as it is, because " + m_path + ' ' + reason);
-    if (!copy->configuration.warning.empty() && m_options.environmentPrefix)
-        log(copy->configuration.warning);
-    m_rule.setLocalCopy(copy);
+    m_hasAsked = true;
+    loadLocalCopy();
+    m_changed();
+}
+
+void ApplicationWatch::followRollout()
+{
+    if (!m_isHealthy || m_rule.chosen() != m_rollout->candidate() || m_rule.current() != m_rollout->candidate())
+        m_rollout->skipQueue();
+    m_rule.setRollout(m_rollout->rule().base(), m_rollout->candidate());
     choose();
 }
 
@@ -109,40 +129,13 @@ void ApplicationWatch::choose()
     const VersionRule::Choice choice = m_rule.choose();
     for (const SharedOffer &offer : choice.accepted)
         processAccepted(*offer);
-    verify(choice.toVerify);
     m_changed();
 }
 
-/// Lets this version overtake the one in verification. offer: null if none needs it.
-void ApplicationWatch::verify(const SharedOffer &offer)
+void ApplicationWatch::accept(const SharedOffer &offer)
 {
-    if (offer == m_inVerification)
-        return;
-    m_verifier->cancel();
-    m_inVerification.reset();
-    if (!offer)
-        return;
-    if (std::optional<std::vector<std::string>> variables = m_variables(*this, *offer)) {
-        m_inVerification = offer;
-        m_verifier->start(offer->configuration.bytes, *std::move(variables));
-    } else {
-        m_verifyAgain.start(500ms);
-    }
-}
-
-void ApplicationWatch::processVerification(std::optional<RefusedVersion> refusal)
-{
-    const SharedOffer offer = std::exchange(m_inVerification, nullptr);
-    if (refusal)
-        refusal->version = offer->version();
-    if (!refusal) {
-        m_rule.accept(offer);
-        processAccepted(*offer);
-    } else if (offer->isCandidate()) {
-        refuseCandidate(*refusal);
-    } else {
-        refuseApplication(*refusal);
-    }
+    m_rule.accept(offer);
+    processAccepted(*offer);
     choose();
 }
 
@@ -154,16 +147,19 @@ void ApplicationWatch::processAccepted(const Offer &offer)
         log(m_path + ": " + offer.configuration.warning);
 }
 
-void ApplicationWatch::refuseApplication(const RefusedVersion &refusal)
+void ApplicationWatch::refuse(const Offer &offer, RefusedVersion refusal)
 {
-    const bool isNew = m_rule.refuseApplication(refusal);
+    refusal.version = offer.version();
     const std::string reason = "(version " + refusal.version + ") is refused: " + refusal.detail;
-    if (isNew && m_rule.good())
-        log(m_path + ' ' + reason + " The program keeps its configuration.");
-    else if (isNew)
-        useLocalCopy(reason);
-    if (m_rule.needsRetry())
-        m_verifyAgain.start(10s);
+    if (offer.isCandidate()) {
+        refuseCandidate(refusal);
+    } else if (m_rule.refuseApplication(refusal)) {
+        if (m_rule.current() || (m_rule.good() && !m_rule.good()->version().empty()))
+            log(m_path + ' ' + reason + " The program keeps its configuration.");
+        else
+            useLocalCopy(reason);
+    }
+    choose();
 }
 
 void ApplicationWatch::refuseCandidate(const RefusedVersion &refusal)
@@ -183,28 +179,86 @@ bool ApplicationWatch::refuseTriedCandidate(RefusedVersion refusal)
     return true;
 }
 
+std::string ApplicationWatch::rolloutToReport() const
+{
+    return m_rollout ? m_rollout->rule().versionToReport() : std::string();
+}
+
+void ApplicationWatch::setHealthy(bool isHealthy)
+{
+    m_isHealthy = isHealthy;
+    if (m_fallback) {
+        m_fallback->processCheck(isHealthy, Clock::now());
+        followFallback();
+    }
+    if (m_rollout && m_rollout->rule().isWithdrawn() && !isHealthy)
+        followRollout();
+}
+
+FallbackRule::Verdict ApplicationWatch::fallBack(const RefusedVersion &failure)
+{
+    using enum FallbackRule::Verdict;
+    const FallbackRule::Verdict verdict = m_fallback ? m_fallback->processFailure(failure, Clock::now()) : None;
+    if (verdict == None)
+        return verdict;
+    const FallbackRule::State &state = m_fallback->state();
+    if (verdict == FallBack) {
+        log(m_path + " (version " + state.refusal->version + ") is refused: " + failure.detail
+            + " The program gets the last good version.");
+        m_rule.fallBack(state.current, *state.refusal);
+        if (!state.current->document.empty())
+            m_copy.cache(*state.current);
+    } else {
+        log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused.");
+        m_rule.cancelFallback();
+        choose();
+    }
+    followFallback();
+    return verdict;
+}
+
+void ApplicationWatch::followFallback()
+{
+    m_fallbackFile.write(m_fallback->state());
+    m_probationEnd.setDue(m_fallback->dueTime());
+}
+
 std::optional<Error> ApplicationWatch::apply(bool isStart)
 {
     if (isStart)
         m_rule.prepareStart();
     const SharedOffer chosen = m_rule.chosen();
-    std::optional<Error> problem = write(isStart);
-    if (!problem) {
-        if (chosen->isCandidate() && chosen != m_rule.current())
-            log("The program is trying the rollout of " + m_path + " (version " + chosen->version() + ").");
-        m_rule.confirmDelivery(isStart, Clock::now());
-        return std::nullopt;
+    if (std::optional<Error> problem = write(isStart)) {
+        if (!chosen->isCandidate()) {
+            failDelivery();
+            return problem;
+        }
+        log(problem->text);
+        failDelivery();
+        if (!m_rule.hasChanged()) // A part of the file may be overwritten.
+            m_file.restoreGoodFile();
+        return apply(isStart);
     }
-    const RefusedVersion failure{"write", "The file cannot be written.", chosen->version()};
-    if (!chosen->isCandidate()) {
+    if (chosen->isCandidate() && chosen != m_rule.current())
+        log("The program is trying the rollout of " + m_path + " (version " + chosen->version() + ").");
+    m_rule.confirmDelivery(isStart, Clock::now());
+    if (m_fallback && !chosen->isCandidate()) {
+        const SharedOffer &last = m_fallback->state().current;
+        m_fallback->deliver(chosen, last && m_rule.differ(*last, *chosen), Clock::now());
+        followFallback();
+    }
+    return std::nullopt;
+}
+
+bool ApplicationWatch::failDelivery()
+{
+    const RefusedVersion failure{"write", "The file cannot be written.", m_rule.chosen()->version()};
+    const bool isCandidate = m_rule.chosen()->isCandidate();
+    if (isCandidate)
+        refuseCandidate(failure);
+    else
         m_rule.failDelivery(failure);
-        return problem;
-    }
-    log(problem->text);
-    refuseCandidate(failure);
-    if (!m_rule.hasChanged()) // A part of the file may be overwritten.
-        m_copy.restoreGoodFile();
-    return apply(isStart);
+    return isCandidate;
 }
 
 std::optional<Error> ApplicationWatch::write(bool isStart)
@@ -213,10 +267,11 @@ std::optional<Error> ApplicationWatch::write(bool isStart)
     if (chosen->source == Offer::Source::File && (!m_rule.current() || m_rule.current() == chosen))
         return std::nullopt;
     // A stream is read once, so it is not written for a program that is about to be stopped.
-    const bool waitsForStart = m_hasFile && m_copy.isStream() && m_options.onChange == RunOptions::OnChange::Restart;
+    const bool waitsForStart = m_file.isStream() && m_options.onChange == RunOptions::OnChange::Restart;
     const bool isNeeded = isStart || (m_rule.hasChanged() && !waitsForStart);
-    return chosen->isCandidate() ? m_copy.writeCandidate(*chosen, *m_rule.good(), isNeeded)
-                                 : m_copy.write(*chosen, isNeeded);
+    if (chosen->isCandidate())
+        return m_file.writeCandidate(chosen->configuration.bytes, m_rule.good()->configuration, isNeeded);
+    return m_file.write(chosen->configuration, isNeeded, chosen->position);
 }
 
 } // namespace nesoi

@@ -6,74 +6,88 @@
 #include "base/offer.h"
 #include "net/nodes.h"
 #include "net/orderedwatch.h"
+#include "rules/fallbackrule.h"
 #include "rules/versionrule.h"
 #include "run/candidatewatch.h"
+#include "run/deliveredfile.h"
+#include "run/fallbackfile.h"
 #include "run/localcopy.h"
 #include "run/run.h"
-#include "run/verifier.h"
 
 #include <functional>
 #include <optional>
 #include <string>
-#include <vector>
 
 namespace nesoi
 {
 
-/// Follows an application and its rollout for a VersionRule, and carries out its decisions: runs --verify, and writes
-/// the file.
+/// Follows an application and its rollout for a VersionRule, and writes the file of the version that it chooses.
 class ApplicationWatch
 {
 public:
-    /// Returns the variables that the program would get with this configuration, or nothing if they are not known yet.
-    using Variables = std::function<std::optional<std::vector<std::string>>(const ApplicationWatch &, const Offer &)>;
-
-    /// changed: called if apply() may have something to do, or the refusal may have changed.
+    /// changed: called if there may be something to verify or to apply(), or the refusal may have changed.
     ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptions::Application &application,
-                     const RunOptions &options, Variables variables, std::function<void()> changed);
+                     const RunOptions &options, std::function<void()> changed);
 
     void start();
-    /// The program has ended for good. Leaves no candidate in the file.
-    void finish() { m_copy.restoreGoodFile(); }
-    /// Handles SIGCHLD.
-    void collectVerification();
+
+    /// The result of a verification of VersionRule::unaccepted(). refusal: needs no version.
+    void accept(const SharedOffer &offer);
+    void refuse(const Offer &offer, RefusedVersion refusal);
+    /// Makes the configuration of the last run the good version, if there is none.
+    void loadLocalCopy();
 
     /// Makes the chosen version the current one, and writes the file. Returns why this failed.
     /// isStart: the program starts next, so it also needs a configuration that has not changed.
     std::optional<Error> apply(bool isStart);
+    /// A file with the chosen version cannot be written. Returns true if another version is chosen now.
+    bool failDelivery();
 
+    /// isHealthy: the last health check has succeeded, and the program has not been stopped since.
+    void setHealthy(bool isHealthy);
     /// Refuses the candidate that the program may still be running, so that apply() goes back to the good version.
     /// Returns false if there is none.
     bool refuseTriedCandidate(RefusedVersion refusal);
+    /// The program has failed without a candidate. Lets apply() act on the verdict of --fallback.
+    FallbackRule::Verdict fallBack(const RefusedVersion &failure);
 
     [[nodiscard]] const VersionRule &rule() const { return m_rule; }
-    [[nodiscard]] bool isAvailable() const { return m_rule.chosen() != nullptr; }
+    [[nodiscard]] const RunOptions::Application &application() const { return m_application; }
     [[nodiscard]] const std::string &path() const { return m_path; }
+    [[nodiscard]] DeliveredFile &file() { return m_file; }
+    [[nodiscard]] bool isAvailable() const { return m_rule.chosen() != nullptr; }
+    /// Returns whether the first request has got a response or has failed.
+    [[nodiscard]] bool hasAsked() const { return m_hasAsked; }
+    /// Returns FallbackRule::watched().
+    [[nodiscard]] SharedOffer versionOnProbation() const { return m_fallback ? m_fallback->watched() : nullptr; }
+    /// Returns CandidateRule::versionToReport().
+    [[nodiscard]] std::string rolloutToReport() const;
 
 private:
     void receive(const HttpResponse &response);
     void receiveDocument(const std::string &text);
     void useLocalCopy(const std::string &reason);
+    void followRollout();
     void choose();
-    void verify(const SharedOffer &offer);
-    void processVerification(std::optional<RefusedVersion> refusal);
     void processAccepted(const Offer &offer);
-    void refuseApplication(const RefusedVersion &refusal);
     void refuseCandidate(const RefusedVersion &refusal);
+    void followFallback();
     [[nodiscard]] std::optional<Error> write(bool isStart);
 
+    const RunOptions::Application &m_application;
     std::string m_path; ///< "/app/NAME"
-    bool m_hasFile;
     const RunOptions &m_options;
-    Variables m_variables;
     std::function<void()> m_changed;
     VersionRule m_rule;
     OrderedWatch m_watch;
+    DeliveredFile m_file;
     LocalCopy m_copy;
     std::optional<CandidateWatch> m_rollout;
-    std::optional<Verifier> m_verifier;
-    Timer m_verifyAgain;
-    SharedOffer m_inVerification;
+    FallbackFile m_fallbackFile;
+    std::optional<FallbackRule> m_fallback;
+    Timer m_probationEnd;
+    bool m_hasAsked = false;
+    bool m_isHealthy = false;
 };
 
 } // namespace nesoi

@@ -19,11 +19,6 @@ namespace
 constexpr std::chrono::seconds refusedRolloutPause{15};
 constexpr double maxRolloutTimeout = 1e7;
 
-std::string hostPath(const HostOptions &host)
-{
-    return "/srv/" + host.service + '/' + host.name;
-}
-
 } // namespace
 
 CandidateWatch::CandidateWatch(EventLoop &loop, Nodes &nodes, const std::string &application, const RunOptions &options,
@@ -33,10 +28,16 @@ CandidateWatch::CandidateWatch(EventLoop &loop, Nodes &nodes, const std::string 
     , m_path(application + "/rollout")
     , m_instance(options.instance)
     , m_changed(std::move(changed))
+    , m_turnsWatch(loop, nodes, m_path + "/turns", [this](const HttpResponse &response) { receiveTurns(response); })
     , m_pause(loop, [this] { start(); })
-    , m_lossTimer(loop, [this] { processLoss(); })
-    , m_lastFailure("rollout", {CacheEntry(application + hostPath(*options.host), nodes.urls).path()})
-    , m_rule(hostPath(*options.host), m_lastFailure.read().value_or(""))
+    , m_ruleTimer(loop,
+                  [this] {
+                      m_rule.advanceTo(Clock::now());
+                      processChange();
+                  })
+    , m_lastFailure("rollout", {CacheEntry(application + options.host->path(), nodes.urls).path()})
+    , m_rule(options.host->path(), m_lastFailure.read().value_or(""))
+    , m_storedFailure(m_rule.lastFailure())
 {
 }
 
@@ -49,11 +50,14 @@ void CandidateWatch::start()
 
 void CandidateWatch::receive(const HttpResponse &response)
 {
-    if (response.status == 200)
-        receiveRollout(parseResponse(response.body));
-    else if (response.status == 404)
+    if (response.status == 200) {
+        if (ConfigValue rollout = parseResponse(response.body); m_rule.observe(rollout, Clock::now()))
+            m_rollout = std::move(rollout);
+        processChange();
+    } else if (response.status == 404) {
         m_rule.observeAbsence(Clock::now());
-    m_lossTimer.setDue(m_rule.lossTime());
+        followRule();
+    }
     // Compat(0.1.0): The route is unknown to these nodes, which have no rollouts.
     if (isUnknownRoute(response) || response.status == 401 || response.status == 403) {
         m_watch->stop();
@@ -61,37 +65,57 @@ void CandidateWatch::receive(const HttpResponse &response)
     }
 }
 
-void CandidateWatch::receiveRollout(const ConfigValue &rollout)
+void CandidateWatch::receiveTurns(const HttpResponse &response)
 {
-    const CandidateRule::Action action = m_rule.observe(rollout, Clock::now());
-    if (action == CandidateRule::Action::Ignore)
+    if (response.status != 200)
         return;
-    if (action == CandidateRule::Action::ParseCandidate)
-        m_rule.setCandidate(parseCandidate(rollout));
-    else if (action == CandidateRule::Action::StoreFailure)
-        std::ignore = m_lastFailure.write(memberOf(rollout, "version").text);
+    m_rule.observeTurns(RolloutTurns::parse(parseResponse(response.body)), Clock::now());
+    processChange();
+}
+
+void CandidateWatch::skipQueue()
+{
+    m_rule.skipQueue();
+    followRule();
+}
+
+void CandidateWatch::processChange()
+{
+    followRule();
     m_changed();
 }
 
-SharedOffer CandidateWatch::parseCandidate(const ConfigValue &rollout) const
+void CandidateWatch::followRule()
+{
+    m_ruleTimer.setDue(m_rule.dueTime());
+    if (std::exchange(m_storedFailure, m_rule.lastFailure()) != m_rule.lastFailure())
+        std::ignore = m_lastFailure.write(m_storedFailure);
+    if (std::exchange(m_parsedVersion, m_rule.candidate()) != m_rule.candidate())
+        m_candidate = m_parsedVersion.empty() ? nullptr : parseCandidate();
+    const bool hasWatchedTurns = std::exchange(m_watchesTurns, m_rule.awaitsTurn());
+    if (!m_watchesTurns) {
+        m_turnsWatch.stop();
+        m_rollout = {};
+    } else if (!hasWatchedTurns) {
+        m_turnsWatch.resume(std::nullopt);
+    }
+}
+
+SharedOffer CandidateWatch::parseCandidate() const
 {
     Result<Configuration, Error> configuration
-        = configurationFor(m_instance, printCompact(memberOf(rollout, "application")));
+        = configurationFor(m_instance, printCompact(memberOf(m_rollout, "application")));
     if (!configuration) {
         log(m_path + " is ignored: " + configuration.error().text);
         return nullptr;
     }
     Offer offer{*std::move(configuration), Offer::Source::Rollout};
-    offer.configuration.version = memberOf(rollout, "version").text;
-    if (const double timeout = std::strtod(memberOf(rollout, "timeout").text.c_str(), nullptr); timeout > 0)
+    offer.configuration.version = memberOf(m_rollout, "version").text;
+    if (const double timeout = std::strtod(memberOf(m_rollout, "timeout").text.c_str(), nullptr); timeout > 0)
         offer.timeout = std::min(timeout, maxRolloutTimeout);
+    if (const std::optional<Clock::duration> timeout = m_rule.timeout())
+        offer.dueAt = Clock::now() + *timeout;
     return std::make_shared<const Offer>(std::move(offer));
-}
-
-void CandidateWatch::processLoss()
-{
-    m_rule.advanceTo(Clock::now());
-    m_changed();
 }
 
 } // namespace nesoi

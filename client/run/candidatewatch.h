@@ -4,9 +4,9 @@
 #pragma once
 
 #include "base/offer.h"
+#include "config/candidaterule.h"
 #include "net/nodes.h"
 #include "net/offline.h"
-#include "rules/candidaterule.h"
 #include "run/run.h"
 
 #include <functional>
@@ -16,7 +16,7 @@
 namespace nesoi
 {
 
-/// Follows the rollout of an application for a CandidateRule.
+/// Follows the rollout of an application for a CandidateRule, and its turns while the host waits for one.
 ///
 /// It logs no failed request, because the watch of the application does that.
 class CandidateWatch
@@ -27,14 +27,19 @@ public:
                    std::function<void()> changed);
 
     void start();
+    /// See CandidateRule::skipQueue(). It does not call the function.
+    void skipQueue();
 
     [[nodiscard]] const CandidateRule &rule() const { return m_rule; }
+    /// Returns null unless the host is to run a candidate.
+    [[nodiscard]] const SharedOffer &candidate() const { return m_candidate; }
 
 private:
     void receive(const HttpResponse &response);
-    void receiveRollout(const ConfigValue &rollout);
-    [[nodiscard]] SharedOffer parseCandidate(const ConfigValue &rollout) const;
-    void processLoss();
+    void receiveTurns(const HttpResponse &response);
+    void followRule();
+    void processChange();
+    [[nodiscard]] SharedOffer parseCandidate() const;
 
     EventLoop &m_loop;
     Nodes &m_nodes;
@@ -42,10 +47,16 @@ private:
     const Instance &m_instance;
     std::function<void()> m_changed;
     std::optional<ResourceWatch> m_watch;
+    ResourceWatch m_turnsWatch;
+    bool m_watchesTurns = false;
     Timer m_pause;
-    Timer m_lossTimer;
-    CacheEntry m_lastFailure; ///< The version of the last failed rollout that had reached this host
+    Timer m_ruleTimer;
+    CacheEntry m_lastFailure; ///< CandidateRule::lastFailure()
     CandidateRule m_rule;
+    std::string m_storedFailure;
+    ConfigValue m_rollout; ///< The last record, as long as this host may need its candidate
+    std::string m_parsedVersion; ///< Of m_candidate, even if that is null because it is invalid
+    SharedOffer m_candidate;
 };
 
 } // namespace nesoi

@@ -3,7 +3,6 @@
 
 #include "run/registration.h"
 #include "base/output.h"
-#include "base/proxy.h"
 #include "config/jsonsyntax.h"
 #include "config/rolloutstate.h"
 
@@ -79,6 +78,8 @@ bool hasOverflow(const ConfigValue &value)
                                                    : std::ranges::any_of(value.children, hasOverflow);
 }
 
+} // namespace
+
 ConfigValue versionsAttribute(const Versions &versions)
 {
     JsonMembers members;
@@ -96,8 +97,6 @@ ConfigValue refusalsAttribute(const Refusals &refusals)
                                     {"version", jsonString(refusal.version)}});
     return jsonObject(members);
 }
-
-} // namespace
 
 std::string withAddress(const std::string &endpoint, const std::string &address)
 {
@@ -125,18 +124,20 @@ ConfigValue parseAttributeValue(const std::string &text)
 Registration::Registration(EventLoop &loop, Nodes &nodes, HostOptions options)
     : m_nodes(nodes)
     , m_options(std::move(options))
-    , m_path("/srv/" + m_options.service + '/' + m_options.name)
+    , m_path(m_options.path())
     , m_interval(std::chrono::milliseconds(1s) * m_options.ttl / 3)
     , m_trialId(std::to_string(std::random_device()()))
-    , m_check(loop)
+    , m_check(loop, m_options.check, m_interval,
+              [this](const std::optional<std::string> &failure) { processCheck(failure); })
     , m_request(loop, nodes)
     , m_checkTimer(loop, [this] { check(); })
     , m_removalLimit(loop, [this] { finishRemoval("No node has responded in time."); })
 {
 }
 
-void Registration::start(Versions versions)
+void Registration::start(Versions versions, std::vector<std::string> variables)
 {
+    m_check.setVariables(std::move(variables));
     m_versions = std::move(versions);
     m_startedAt = Clock::now();
     m_etag.clear();
@@ -168,34 +169,17 @@ void Registration::checkSoon()
 void Registration::check()
 {
     m_checkedAt = Clock::now();
-    if (m_options.check.empty()) {
-        HttpResponse success;
-        success.status = 200;
-        processCheck(success);
-        return;
-    }
-    HttpRequest request;
-    request.url = m_options.check;
-    request.purpose = HttpRequest::Purpose::Check;
-    if (request.url.starts_with("tcp://")) {
-        request.url.replace(0, 3, "http");
-        request.purpose = HttpRequest::Purpose::Connect;
-    }
-    request.timeout = m_interval;
-    m_check.send(std::move(request), [this](const HttpResponse &response) { processCheck(response); });
+    m_check.start();
 }
 
-void Registration::processCheck(const HttpResponse &response)
+void Registration::processCheck(const std::optional<std::string> &failure)
 {
-    const bool isHealthy
-        = response.status / 100 == 2 || (m_options.check.starts_with("tcp://") && response.error.empty());
+    const bool isHealthy = !failure;
     if (isHealthy)
         sendHeartbeat();
     const bool isStarting = !m_mayBeRegistered && Clock::now() - m_startedAt < 3 * m_interval;
     if (!isHealthy && !isStarting)
-        logProblem("The health check " + withoutPassword(m_options.check) + " is failing: "
-                   + (response.error.empty() ? "HTTP status " + std::to_string(response.status) : response.error)
-                   + '.');
+        logProblem(*failure);
     // While the program starts, checks come more often, so that it is available soon.
     Clock::duration interval = isStarting ? std::min(m_interval, 500ms) : m_interval;
     if (m_checkObserver)
@@ -418,6 +402,9 @@ std::string Registration::document() const
         // Compat(0.1.0): `nesoi put` warns about hosts without this attribute.
         addUnlessSetByUser(host_attribute::fileSupport, jsonNumber(1));
         addUnlessSetByUser(host_attribute::rolloutSupport, m_options.rolloutSupport);
+        addUnlessSetByUser(host_attribute::turnSupport, jsonNumber(1));
+        if (m_options.isUnproven)
+            addUnlessSetByUser(host_attribute::unproven, jsonBoolean(true));
     }
     if (!m_refusals.empty())
         addUnlessSetByUser(host_attribute::refused, refusalsAttribute(m_refusals));

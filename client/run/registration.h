@@ -6,6 +6,7 @@
 #include "base/document.h"
 #include "base/offer.h"
 #include "net/nodes.h"
+#include "run/healthcheck.h"
 
 #include <functional>
 #include <map>
@@ -25,8 +26,11 @@ struct HostOptions {
     ConfigValue attributes{ConfigValue::Type::Object}; ///< Those of the user
     /// URIs by name. This machine's address is added to those without a host.
     std::map<std::string, std::string> endpoints;
-    std::string check; ///< URL with http, https or tcp; empty: the program is always considered healthy
+    HealthCheck::Options check;
+    bool isUnproven = false; ///< The program may be healthy without having loaded a new file.
     int ttl = 10; ///< In seconds
+
+    [[nodiscard]] std::string path() const { return "/srv/" + service + '/' + name; }
 };
 
 /// Adds attributes to the heartbeats, and gets their responses.
@@ -45,6 +49,10 @@ std::string withAddress(const std::string &endpoint, const std::string &address)
 /// a string, because the version 1.10 must not become 1.1.
 ConfigValue parseAttributeValue(const std::string &text);
 
+/// Return the attributes `using` and `refused`.
+ConfigValue versionsAttribute(const Versions &versions);
+ConfigValue refusalsAttribute(const Refusals &refusals);
+
 /// Registers the program as a host of a service while its check succeeds.
 ///
 /// If two instances have the same name, the one that has started later gets the host. The other one waits for its end.
@@ -54,7 +62,10 @@ public:
     Registration(EventLoop &loop, Nodes &nodes, HostOptions options);
 
     /// The program has started. Checks it from now on, and registers the host after the first success.
-    void start(Versions versions);
+    /// variables: the program's additional environment.
+    void start(Versions versions, std::vector<std::string> variables);
+    /// Handles SIGCHLD.
+    void collectCheck() { m_check.collectResult(); }
 
     /// Sets the attribute `using`: the versions of the applications that the program uses.
     void setVersions(Versions versions);
@@ -76,7 +87,7 @@ public:
 
 private:
     void check();
-    void processCheck(const HttpResponse &response);
+    void processCheck(const std::optional<std::string> &failure);
     void sendHeartbeat();
     void processHeartbeat(const HttpResponse &response);
     void requestEntry();
@@ -99,7 +110,7 @@ private:
     Refusals m_refusals;
     std::optional<HeartbeatObserver> m_observer;
     CheckObserver m_checkObserver;
-    HttpTransfer m_check;
+    HealthCheck m_check;
     NodeRequest m_request; ///< The heartbeat or the deletion
     Timer m_checkTimer;
     Timer m_removalLimit;

@@ -10,6 +10,7 @@
 #include "rules/trialrule.h"
 #include "run/applicationset.h"
 #include "run/masterelection.h"
+#include "run/rolloutreporter.h"
 
 #include <sys/signalfd.h>
 #include <unistd.h>
@@ -27,11 +28,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-
-Clock::duration seconds(double count)
-{
-    return std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(count));
-}
 
 /// Returns whether this process was started with the signal ignored, as by `nohup`.
 bool isSignalIgnored(int signal)
@@ -67,6 +63,8 @@ private:
     void publishVersions();
     void noteCandidate();
     void publishRefusals();
+    void noteStop();
+    void report();
     void signalRole();
     void startProgram();
     void stopProgram();
@@ -80,6 +78,7 @@ private:
     ApplicationSet m_applications;
     std::optional<Registration> m_registration;
     std::optional<MasterElection> m_election;
+    std::optional<RolloutReporter> m_reporter;
     std::optional<TrialRule> m_trialRule;
     Timer m_trialFailure;
     ProcessTree m_tree;
@@ -89,6 +88,9 @@ private:
     Timer m_drain;
     RestartRule m_restartRule;
     bool m_isTerminating = false; ///< SIGTERM has come.
+    bool m_isHealthy = false; ///< The last health check of this run of the program has succeeded.
+    Versions m_rolloutsAtStop; ///< Those that the program was told to leave, from ApplicationSet::rolloutsToReport()
+    bool m_isUnlisted = false; ///< The host was deleted, and the program has not started since.
     bool m_hasPendingChange = false; ///< A configuration was applied, and --on-change has not happened yet.
     int m_programExitCode = 0;
     std::optional<int> m_exitCode;
@@ -109,7 +111,8 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
     if (!m_options.host)
         return;
     Registration &registration = m_registration.emplace(m_loop, m_nodes, *m_options.host);
-    m_trialRule.emplace(std::chrono::seconds(m_options.host->ttl));
+    m_reporter.emplace(m_loop, m_nodes, m_options.host->path());
+    m_trialRule.emplace(std::chrono::seconds(m_options.host->ttl), toDuration(m_options.fallback));
     registration.setCheckObserver([this](bool isHealthy) { return processCheck(isHealthy); });
     if (m_options.elects)
         m_election.emplace(m_loop, m_nodes, registration, *m_options.host, m_options.roleFile,
@@ -131,8 +134,11 @@ int Supervisor::exec()
         return 1;
     }
     m_applications.start();
-    processChange();
     while (!m_exitCode)
+        m_loop.processEvents();
+    if (m_reporter)
+        m_reporter->finish();
+    while (m_reporter && m_reporter->isBusy())
         m_loop.processEvents();
     m_applications.finish();
     return *m_exitCode;
@@ -144,7 +150,9 @@ void Supervisor::handleSignal(const signalfd_siginfo &info)
     const auto sender = static_cast<pid_t>(info.ssi_pid);
     if (signal == SIGCHLD) {
         m_tree.collectEndedChildren();
-        m_applications.collectVerifications();
+        m_applications.collectVerification();
+        if (m_registration)
+            m_registration->collectCheck();
         return;
     }
     // SIGXFSZ comes from this process. A script with `trap 'kill 0' EXIT` returns the SIGTERM that it has received.
@@ -194,6 +202,8 @@ void Supervisor::terminate()
 {
     const bool isRepeated = std::exchange(m_isTerminating, true);
     m_restartRule.cancelRestart();
+    if (!isRepeated)
+        noteStop();
     if (m_restartRule.state() == State::Waiting)
         exitWith(128 + SIGTERM);
     else if (m_restartRule.isRunning())
@@ -213,14 +223,17 @@ void Supervisor::processEndOfProgram(int code)
             "--on-role.");
         m_restartRule.restart();
     } else if (m_restartRule.blamesConfiguration()
-               && m_applications.refuseTriedCandidates(
+               && m_applications.blame(
                    // Compat(0.2.0): Released and present programs match "with exit code N." at the end.
                    {"exit", "The program exited with exit code " + std::to_string(code) + '.'})) {
         m_restartRule.restart();
+    } else if (m_restartRule.isRunning() && !m_restartRule.blamesConfiguration()) {
+        noteStop();
     }
     m_programExitCode = code;
     m_restartRule.stop();
     m_drain.stop();
+    publishRefusals();
     removeHost([] {});
 }
 
@@ -245,7 +258,7 @@ void Supervisor::processChange()
     } else if (m_restartRule.isRunning() && !m_splay.isActive()) {
         std::uniform_real_distribution<double> delay(0, m_options.splay);
         std::random_device device;
-        m_splay.start(seconds(delay(device)));
+        m_splay.start(toDuration(delay(device)));
     } // If the program is being restarted, startProgram() writes the files.
 }
 
@@ -268,13 +281,19 @@ void Supervisor::restartProgram()
 {
     log("The configuration has changed. The program is restarted.");
     m_restartRule.restart();
-    m_tree.killAfter(seconds(m_options.drain) + ProcessTree::maxStopTime);
+    m_tree.killAfter(toDuration(m_options.drain) + ProcessTree::maxStopTime);
     stopProgram();
 }
 
 /// Returns an upper limit for the time until the next check.
 Clock::duration Supervisor::processCheck(bool isHealthy)
 {
+    if (m_restartRule.blamesConfiguration()) { // A program that is exiting may fail its checks.
+        m_isHealthy = isHealthy;
+        m_applications.setHealthy(isHealthy);
+    }
+    if (!m_changeSignal.isPending())
+        noteCandidate(); // A probation may have ended.
     const Clock::duration interval = m_trialRule->processCheck(isHealthy, Clock::now());
     m_trialFailure.setDue(m_trialRule->failsAt());
     return interval;
@@ -284,7 +303,7 @@ void Supervisor::processFailedTrial()
 {
     m_trialRule->setCandidate(nullptr, Clock::now());
     if (m_restartRule.blamesConfiguration()
-        && m_applications.refuseTriedCandidates({"check", "The health check has been failing since the change."}))
+        && m_applications.blame({"check", "The health check has been failing since the change."}))
         applyChange();
 }
 
@@ -300,15 +319,39 @@ void Supervisor::publishVersions()
 void Supervisor::noteCandidate()
 {
     const SharedOffer candidate = m_applications.triedCandidate();
-    m_trialRule->setCandidate(candidate, Clock::now());
+    m_trialRule->setCandidate(candidate ? candidate : m_applications.versionOnProbation(), Clock::now());
     m_trialFailure.setDue(m_trialRule->failsAt());
     m_registration->setTrial(candidate != nullptr);
 }
 
 void Supervisor::publishRefusals()
 {
-    if (m_registration)
-        m_registration->setRefusals(m_applications.refusals());
+    if (!m_registration)
+        return;
+    m_registration->setRefusals(m_applications.refusals());
+    report();
+}
+
+/// The program was told to exit. A liveness probe does that, too, so a rollout must know whether it was healthy.
+void Supervisor::noteStop()
+{
+    m_rolloutsAtStop = m_applications.rolloutsToReport();
+    if (m_restartRule.isRunning() && !m_isHealthy && m_applications.triedCandidate())
+        m_applications.refuseTriedCandidates({"check", "It was stopped while its health check was failing."});
+    report();
+}
+
+void Supervisor::report()
+{
+    if (!m_reporter)
+        return;
+    const Versions rollouts = m_applications.rolloutsToReport();
+    Refusals refusals = m_applications.refusals();
+    std::erase_if(refusals, [&rollouts](const auto &refusal) {
+        return !rollouts.contains(refusal.first) || rollouts.at(refusal.first) != refusal.second.version;
+    });
+    // A heartbeat after the report of a stop would mean that the instance is back.
+    m_reporter->report(refusals, m_isUnlisted ? m_rolloutsAtStop : Versions());
 }
 
 void Supervisor::signalRole()
@@ -327,27 +370,29 @@ void Supervisor::startProgram()
         exitWith(1);
         return;
     }
-    ProgramStart start{
-        .command = m_options.command, .variables = m_applications.variables(), .defaultSignals = {SIGTERM}};
+    std::vector<std::string> variables = m_applications.variables();
+    ProgramStart start{.command = m_options.command, .variables = variables, .defaultSignals = {SIGTERM}};
     if (m_options.onChange == RunOptions::OnChange::Signal)
         start.defaultSignals.push_back(m_options.signal);
     if (m_options.roleSignal != 0)
         start.defaultSignals.push_back(m_options.roleSignal);
     if (const std::optional<StartFailure> failure = m_tree.start(std::move(start))) {
-        if (m_applications.refuseTriedCandidates({"exit", "The program cannot be started."}))
+        if (m_applications.blame({"exit", "The program cannot be started."}))
             startProgram();
         else
             exitWith(*failure);
         return;
     }
     m_restartRule.programStarted();
+    m_isHealthy = false;
+    m_isUnlisted = false;
     m_hasPendingChange = false;
     m_changeSignal.forgetLast();
     m_roleSignal.forgetLast();
     if (m_registration) {
         m_trialRule->programStarted(Clock::now());
         noteCandidate();
-        m_registration->start(m_applications.versions());
+        m_registration->start(m_applications.versions(), std::move(variables));
     }
     if (m_election)
         m_election->start();
@@ -357,7 +402,7 @@ void Supervisor::startProgram()
 void Supervisor::stopProgram()
 {
     m_restartRule.stop();
-    removeHost([this] { m_drain.start(seconds(m_options.drain)); });
+    removeHost([this] { m_drain.start(toDuration(m_options.drain)); });
 }
 
 void Supervisor::exitWith(int code)
@@ -372,10 +417,16 @@ void Supervisor::removeHost(std::function<void()> done)
     m_roleSignal.cancel();
     if (m_election)
         m_election->stop();
-    if (m_registration)
-        m_registration->remove(std::move(done));
-    else
+    if (!m_registration) {
         done();
+        return;
+    }
+    m_applications.setHealthy(false);
+    m_registration->remove([this, next = std::move(done)] {
+        m_isUnlisted = true;
+        report();
+        next();
+    });
 }
 
 /// Returns false if a file cannot be written. It is then tried again later.

@@ -9,6 +9,7 @@
 #include "template/template.h"
 
 #include <algorithm>
+#include <chrono>
 #include <optional>
 #include <string>
 #include <vector>
@@ -21,6 +22,8 @@ struct RunOptions {
         std::string name;
         std::string file; ///< Empty if there is none
         std::vector<std::string> verifyCommand{}; ///< Empty if there is none
+        bool verifiesInPlace = false; ///< The command reads the file itself, and not a copy.
+        bool isOnlyInTemplates = false; ///< No --app names it.
     };
     struct Rendering {
         Template source;
@@ -28,7 +31,7 @@ struct RunOptions {
     };
     enum class OnChange { Nothing, Signal, Restart };
 
-    std::vector<Application> applications;
+    std::vector<Application> applications; ///< Including those of the templates
     std::vector<Rendering> renderings;
     Instance instance;
     std::optional<std::string> environmentPrefix; ///< Set if the program gets environment variables
@@ -36,6 +39,7 @@ struct RunOptions {
     int signal = 0; ///< For OnChange::Signal
     double splay = 0; ///< In seconds
     double verifyTimeout = 30; ///< In seconds
+    double fallback = 0; ///< In seconds; 0: the program does not fall back.
     double drain = 0; ///< In seconds
     std::optional<HostOptions> host; ///< Set if the program is registered as a host
     bool elects = false; ///< Whether the host takes part in the election of a master
@@ -43,19 +47,32 @@ struct RunOptions {
     int roleSignal = 0; ///< 0 if there is none
     std::vector<std::string> command;
 
-    /// Returns whether a change of this application can reach the program while `nesoi run` runs.
-    [[nodiscard]] bool deliversChanges(const Application &application) const
-    {
-        return !application.file.empty() || (environmentPrefix && onChange == OnChange::Restart);
-    }
-
-    /// Returns whether the program can take part in a rollout of this application. A template gets no candidates.
-    [[nodiscard]] bool triesCandidates(const Application &application) const
+    [[nodiscard]] bool isInTemplate(const Application &application) const
     {
         const auto namesIt = [&](const Rendering &one) { return one.source.applications.contains(application.name); };
-        return deliversChanges(application) && std::ranges::none_of(renderings, namesIt);
+        return std::ranges::any_of(renderings, namesIt);
+    }
+
+    /// Returns whether a change of this application can reach the program while `nesoi run` runs.
+    [[nodiscard]] bool triesCandidates(const Application &application) const
+    {
+        return !application.file.empty() || isInTemplate(application)
+            || (environmentPrefix && onChange == OnChange::Restart);
+    }
+
+    /// Returns whether any application or template has a verify command.
+    [[nodiscard]] bool verifies() const
+    {
+        const auto hasCommand = [](const Application &output) { return !output.verifyCommand.empty(); };
+        return std::ranges::any_of(applications, hasCommand)
+            || std::ranges::any_of(renderings, hasCommand, &Rendering::output);
     }
 };
+
+inline Clock::duration toDuration(double seconds)
+{
+    return std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(seconds));
+}
 
 /// Runs a program with its configuration and registers it as a host. Returns its exit code.
 int run(Nodes nodes, RunOptions options);

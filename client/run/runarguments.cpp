@@ -159,45 +159,91 @@ std::optional<Error> readApplications(const std::vector<std::string> &texts, Run
     return std::nullopt;
 }
 
-/// Returns the command of --verify for each output that it names. One without a name has the empty key.
-Result<std::map<std::string, std::vector<std::string>>, Error> parseVerifyCommands(RunArguments &arguments)
+struct VerifyCommand {
+    std::vector<std::string> words;
+    bool isInPlace = false;
+};
+using VerifyCommands = std::map<std::string, VerifyCommand>; ///< By the name of the output, which may be empty
+
+std::optional<Error> parseVerifyCommands(RunArguments &arguments, bool isInPlace, VerifyCommands &commands)
 {
-    std::map<std::string, std::vector<std::string>> commands;
-    for (const std::string &text : arguments.verifyCommands) {
+    const std::string option = isInPlace ? "--verify-in-place" : "--verify";
+    for (const std::string &text : isInPlace ? arguments.inPlaceCommands : arguments.verifyCommands) {
         const std::size_t sign = text.find('=');
         const std::string name = sign != std::string::npos && isName(text.substr(0, sign)) ? text.substr(0, sign) : "";
         if (!name.empty() && std::ranges::count(outputsOf(arguments.run), name, &RunOptions::Application::name) == 0)
-            return Error{"--verify names \"" + name
-                         + "\", but no --app does, and no --template writes such a file. To set a variable, use env."};
-        Result<std::vector<std::string>, Error> words = parseVerifyCommand(text.substr(name.empty() ? 0 : sign + 1));
+            return Error{
+                std::string(option)
+                    .append(" names \"")
+                    .append(name)
+                    .append(
+                        "\", but no --app does, and no --template writes such a file. To set a variable, use env.")};
+        Result<std::vector<std::string>, Error> words = parseCommand(text.substr(name.empty() ? 0 : sign + 1), option);
         if (!words)
             return words.error();
-        if (!commands.emplace(name, *std::move(words)).second)
+        if (!commands.emplace(name, VerifyCommand{*std::move(words), isInPlace}).second)
             return Error{"An application can have only one --verify. Name the application in each one: --verify "
                          "'shop=COMMAND'."};
     }
-    return commands;
+    return std::nullopt;
 }
 
 std::optional<Error> readVerifyCommands(RunArguments &arguments)
 {
-    const auto commands = parseVerifyCommands(arguments);
-    if (!commands)
-        return commands.error();
-    if (!commands->empty() && outputsOf(arguments.run).empty())
+    VerifyCommands commands;
+    for (const bool isInPlace : {false, true}) {
+        if (std::optional<Error> problem = parseVerifyCommands(arguments, isInPlace, commands))
+            return problem;
+    }
+    if (commands.empty() && arguments.verifyTimeout > 0)
+        return Error{"--verify-timeout needs --verify or --verify-in-place."};
+    if (arguments.verifyTimeout > 0)
+        arguments.run.verifyTimeout = arguments.verifyTimeout;
+    if (!commands.empty() && outputsOf(arguments.run).empty())
         return Error{"--verify needs an application or a template: add --app NAME=FILE or --template IN=OUT."};
     for (RunOptions::Application *output : outputsOf(arguments.run)) {
         RunOptions::Application &application = *output;
-        const auto command = commands->find(commands->contains(application.name) ? application.name : "");
-        if (command == commands->end())
+        const auto command = commands.find(commands.contains(application.name) ? application.name : "");
+        if (command == commands.end())
             continue;
+        const auto &[words, isInPlace] = command->second;
         const bool needsFile
-            = !arguments.run.environmentPrefix || std::ranges::any_of(command->second, isPathPlaceholder);
+            = isInPlace || !arguments.run.environmentPrefix || std::ranges::any_of(words, isPathPlaceholder);
         if (needsFile && application.file.empty())
             return Error{"--verify needs a file: use --app " + application.name
                          + "=FILE, or name another application: --verify 'NAME=COMMAND'."};
-        application.verifyCommand = command->second;
+        if (std::error_code error; isInPlace && std::filesystem::is_other(application.file, error))
+            return Error{"--verify-in-place needs a regular file, which " + application.file
+                         + " is not. Use --verify."};
+        application.verifyCommand = words;
+        application.verifiesInPlace = isInPlace;
     }
+    return std::nullopt;
+}
+
+/// Adds the applications that only templates name.
+void addApplicationsOfTemplates(RunOptions &run)
+{
+    for (const RunOptions::Rendering &rendering : run.renderings) {
+        for (const std::string &name : rendering.source.applications) {
+            if (std::ranges::count(run.applications, name, &RunOptions::Application::name) == 0)
+                run.applications.push_back({.name = name, .file = {}, .isOnlyInTemplates = true});
+        }
+    }
+}
+
+std::optional<Error> readCheckCommand(RunArguments &arguments)
+{
+    HostOptions &host = arguments.registration;
+    if (arguments.checkCommand) {
+        Result<std::vector<std::string>, Error> words = parseCommand(*arguments.checkCommand, "--check-command");
+        if (!words)
+            return words.error();
+        host.check.command = *std::move(words);
+    }
+    if (arguments.provesReload && host.check.url.empty() && host.check.command.empty())
+        return Error{"--check-proves-reload needs a health check: add --check or --check-command."};
+    host.isUnproven = arguments.run.onChange != RunOptions::OnChange::Restart && !arguments.provesReload;
     return std::nullopt;
 }
 
@@ -221,7 +267,7 @@ std::optional<Error> readService(RunArguments &arguments)
     if (!isName(host.service) || !isName(host.name))
         return Error{"--srv must be SERVICE or SERVICE/HOST, with letters, digits and \"._-\", not \"" + host.service
                      + '/' + host.name + "\"."};
-    const std::string &check = host.check;
+    const std::string &check = host.check.url;
     const bool isKnown = check.starts_with("http://") || check.starts_with("https://") || check.starts_with("tcp://");
     if (!check.empty() && !isKnown)
         return Error{"--check must be a URL with http, https or tcp, such as tcp://127.0.0.1:5432, not \""
@@ -252,10 +298,6 @@ ConfigValue rolloutSupportOf(const RunOptions &run)
         if (run.triesCandidates(application))
             tried.insert("/app/" + application.name);
     }
-    for (const RunOptions::Rendering &rendering : run.renderings) {
-        for (const std::string &name : rendering.source.applications)
-            used.insert("/app/" + name);
-    }
     if (used.empty())
         return {};
     if (tried.empty())
@@ -279,6 +321,8 @@ std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<s
     if (!problem)
         problem = readService(arguments);
     if (!problem)
+        problem = readCheckCommand(arguments);
+    if (!problem)
         problem = checkTemplates(arguments);
     if (!problem)
         problem = readEndpoints(arguments.endpoints, arguments.registration.endpoints);
@@ -288,6 +332,9 @@ std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<s
         problem = readElection(arguments);
     if (problem)
         return problem;
+    addApplicationsOfTemplates(arguments.run);
+    if (arguments.run.fallback > 0 && arguments.run.applications.empty())
+        return Error{"--fallback needs an application: add --app NAME=FILE, or a --template that names one."};
     arguments.registration.labels = arguments.labels;
     arguments.registration.rolloutSupport = rolloutSupportOf(arguments.run);
     if (!arguments.service.empty())

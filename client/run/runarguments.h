@@ -18,6 +18,10 @@ struct RunArguments {
     std::vector<std::string> templates; ///< "IN=OUT"
     std::vector<std::string> labels;
     std::vector<std::string> verifyCommands; ///< "COMMAND" or "NAME=COMMAND"
+    std::vector<std::string> inPlaceCommands; ///< The same
+    double verifyTimeout = 0; ///< 0 if the option is missing
+    std::optional<std::string> checkCommand;
+    bool provesReload = false;
     std::string onChange;
     std::string onRole;
     std::string service; ///< "SERVICE" or "SERVICE/HOST"

@@ -2,167 +2,137 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "run/templatefile.h"
-#include "base/exitcode.h"
 #include "base/output.h"
 
-#include <chrono>
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
 {
 
-using namespace std::chrono_literals;
-
-namespace
-{
-
-/// Returns an empty string if the application has no version.
-std::string versionIn(const Versions &versions, const std::string &path)
-{
-    const auto version = versions.find(path);
-    return version != versions.end() ? version->second : std::string();
-}
-
-} // namespace
-
 TemplateFile::TemplateFile(EventLoop &loop, TemplateSources &sources, const RunOptions::Rendering &rendering,
-                           const RunOptions &options, Variables variables, std::function<void()> changed)
+                           const RunOptions &options)
     : m_sources(sources)
     , m_rendering(rendering)
     , m_options(options)
-    , m_variables(std::move(variables))
-    , m_changed(std::move(changed))
-    , m_writer(loop, rendering.output.file)
-    , m_updateAgain(loop, [this] {
-        m_refusedBytes.reset();
-        update();
-    })
+    , m_file(loop, rendering.output.file)
 {
-    if (!rendering.output.verifyCommand.empty())
-        m_verifier.emplace(loop, rendering.output, options.verifyTimeout,
-                           [this](std::optional<RefusedVersion> refusal) { processVerification(std::move(refusal)); });
 }
 
 void TemplateFile::start()
 {
+    m_file.restoreGoodFile();
     m_sources.follow(m_rendering.source, m_rendering.output.file);
-    m_updateAgain.start(0s); // A template may have no sources.
+    updateHosts(); // A template may have no services.
 }
 
-void TemplateFile::update()
+void TemplateFile::updateHosts()
 {
-    const Template &source = m_rendering.source;
-    if (m_inVerification) // Hosts may change faster than the command runs, so it is not overtaken.
+    if (!m_sources.hasValuesFor(m_rendering.source))
         return;
-    if (!m_sources.hasValuesFor(source)) {
-        if (m_sources.failureOf(source) != Success)
-            useLastFile();
-        return;
-    }
-    Versions versions = m_sources.versionsFor(source);
-    Result<std::string, Error> bytes = m_sources.render(source);
-    if (!bytes)
-        refuse({"template", "The template cannot be rendered."}, bytes.error().text, std::move(versions));
-    else if (!m_verifier || (m_chosen && m_chosen->bytes == *bytes))
-        accept({*std::move(bytes), std::move(versions)});
-    else if (m_refusedBytes != *bytes)
-        verify({*std::move(bytes), std::move(versions)});
+    TemplateValues hosts = m_sources.hostsFor(m_rendering.source);
+    const auto isSame = [](const auto &a, const auto &b) { return printCompact(a.second) == printCompact(b.second); };
+    if (!m_latestHosts || !std::ranges::equal(hosts, *m_latestHosts, isSame))
+        m_latestHosts = std::make_shared<const TemplateValues>(std::move(hosts));
 }
 
-void TemplateFile::verify(Content content)
+/// Returns the versions of the template's applications.
+Offers TemplateFile::ownOf(const Offers &offers) const
 {
-    std::optional<std::vector<std::string>> variables = m_variables();
-    if (!variables) {
-        m_updateAgain.start(500ms);
-        return;
-    }
-    m_verifier->start(content.bytes, *std::move(variables));
-    m_inVerification = std::move(content);
+    Offers own = offers;
+    std::erase_if(own, [this](const auto &offer) { return !m_rendering.source.applications.contains(offer.first); });
+    return own;
 }
 
-void TemplateFile::collectVerification()
+bool TemplateFile::canRender(const Offers &offers, const SharedHosts &hosts) const
 {
-    if (m_verifier)
-        m_verifier->collectResult();
+    return hosts && ownOf(offers).size() == m_rendering.source.applications.size();
 }
 
-void TemplateFile::processVerification(std::optional<RefusedVersion> refusal)
+Result<std::string, Error> TemplateFile::render(const Offers &offers, const TemplateValues &hosts) const
 {
-    Content content = *std::exchange(m_inVerification, std::nullopt);
-    if (refusal) {
-        m_refusedBytes = std::move(content.bytes);
-        m_updateAgain.start(10s); // The cause may go away, as a name that did not resolve.
-        refuse(*refusal, refusal->detail, std::move(content.versions));
-    } else {
-        accept(std::move(content));
-    }
-    update();
+    TemplateValues values = hosts;
+    for (const auto &[name, offer] : ownOf(offers))
+        values["app/" + name] = offer->configuration.values;
+    return renderTemplate(m_rendering.source, values);
 }
 
-void TemplateFile::accept(Content content)
+void TemplateFile::accept(SharedHosts hosts)
 {
-    m_chosen = std::move(content);
-    m_refusedBytes.reset();
-    m_refusedVersions.clear();
-    m_message.clear();
-    m_changed();
+    m_hosts = std::move(hosts);
 }
 
-void TemplateFile::refuse(RefusedVersion refusal, const std::string &message, Versions versions)
+void TemplateFile::logFailure(const std::string &message)
 {
     if (message != std::exchange(m_message, message))
-        log(m_rendering.output.file + " is not replaced: " + message);
-    m_refusal = std::move(refusal);
-    m_refusedVersions = std::move(versions);
-    useLastFile();
-    m_changed();
+        log(m_file.path() + " is not replaced: " + message);
+}
+
+void TemplateFile::choose(const Offers &chosen, const Offers &good)
+{
+    Content content{.bytes = {}, .offers = ownOf(chosen), .hosts = m_hosts};
+    if (!canRender(chosen, m_hosts) || (m_chosen && m_chosen->offers == content.offers && m_chosen->hosts == m_hosts))
+        return;
+    const Result<std::string, Error> bytes = render(chosen, *m_hosts);
+    if (!bytes) { // The good values may need an attribute that a host lacks, which has come during a rollout.
+        logFailure(bytes.error().text);
+        return;
+    }
+    content.bytes = *bytes;
+    if (content.offers != ownOf(good)) {
+        const Result<std::string, Error> goodBytes = render(good, *m_hosts);
+        content.goodBytes = goodBytes ? *goodBytes : m_chosen ? m_chosen->goodBytes.value_or(m_chosen->bytes) : *bytes;
+    }
+    if (!m_chosen || m_chosen->offers != content.offers)
+        m_message.clear();
+    m_chosen = std::move(content);
 }
 
 void TemplateFile::useLastFile()
 {
     if (m_chosen || std::exchange(m_hasLookedForLastFile, true))
         return;
-    const std::string &file = m_rendering.output.file;
-    std::optional<Configuration> last = m_writer.isStream() ? std::nullopt : readLastFile(file);
+    std::optional<Configuration> last = m_file.isStream() ? std::nullopt : readLastFile(m_file.path());
     if (!last) {
-        log("The program starts when " + file + " is rendered.");
+        log("The program starts when " + m_file.path() + " is rendered.");
         return;
     }
-    log("The program uses " + file + " as it is.");
-    m_chosen = Content{.bytes = std::move(last->bytes), .isFromLastRun = true};
-    m_changed();
+    log("The program uses " + m_file.path() + " as it is.");
+    m_chosen = Content{.bytes = std::move(last->bytes)};
 }
 
 std::optional<Error> TemplateFile::apply(bool isStart)
 {
+    const auto asText = [](const std::string &bytes) { return Configuration{bytes, ConfigFormat::Text}; };
     // A stream is read once, so it is not written for a program that is about to be stopped.
-    const bool waitsForStart = m_writer.isStream() && m_options.onChange == RunOptions::OnChange::Restart;
-    if (!m_chosen->isFromLastRun && (isStart || (hasChanged() && !waitsForStart))) {
-        if (std::optional<Error> problem = m_writer.write(m_chosen->bytes)) {
-            m_refusal = {"write", "The file cannot be written."};
-            m_refusedVersions = m_chosen->versions;
-            return problem;
-        }
-        if (!m_writer.isStream())
-            recordFormat(m_rendering.output.file, ConfigFormat::Text);
-    }
-    m_current = m_chosen;
-    return std::nullopt;
+    const bool waitsForStart = m_file.isStream() && m_options.onChange == RunOptions::OnChange::Restart;
+    const bool isNeeded = isStart || (hasChanged() && !waitsForStart);
+    std::optional<Error> problem;
+    if (m_chosen->goodBytes)
+        problem = m_file.writeCandidate(m_chosen->bytes, asText(*m_chosen->goodBytes), isNeeded);
+    else if (m_chosen->hosts)
+        problem = m_file.write(asText(m_chosen->bytes), isNeeded);
+    if (!problem)
+        m_current = m_chosen;
+    else if (m_chosen->goodBytes && m_current && !m_current->goodBytes) // A part of the file may be overwritten.
+        m_file.restoreGoodFile();
+    return problem;
+}
+
+bool TemplateFile::lacks(const std::string &application) const
+{
+    if (!m_chosen || !m_chosen->offers.contains(application))
+        return false;
+    return !m_current || !m_current->offers.contains(application)
+        || m_current->offers.at(application) != m_chosen->offers.at(application);
 }
 
 void TemplateFile::addVersions(Versions &versions) const
 {
-    for (const auto &[path, version] : m_current->versions) {
-        if (!versions.contains(path) || version < versions[path])
-            versions[path] = version;
-    }
-}
-
-void TemplateFile::addRefusals(Refusals &refusals) const
-{
-    for (const auto &[path, version] : m_refusedVersions) {
-        if (!m_current || version != versionIn(m_current->versions, path))
-            refusals[path] = {m_refusal.cause, m_refusal.detail, version};
+    for (const auto &[name, offer] : m_current->offers) {
+        const std::string path = "/app/" + name;
+        if (!offer->version().empty() && (!versions.contains(path) || offer->version() < versions[path]))
+            versions[path] = offer->version();
     }
 }
 

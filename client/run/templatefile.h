@@ -3,71 +3,81 @@
 
 #pragma once
 
-#include "run/filewriter.h"
+#include "base/offer.h"
+#include "run/deliveredfile.h"
 #include "run/run.h"
-#include "run/verifier.h"
 #include "template/templatesource.h"
 
-#include <functional>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
-#include <vector>
 
 namespace nesoi
 {
 
-/// Keeps the file of one --template up to date. Functions with the names of those of ApplicationWatch and VersionRule
-/// do the same.
+using SharedHosts = std::shared_ptr<const TemplateValues>; ///< The lists of hosts of one template
+using Offers = std::map<std::string, SharedOffer>; ///< By the names of their applications; none is null
+
+/// Keeps the file of one --template up to date. It has the chosen versions of its applications, and the last hosts that
+/// were accepted. Functions with the names of those of ApplicationWatch and VersionRule do the same.
 class TemplateFile
 {
 public:
-    /// Returns the variables that the program gets, or nothing if they are not known yet.
-    using Variables = std::function<std::optional<std::vector<std::string>>()>;
-
     TemplateFile(EventLoop &loop, TemplateSources &sources, const RunOptions::Rendering &rendering,
-                 const RunOptions &options, Variables variables, std::function<void()> changed);
+                 const RunOptions &options);
 
     void start();
-    /// Renders the template with the present values of its sources, and has the result verified.
-    void update();
-    void collectVerification();
+    /// Reads the hosts from the sources again.
+    void updateHosts();
+
+    /// Returns the latest hosts unless they are accepted or unknown.
+    [[nodiscard]] SharedHosts unaccepted() const { return m_latestHosts != m_hosts ? m_latestHosts : nullptr; }
+    /// Returns null until a rendering has been accepted.
+    [[nodiscard]] const SharedHosts &hosts() const { return m_hosts; }
+    /// Returns whether the template has hosts, and a version of each application.
+    [[nodiscard]] bool canRender(const Offers &offers, const SharedHosts &hosts) const;
+    [[nodiscard]] Result<std::string, Error> render(const Offers &offers, const TemplateValues &hosts) const;
+    void accept(SharedHosts hosts);
+    /// Logs why the file is not replaced, unless this is known.
+    void logFailure(const std::string &message);
+
+    /// Renders what apply() writes, if an input has changed. good: the versions to which candidates return.
+    void choose(const Offers &chosen, const Offers &good);
+    /// Lets the program use the existing file if no rendering is accepted.
+    void useLastFile();
     std::optional<Error> apply(bool isStart);
 
+    [[nodiscard]] const RunOptions::Rendering &rendering() const { return m_rendering; }
+    [[nodiscard]] DeliveredFile &file() { return m_file; }
+    [[nodiscard]] bool hasAsked() const { return m_latestHosts || m_sources.failureOf(m_rendering.source) != Success; }
     [[nodiscard]] bool isAvailable() const { return m_chosen.has_value(); }
-    [[nodiscard]] bool hasChanged() const { return !m_current || m_chosen->bytes != m_current->bytes; }
+    [[nodiscard]] bool isChosen(const std::string &bytes) const { return m_chosen && m_chosen->bytes == bytes; }
+    [[nodiscard]] bool hasChosenPlaced() const { return m_chosen && m_file.hasPlaced(m_chosen->bytes); }
+    [[nodiscard]] bool hasChanged() const { return !m_current || !isChosen(m_current->bytes); }
+    /// Returns whether the template uses this application, and its file lacks the chosen version.
+    [[nodiscard]] bool lacks(const std::string &application) const;
     /// Adds to the attribute `using`. If an application is named there, the older version counts.
     void addVersions(Versions &versions) const;
-    /// Adds the applications whose present version is not in the file because of a failure.
-    void addRefusals(Refusals &refusals) const;
 
 private:
     struct Content {
         std::string bytes;
-        Versions versions{}; ///< Of the applications in it
-        bool isFromLastRun = false;
+        Offers offers{};
+        SharedHosts hosts{}; ///< Null if the bytes are from the last run
+        std::optional<std::string> goodBytes{}; ///< Set if one of the offers is a candidate
     };
 
-    void verify(Content content);
-    void processVerification(std::optional<RefusedVersion> refusal);
-    void accept(Content content);
-    void refuse(RefusedVersion refusal, const std::string &message, Versions versions);
-    void useLastFile();
+    [[nodiscard]] Offers ownOf(const Offers &offers) const;
 
     TemplateSources &m_sources;
     const RunOptions::Rendering &m_rendering;
     const RunOptions &m_options;
-    Variables m_variables;
-    std::function<void()> m_changed;
-    FileWriter m_writer;
-    std::optional<Verifier> m_verifier;
-    Timer m_updateAgain;
-
-    std::optional<Content> m_inVerification;
-    std::optional<std::string> m_refusedBytes; ///< What --verify has refused last
+    DeliveredFile m_file;
+    SharedHosts m_latestHosts;
+    SharedHosts m_hosts;
     std::optional<Content> m_chosen;
     std::optional<Content> m_current;
-    RefusedVersion m_refusal;
-    Versions m_refusedVersions;
     std::string m_message; ///< The last failure that was logged
     bool m_hasLookedForLastFile = false;
 };

@@ -5,91 +5,102 @@
 #include "base/output.h"
 #include "run/verifycommand.h"
 
-#include <sys/wait.h>
-#include <unistd.h>
-
-#include <csignal>
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
 #include <utility>
 
 namespace nesoi
 {
 
-Verifier::Verifier(EventLoop &loop, const RunOptions::Application &application, double timeout, Done done)
-    : m_command(application.verifyCommand)
-    , m_timeout(timeout)
+Verifier::Verifier(EventLoop &loop, const RunOptions &options, Done done)
+    : m_timeout(toDuration(options.verifyTimeout))
     , m_done(std::move(done))
-    , m_failureTimer(loop, [this] { finish(m_failure); })
+    , m_begin(loop, [this] { placeFiles(); })
+    , m_command(loop, [this](const std::optional<std::string> &failure) { processResult(failure); })
 {
-    if (!application.file.empty())
-        m_file.emplace(application.file);
+    const auto addCopy = [this](const RunOptions::Application &output) {
+        if (!output.verifyCommand.empty() && !output.file.empty())
+            m_copies.try_emplace(&output, output.file);
+    };
+    std::ranges::for_each(options.applications, addCopy);
+    std::ranges::for_each(options.renderings, addCopy, &RunOptions::Rendering::output);
 }
 
-Verifier::~Verifier()
-{
-    const pid_t keeper = m_keeper.process;
-    cancel();
-    if (keeper != 0)
-        waitpid(keeper, nullptr, 0);
-}
-
-void Verifier::start(std::string_view bytes, std::vector<std::string> variables)
+void Verifier::start(std::vector<File> files, std::vector<std::string> variables)
 {
     cancel();
-    if (const std::optional<Error> problem = m_file ? m_file->create(bytes) : std::nullopt) {
-        log(problem->text);
-        failAfter({}, {"write", "The file for --verify cannot be written."});
-        return;
-    }
-    const std::string path = m_file ? m_file->path() : std::string();
-    const ProgramStart start{.command = m_file ? commandWithPath(m_command, path) : m_command,
-                             .variables = std::move(variables),
-                             .endsWithParent = true};
-    const Result<Keeper, StartFailure> keeper = startCommandKeeper(start, path);
-    if (!keeper) {
-        failAfter({}, {"verify", "The --verify command cannot be started."});
-        return;
-    }
-    m_keeper = *keeper;
-    failAfter(std::chrono::duration_cast<Clock::duration>(m_timeout),
-              {"verify", "The --verify command did not finish in time."});
+    m_files.assign(std::make_move_iterator(files.begin()), std::make_move_iterator(files.end()));
+    m_variables = std::move(variables);
+    m_begin.start({});
 }
 
 void Verifier::cancel()
 {
-    m_failureTimer.stop();
-    const Keeper keeper = std::exchange(m_keeper, {});
-    if (keeper.process != 0)
-        kill(keeper.process, SIGTERM);
-    if (keeper.exitCodePipe >= 0)
-        close(keeper.exitCodePipe);
-    if (m_file)
-        m_file->remove();
+    m_begin.stop();
+    m_command.cancel();
+    for (auto &[output, copy] : m_copies)
+        copy.remove();
 }
 
-void Verifier::collectResult()
+void Verifier::placeFiles()
 {
-    int code = 128 + SIGKILL; // It stays if the keeper was killed.
-    if (m_keeper.process == 0 || read(m_keeper.exitCodePipe, &code, sizeof code) < 0)
+    const bool concernsAll = std::ranges::any_of(m_files, [](const File &one) { return one.isNew && one.isPlaced(); });
+    const auto needsNoCommand
+        = [concernsAll](const File &one) { return one.output->verifyCommand.empty() || (!one.isNew && !concernsAll); };
+    const bool needsPlaces = !std::ranges::all_of(m_files, needsNoCommand);
+    for (const File &one : m_files) {
+        const std::optional<Error> problem = needsPlaces && one.isPlaced() ? one.file->place(one.bytes) : std::nullopt;
+        if (problem) {
+            log(problem->text);
+            finish(RefusedVersion{"write", "The file cannot be written."}, one.output->file);
+            return;
+        }
+    }
+    std::erase_if(m_files, needsNoCommand);
+    verifyNext();
+}
+
+void Verifier::verifyNext()
+{
+    if (m_files.empty()) {
+        finish(std::nullopt, {});
         return;
-    m_keeper.process = 0;
-    if (code == 0)
-        finish(std::nullopt);
-    else
-        finish(
-            // Compat(0.2.0): Released and present programs match "with exit code N." at the end.
-            RefusedVersion{"verify", "The --verify command failed with exit code " + std::to_string(code) + '.'});
+    }
+    const File &next = m_files.front();
+    std::vector<std::string> command = next.output->verifyCommand;
+    std::string temporaryFile;
+    if (next.isPlaced()) {
+        std::error_code error;
+        if (std::ranges::any_of(command, isPathPlaceholder))
+            command = commandWithPath(command, std::filesystem::absolute(next.output->file, error));
+    } else if (const auto copy = m_copies.find(next.output); copy != m_copies.end()) {
+        if (const std::optional<Error> problem = copy->second.create(next.bytes)) {
+            log(problem->text);
+            finish(RefusedVersion{"write", "The file for --verify cannot be written."}, next.output->file);
+            return;
+        }
+        temporaryFile = copy->second.path();
+        command = commandWithPath(command, temporaryFile);
+    }
+    m_command.start({.command = std::move(command), .variables = m_variables}, m_timeout, temporaryFile);
 }
 
-void Verifier::failAfter(Clock::duration delay, RefusedVersion refusal)
+void Verifier::processResult(const std::optional<std::string> &failure)
 {
-    m_failure = std::move(refusal);
-    m_failureTimer.start(delay);
+    const std::string &file = m_files.front().output->file;
+    m_files.pop_front();
+    cancel();
+    if (failure)
+        finish(RefusedVersion{"verify", "The --verify command " + *failure}, file);
+    else
+        verifyNext();
 }
 
-void Verifier::finish(std::optional<RefusedVersion> refusal)
+void Verifier::finish(std::optional<RefusedVersion> refusal, const std::string &file)
 {
     cancel();
-    m_done(std::move(refusal));
+    m_done(std::move(refusal), file);
 }
 
 } // namespace nesoi

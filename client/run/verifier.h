@@ -5,50 +5,66 @@
 
 #include "base/offer.h"
 #include "net/eventloop.h"
-#include "process/keeper.h"
+#include "process/backgroundcommand.h"
+#include "run/deliveredfile.h"
 #include "run/filetoverify.h"
 #include "run/run.h"
 
+#include <deque>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace nesoi
 {
 
-/// Runs the command of --verify for one application, in the background.
+/// Verifies the next content of a program's files together, in the background.
+///
+/// It first places the files that have no verify command, or one that verifies in place, because the other files may
+/// depend on them. The caller puts them back.
 class Verifier
 {
 public:
-    using Done = std::function<void(std::optional<RefusedVersion>)>;
+    /// An application or the result of a template.
+    struct File {
+        const RunOptions::Application *output;
+        DeliveredFile *file;
+        std::string bytes;
+        bool isNew; ///< The program would get something else than what is accepted.
 
-    /// done: gets nothing if the command has succeeded. start() never calls it itself.
-    Verifier(EventLoop &loop, const RunOptions::Application &application, double timeout, Done done);
-    ~Verifier();
-    Verifier(const Verifier &) = delete;
-    Verifier &operator=(const Verifier &) = delete;
+        [[nodiscard]] bool isPlaced() const
+        {
+            return file->isRegular() && (output->verifyCommand.empty() || output->verifiesInPlace);
+        }
+    };
+    /// refusal: nothing if all commands have succeeded. file: the path of the one that is refused; may be empty.
+    using Done = std::function<void(std::optional<RefusedVersion> refusal, const std::string &file)>;
 
-    /// Cancels the command in flight, and starts it for this file and these additional variables.
-    void start(std::string_view bytes, std::vector<std::string> variables);
+    /// start() never calls the function itself.
+    Verifier(EventLoop &loop, const RunOptions &options, Done done);
+
+    /// Runs the commands of the new files. If one of those is placed, it runs all commands. variables: additional ones.
+    void start(std::vector<File> files, std::vector<std::string> variables);
     /// Kills the command and its descendants, and removes its file.
     void cancel();
-
     /// Handles SIGCHLD.
-    void collectResult();
+    void collectResult() { m_command.collectResult(); }
 
 private:
-    void failAfter(Clock::duration delay, RefusedVersion refusal);
-    void finish(std::optional<RefusedVersion> refusal);
+    void placeFiles();
+    void verifyNext();
+    void processResult(const std::optional<std::string> &failure);
+    void finish(std::optional<RefusedVersion> refusal, const std::string &file);
 
-    std::vector<std::string> m_command;
-    std::chrono::duration<double> m_timeout;
+    Clock::duration m_timeout;
     Done m_done;
-    std::optional<FileToVerify> m_file; ///< Not set if the application has no file
-    Keeper m_keeper;
-    Timer m_failureTimer;
-    RefusedVersion m_failure; ///< The result if m_failureTimer expires
+    std::map<const RunOptions::Application *, FileToVerify> m_copies;
+    std::deque<File> m_files; ///< The command of the first one runs.
+    std::vector<std::string> m_variables;
+    Timer m_begin;
+    BackgroundCommand m_command;
 };
 
 } // namespace nesoi

@@ -19,12 +19,13 @@ bool isOneOf(char c, std::string_view characters)
     return characters.find(c) != std::string_view::npos;
 }
 
-Error shellProblem(const std::string &subject)
+Error shellProblem(const std::string &option, const std::string &subject)
 {
-    return {"--verify uses no shell, so " + subject + R"( has no effect. Use a script: sh -c '… "$1"' sh {})"};
+    const char *example = option == "--verify" ? R"(sh -c '… "$1"' sh {})" : "sh -c '…'";
+    return {option + " uses no shell, so " + subject + " has no effect. Use a script: " + example};
 }
 
-Result<std::vector<std::string>, Error> splitCommandWords(std::string_view text)
+Result<std::vector<std::string>, Error> splitCommandWords(std::string_view text, const std::string &option)
 {
     std::vector<std::string> words;
     bool isInWord = false;
@@ -41,27 +42,28 @@ Result<std::vector<std::string>, Error> splitCommandWords(std::string_view text)
         else if (quote == '\0' ? isOneOf(c, "'\"") : c == quote)
             quote = quote == '\0' ? c : '\0';
         else if (quote == '\0' && isOneOf(c, "|&;<>$`"))
-            return shellProblem(std::string{'"', c, '"'});
+            return shellProblem(option, std::string{'"', c, '"'});
         else
             words.back() += c;
     }
     if (quote != '\0')
-        return Error{std::string("The --verify command lacks a closing ") + quote + '.'};
+        return Error{"The " + option + " command lacks a closing " + quote + '.'};
     return words;
 }
 
 } // namespace
 
-Result<std::vector<std::string>, Error> parseVerifyCommand(std::string_view text)
+Result<std::vector<std::string>, Error> parseCommand(std::string_view text, const std::string &option)
 {
-    Result<std::vector<std::string>, Error> words = splitCommandWords(text);
+    Result<std::vector<std::string>, Error> words = splitCommandWords(text, option);
     if (!words)
         return words;
     if (words->empty() || words->front().empty())
-        return Error{"--verify needs a command, such as 'nginx -t -c'."};
+        return Error{option + " needs a command" + (option == "--verify" ? ", such as 'nginx -t -c'." : ".")};
     const auto hasBraces = [](const std::string &word) { return word.find("{}") != std::string::npos; };
-    if (std::ranges::any_of(*words, hasBraces) && std::ranges::none_of(*words, isPathPlaceholder))
-        return shellProblem("{} inside a longer argument");
+    if (option == "--verify" && std::ranges::any_of(*words, hasBraces)
+        && std::ranges::none_of(*words, isPathPlaceholder))
+        return shellProblem(option, "{} inside a longer argument");
     return words;
 }
 

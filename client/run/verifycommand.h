@@ -12,8 +12,9 @@
 namespace nesoi
 {
 
-/// Splits the command of --verify into words, with quotes and backslashes as in a shell. Nothing is expanded.
-Result<std::vector<std::string>, Error> parseVerifyCommand(std::string_view text);
+/// Splits the command of an option such as --verify into words, with quotes and backslashes as in a shell. Nothing is
+/// expanded.
+Result<std::vector<std::string>, Error> parseCommand(std::string_view text, const std::string &option);
 
 /// Returns whether a word is "{}", or an option such as "--config={}".
 bool isPathPlaceholder(const std::string &word);

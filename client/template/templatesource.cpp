@@ -24,24 +24,20 @@ std::set<std::string> sourcePathsOf(const Template &source)
     std::set<std::string> paths;
     for (const auto &[name, selection] : source.selections)
         paths.insert("/srv/" + selection.service);
-    for (const std::string &application : source.applications)
-        paths.insert("/app/" + application);
     return paths;
-}
-
-ExitCode failureOfResponse(const HttpResponse &response)
-{
-    return response.status == 0 || isUnavailable(response) ? NoNode : Failure;
 }
 
 } // namespace
 
-TemplateSource::TemplateSource(EventLoop &loop, Nodes &nodes, std::string path, const Instance &instance,
-                               std::function<void()> changed)
+ExitCode failureOfSource(const HttpResponse &response)
+{
+    return response.status == 0 || isUnavailable(response) ? NoNode : Failure;
+}
+
+TemplateSource::TemplateSource(EventLoop &loop, Nodes &nodes, std::string path, std::function<void()> changed)
     : m_loop(loop)
     , m_nodes(nodes)
     , m_path(std::move(path))
-    , m_instance(instance)
     , m_changed(std::move(changed))
     , m_rightsRequest(loop, nodes)
     , m_checkAgain(loop, [this] { checkRights(); })
@@ -57,8 +53,7 @@ void TemplateSource::start(std::optional<CacheEntry> cache, bool continues)
 void TemplateSource::startWatch(const std::string &position)
 {
     m_watch.emplace(
-        m_loop, m_nodes, m_path.starts_with("/srv/") ? m_path + "?alive=true" : m_path,
-        [this](const HttpResponse &response) { receive(response); },
+        m_loop, m_nodes, m_path + "?alive=true", [this](const HttpResponse &response) { receive(response); },
         [this] { fail(Failure, "The nodes that respond have an older version."); });
     m_watch->setMaxResponse(maxBodyBytes);
     m_watch->start(position);
@@ -66,28 +61,10 @@ void TemplateSource::startWatch(const std::string &position)
 
 void TemplateSource::receive(const HttpResponse &response)
 {
-    const bool isApplication = m_path.starts_with("/app/");
-    if (response.status == 200 && isApplication)
-        receiveApplication(response.body);
-    else if (response.status == 200)
+    if (response.status == 200)
         receiveHosts(response.body);
-    else if (response.status == 404 && isApplication)
-        fail(Failure, "It does not exist.");
     else
-        fail(failureOfResponse(response), problemOf(response));
-}
-
-void TemplateSource::receiveApplication(const std::string &body)
-{
-    Result<Configuration, Error> configuration = configurationFor(m_instance, body);
-    if (!configuration) {
-        fail(Failure, configuration.error().text);
-        return;
-    }
-    if (!configuration->warning.empty() && configuration->version != m_version)
-        log(m_path + ": " + configuration->warning);
-    m_version = configuration->version;
-    accept(std::move(configuration->values));
+        fail(failureOfSource(response), problemOf(response));
 }
 
 void TemplateSource::receiveHosts(const std::string &body)
@@ -124,7 +101,7 @@ void TemplateSource::processRights(const HttpResponse &response, const ConfigVal
         const bool isForbidden = response.status == 403;
         m_lackedRights |= isForbidden;
         m_checkAgain.start(std::chrono::seconds(2));
-        fail(failureOfResponse(response),
+        fail(failureOfSource(response),
              isForbidden ? "The token needs read permission on all of its hosts. Add this permission to the token."
                          : problemOf(response));
     } else if (std::exchange(m_lackedRights, false)) { // Reads the hosts again, with the new rights.
@@ -155,10 +132,9 @@ void TemplateSource::fail(ExitCode failure, const std::string &reason)
         m_changed();
 }
 
-TemplateSources::TemplateSources(EventLoop &loop, Nodes &nodes, const Instance &instance, std::function<void()> changed)
+TemplateSources::TemplateSources(EventLoop &loop, Nodes &nodes, std::function<void()> changed)
     : m_loop(loop)
     , m_nodes(nodes)
-    , m_instance(instance)
     , m_changed(std::move(changed))
 {
 }
@@ -168,7 +144,7 @@ void TemplateSources::follow(const Template &source, const std::string &output)
     std::error_code error;
     const std::string file = std::filesystem::absolute(output, error);
     for (const std::string &path : sourcePathsOf(source)) {
-        const auto [entry, isNew] = m_sources.try_emplace(path, m_loop, m_nodes, path, m_instance, m_changed);
+        const auto [entry, isNew] = m_sources.try_emplace(path, m_loop, m_nodes, path, m_changed);
         if (!isNew)
             continue;
         // Without the last file, an older state is better than none.
@@ -192,19 +168,9 @@ ExitCode TemplateSources::failureOf(const Template &source) const
     return Success;
 }
 
-Versions TemplateSources::versionsFor(const Template &source) const
-{
-    Versions versions;
-    for (const std::string &application : source.applications)
-        versions["/app/" + application] = m_sources.at("/app/" + application).version();
-    return versions;
-}
-
-Result<std::string, Error> TemplateSources::render(const Template &source)
+TemplateValues TemplateSources::hostsFor(const Template &source)
 {
     TemplateValues values;
-    for (const std::string &application : source.applications)
-        values["app/" + application] = *m_sources.at("/app/" + application).value();
     for (const auto &[name, selection] : source.selections) {
         const ConfigValue &hosts = *m_sources.at("/srv/" + selection.service).value();
         SelectedHosts selected = selectHosts(hosts, selection);
@@ -217,7 +183,7 @@ Result<std::string, Error> TemplateSources::render(const Template &source)
             log(std::string(name).append(": ").append(warning));
         values[name] = std::move(selected.hosts);
     }
-    return renderTemplate(source, values);
+    return values;
 }
 
 } // namespace nesoi

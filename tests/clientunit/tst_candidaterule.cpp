@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "offers.h"
-#include "rules/candidaterule.h"
+#include "base/document.h"
+#include "config/candidaterule.h"
 
 #include <QTest>
 
@@ -15,7 +15,6 @@ namespace tst_candidaterule
 
 using namespace nesoi;
 using namespace std::chrono_literals;
-using Action = CandidateRule::Action;
 
 namespace
 {
@@ -27,7 +26,7 @@ struct Follower {
     {
     }
 
-    Action receive(const std::string &version, const std::string &state, int step)
+    bool receive(const std::string &version, const std::string &state, int step)
     {
         const ConfigValue rollout = jsonObject({
             {"base", jsonString("base of " + version)},
@@ -36,13 +35,10 @@ struct Follower {
             {"steps", parseResponse(R"([["/srv/shop/a"], ["/srv/other/c", "/srv/shop/b"], ["/srv/shop/c"]])")},
             {"version", jsonString(version)},
         });
-        const Action action = rule.observe(rollout, now);
-        if (action == Action::ParseCandidate)
-            rule.setCandidate(makeOffer(Offer::Source::Rollout, version));
-        return action;
+        return rule.observe(rollout, now);
     }
     void wait(std::chrono::milliseconds time) { rule.advanceTo(now += time); }
-    [[nodiscard]] std::string candidate() const { return rule.candidate() ? rule.candidate()->version() : "none"; }
+    [[nodiscard]] std::string candidate() const { return rule.candidate().empty() ? "none" : rule.candidate(); }
 
     CandidateRule rule;
     CandidateRule::Time now{1h};
@@ -58,10 +54,10 @@ private Q_SLOTS:
     void hostGetsTheCandidateWhenItsStepBegins()
     {
         Follower b;
-        QCOMPARE(b.receive("v2", "running", 1), Action::Continue);
+        QVERIFY(b.receive("v2", "running", 1));
         QCOMPARE(b.candidate(), "none");
         QCOMPARE(b.rule.base(), "base of v2");
-        QCOMPARE(b.receive("v2", "running", 2), Action::ParseCandidate);
+        QVERIFY(b.receive("v2", "running", 2));
         QCOMPARE(b.candidate(), "v2");
     }
 
@@ -84,10 +80,9 @@ private Q_SLOTS:
     {
         Follower b;
         b.receive("v2", "running", 2);
-        const SharedOffer candidate = b.rule.candidate();
         for (const char *state : {"running", "promoting", "promoted"}) {
-            QCOMPARE(b.receive("v2", state, 3), Action::Continue);
-            QCOMPARE(b.rule.candidate(), candidate);
+            QVERIFY(b.receive("v2", state, 3));
+            QCOMPARE(b.candidate(), "v2");
         }
     }
 
@@ -96,7 +91,8 @@ private Q_SLOTS:
         for (const char *state : {"taken-back", "aborted", "superseded", "of-a-later-release", ""}) {
             Follower b;
             b.receive("v2", "running", 3);
-            QCOMPARE(b.receive("v2", state, 2), Action::StoreFailure);
+            QVERIFY(b.receive("v2", state, 2));
+            QCOMPARE(b.rule.lastFailure(), "v2");
             QCOMPARE(b.candidate(), "none");
         }
     }
@@ -105,15 +101,16 @@ private Q_SLOTS:
     {
         Follower b;
         b.receive("v2", "running", 1);
-        QCOMPARE(b.receive("v2", "taken-back", 1), Action::Continue);
+        QVERIFY(b.receive("v2", "taken-back", 1));
+        QCOMPARE(b.rule.lastFailure(), "");
     }
 
     void earlierStepOrRolloutOfANodeThatIsBehindIsIgnored()
     {
         Follower b;
         b.receive("v2", "running", 2);
-        QCOMPARE(b.receive("v2", "running", 1), Action::Ignore);
-        QCOMPARE(b.receive("v1", "aborted", 3), Action::Ignore);
+        QVERIFY(!b.receive("v2", "running", 1));
+        QVERIFY(!b.receive("v1", "aborted", 3));
         QCOMPARE(b.candidate(), "v2");
         QCOMPARE(b.rule.base(), "base of v2");
     }
@@ -122,15 +119,16 @@ private Q_SLOTS:
     {
         Follower b;
         b.receive("v2", "aborted", 1);
-        QCOMPARE(b.receive("v2", "running", 3), Action::Ignore);
+        QVERIFY(!b.receive("v2", "running", 3));
         QCOMPARE(b.candidate(), "none");
     }
 
     void storedFailureHoldsAfterARestartUntilTheNextRollout()
     {
         Follower b("v2");
-        QCOMPARE(b.receive("v2", "running", 2), Action::Ignore);
-        QCOMPARE(b.receive("v3", "running", 2), Action::ParseCandidate);
+        QVERIFY(!b.receive("v2", "running", 2));
+        QVERIFY(b.receive("v3", "running", 2));
+        QCOMPARE(b.candidate(), "v3");
     }
 
     void newRolloutReplacesTheCandidate()
@@ -154,7 +152,7 @@ private Q_SLOTS:
         b.wait(1ms);
         QCOMPARE(b.candidate(), "none");
         QCOMPARE(b.rule.base(), "");
-        QVERIFY(!b.rule.lossTime());
+        QVERIFY(!b.rule.dueTime());
     }
 
     void earlierStateCountsAsAMissingRollout()
@@ -162,7 +160,7 @@ private Q_SLOTS:
         Follower b;
         b.receive("v2", "running", 2);
         b.receive("v1", "promoted", 3);
-        QVERIFY(b.rule.lossTime() == b.now + 10s);
+        QVERIFY(b.rule.dueTime() == b.now + 10s);
     }
 
     void candidateStaysIfTheNodeGetsTheKnownStateInTime()
@@ -182,14 +180,15 @@ private Q_SLOTS:
         b.receive("v2", "running", 2);
         b.rule.observeAbsence(b.now);
         b.wait(10s);
-        QCOMPARE(b.receive("v2", "running", 2), Action::ParseCandidate);
+        QVERIFY(b.receive("v2", "running", 2));
+        QCOMPARE(b.candidate(), "v2");
     }
 
     void applicationWithoutARolloutHasNoneToLose()
     {
         Follower b;
         b.rule.observeAbsence(b.now);
-        QVERIFY(!b.rule.lossTime());
+        QVERIFY(!b.rule.dueTime());
     }
 };
 

@@ -59,15 +59,15 @@ struct Driver {
     }
     void passVerification()
     {
-        rule.accept(choice.toVerify);
+        rule.accept(rule.toVerify());
         choose();
     }
     /// Returns whether the refusal is new.
     bool failVerification(const std::string &cause = "verify")
     {
-        const RefusedVersion refusal{cause, "", choice.toVerify->version()};
+        const RefusedVersion refusal{cause, "", rule.toVerify()->version()};
         const bool isNew
-            = choice.toVerify->isCandidate() ? rule.refuseCandidate(refusal) : rule.refuseApplication(refusal);
+            = rule.toVerify()->isCandidate() ? rule.refuseCandidate(refusal) : rule.refuseApplication(refusal);
         choose();
         return isNew;
     }
@@ -80,7 +80,7 @@ struct Driver {
     void crash() { rule.refuseCandidate({"exit", "", blamed()}); }
 
     [[nodiscard]] std::string chosen() const { return textOf(rule.chosen()); }
-    [[nodiscard]] std::string toVerify() const { return textOf(choice.toVerify); }
+    [[nodiscard]] std::string toVerify() const { return textOf(rule.toVerify()); }
     [[nodiscard]] std::string blamed() const { return rule.versionToBlame(now).value_or("none"); }
     [[nodiscard]] std::string refused() const
     {
@@ -197,7 +197,7 @@ private Q_SLOTS:
     {
         Driver instance{VersionRule(verified)};
         instance.put("v1", "good");
-        QCOMPARE(textOf(instance.rule.expected()), "good");
+        QCOMPARE(instance.toVerify(), "good");
         QCOMPARE(instance.chosen(), "none");
         instance.passVerification();
         QCOMPARE(instance.chosen(), "good");
@@ -260,10 +260,8 @@ private Q_SLOTS:
         instance.put("v1", "bad");
         instance.failVerification();
         QVERIFY(instance.rule.needsRetry());
-        instance.rule.retryApplication();
-        instance.choose();
-        QCOMPARE(instance.toVerify(), "bad");
-        QVERIFY(!instance.failVerification());
+        QCOMPARE(textOf(instance.rule.unaccepted()), "bad");
+        QVERIFY(!instance.rule.refuseApplication({"verify", "", "v1"}));
     }
 
     void localCopyTakesThePlaceOfARefusedFirstVersion()
@@ -289,9 +287,7 @@ private Q_SLOTS:
     void retryLeavesAnAcceptedApplicationAlone()
     {
         Driver instance = running(verified);
-        instance.rule.retryApplication();
-        instance.choose();
-        QVERIFY(instance.choice.accepted.empty());
+        QCOMPARE(textOf(instance.rule.unaccepted()), "none");
     }
 
     // Rollouts

@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "process/backgroundcommand.h"
+
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <utility>
+
+namespace nesoi
+{
+
+BackgroundCommand::BackgroundCommand(EventLoop &loop, Done done)
+    : m_done(std::move(done))
+    , m_failureTimer(loop, [this] { finish(m_keeper.process != 0 ? "did not finish in time." : "cannot be started."); })
+{
+}
+
+BackgroundCommand::~BackgroundCommand()
+{
+    cancel();
+    if (m_cancelled != 0)
+        waitpid(m_cancelled, nullptr, 0);
+}
+
+void BackgroundCommand::start(ProgramStart start, Clock::duration timeout, const std::string &temporaryFile)
+{
+    cancel();
+    start.endsWithParent = true;
+    const Result<Keeper, StartFailure> keeper = startCommandKeeper(start, temporaryFile);
+    m_keeper = keeper ? *keeper : Keeper();
+    m_failureTimer.start(keeper ? timeout : Clock::duration());
+}
+
+void BackgroundCommand::cancel()
+{
+    m_failureTimer.stop();
+    const Keeper keeper = std::exchange(m_keeper, {});
+    if (keeper.process != 0) {
+        kill(keeper.process, SIGTERM);
+        m_cancelled = keeper.process;
+    }
+    if (keeper.exitCodePipe >= 0)
+        close(keeper.exitCodePipe);
+}
+
+void BackgroundCommand::collectResult()
+{
+    int code = 128 + SIGKILL; // It stays if the keeper was killed.
+    if (m_keeper.process == 0 || read(m_keeper.exitCodePipe, &code, sizeof code) < 0)
+        return;
+    m_keeper.process = 0;
+    // Compat(0.2.0): Released and present programs match "with exit code N." at the end.
+    finish(code == 0 ? std::nullopt : std::optional("failed with exit code " + std::to_string(code) + '.'));
+}
+
+void BackgroundCommand::finish(std::optional<std::string> failure)
+{
+    cancel();
+    m_done(std::move(failure));
+}
+
+} // namespace nesoi

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "net/eventloop.h"
+#include "process/keeper.h"
+
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+/// Runs a command that works for `nesoi run` itself, with a time limit.
+class BackgroundCommand
+{
+public:
+    /// Gets nothing after a success. Otherwise it gets the end of a sentence, such as "failed with exit code 1.".
+    using Done = std::function<void(std::optional<std::string> failure)>;
+
+    /// start() never calls the function itself.
+    BackgroundCommand(EventLoop &loop, Done done);
+    ~BackgroundCommand();
+    BackgroundCommand(const BackgroundCommand &) = delete;
+    BackgroundCommand &operator=(const BackgroundCommand &) = delete;
+
+    /// Cancels the command in flight, and starts this one. temporaryFile: as for startCommandKeeper().
+    void start(ProgramStart start, Clock::duration timeout, const std::string &temporaryFile = {});
+    /// Kills the command and its descendants.
+    void cancel();
+
+    /// Handles SIGCHLD.
+    void collectResult();
+
+private:
+    void finish(std::optional<std::string> failure);
+
+    Done m_done;
+    Keeper m_keeper;
+    pid_t m_cancelled = 0; ///< The last keeper that was told to kill its command
+    Timer m_failureTimer;
+};
+
+} // namespace nesoi

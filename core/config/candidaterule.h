@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/rolloutturns.h"
+#include "config/value.h"
+
+#include <chrono>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Decides from the records of an application's rollout when a host takes the candidate, and when it gives it up. It
+/// has no I/O and no clock.
+///
+/// It never returns to an earlier state, such as that of a node that is behind.
+class CandidateRule
+{
+public:
+    using Time = std::chrono::steady_clock::time_point;
+    using Duration = std::chrono::steady_clock::duration;
+
+    /// A node that is behind has the known state after this time. A node that was restored from a backup has not.
+    static constexpr std::chrono::seconds lossDelay{10};
+    /// Added to the rollout's timeout for each batch of a rollback, so that a working leader comes first.
+    static constexpr std::chrono::seconds leaderMargin{5};
+
+    /// host: "/srv/SERVICE/HOST". lastFailure: lastFailure() of an earlier run, or an empty string.
+    CandidateRule(std::string host, std::string lastFailure);
+
+    /// A node has sent the record of a rollout. Returns false if it is older than the known state.
+    bool observe(const ConfigValue &rollout, Time now);
+    /// A node has said that the application has no rollout.
+    void observeAbsence(Time now);
+    void observeTurns(const RolloutTurns &turns, Time now);
+    /// Call it at dueTime().
+    void advanceTo(Time now);
+    /// The program is not healthy with the candidate. If that is withdrawn, the host need not wait for its turn.
+    void skipQueue();
+
+    /// Returns the version of the rollout whose candidate the host is to run, or an empty string. If it changes to
+    /// another version, the last record that observe() has accepted has that candidate.
+    [[nodiscard]] const std::string &candidate() const { return m_candidate; }
+    /// Returns whether the host keeps candidate() only until its turn to return.
+    [[nodiscard]] bool isWithdrawn() const { return m_returnTime.has_value(); }
+    /// Returns the version of the application that the last rollout changes, or an empty string.
+    [[nodiscard]] std::string base() const { return m_isLost && m_candidate.empty() ? std::string() : m_base; }
+    /// Returns the version of the last failed rollout whose candidate the host has had. Keep it for the next start.
+    [[nodiscard]] const std::string &lastFailure() const { return m_lastFailure; }
+    /// Returns whether the host needs observeTurns() at the moment.
+    [[nodiscard]] bool awaitsTurn() const;
+    /// Returns the version of the rollout whose leader needs to know if this host stops or fails, or an empty string.
+    [[nodiscard]] std::string versionToReport() const;
+    /// Returns how long the leader waits for the host after its turn. Returns nothing if it takes no turns.
+    [[nodiscard]] std::optional<Duration> timeout() const;
+    [[nodiscard]] std::optional<Time> dueTime() const;
+
+private:
+    /// The version of a rollout, whether it has failed, and its step. A later state is greater.
+    using Progress = std::tuple<std::string, bool, std::size_t>;
+
+    /// The place of this host in a rollout.
+    struct Seat {
+        std::size_t step = 0;
+        std::size_t index = 0; ///< Counts through all steps.
+        bool isSkipped = false;
+        bool takesTurns = false;
+        std::vector<std::size_t> ahead{}; ///< The indexes of the earlier hosts of its service
+        std::size_t batchSize = 1;
+        Duration timeout{};
+    };
+
+    [[nodiscard]] std::optional<Seat> seatIn(const ConfigValue &rollout) const;
+    [[nodiscard]] const std::string &version() const { return std::get<0>(m_progress); }
+    [[nodiscard]] bool mayTry() const;
+    [[nodiscard]] bool mayReturn() const;
+    void withdraw(Time now);
+    void startReturnTimer(Time now);
+    void dropCandidate();
+    void decide();
+
+    std::string m_host;
+    std::string m_lastFailure;
+    Progress m_progress;
+    std::string m_base;
+    bool m_isRunning = false;
+    bool m_isLost = false;
+    std::optional<Seat> m_seat; ///< In the last rollout
+    RolloutTurns m_turns;
+    std::optional<Time> m_lossTime;
+
+    std::string m_candidate;
+    Seat m_candidateSeat; ///< In the rollout of m_candidate
+    std::optional<Time> m_returnTime; ///< When the host returns without a leader
+};
+
+} // namespace nesoi
