@@ -1,9 +1,16 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Rollouts with real nodes. fleet.py also has twelve real instances and HAProxy.
-foreach(module fleet routes)
-    add_test(NAME rollouts_${module} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run
-        --nesoid $<TARGET_FILE:nesoid> --nesoi $<TARGET_FILE:nesoi> ${module})
-    set_tests_properties(rollouts_${module} PROPERTIES TIMEOUT 600)
-endforeach()
+# Rollouts with real nodes.
+set(run Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run
+    --nesoid $<TARGET_FILE:nesoid> --nesoi $<TARGET_FILE:nesoi>)
+add_test(NAME rollouts_routes COMMAND ${run} routes)
+
+# These also have twelve real instances and HAProxy. They mostly wait, so each entry runs several fleets at a time.
+add_test(NAME rollouts_fleet_good COMMAND ${run} --jobs 4 fleet.GoodChanges fleet.GoodChangesWithKilledLeader)
+add_test(NAME rollouts_fleet_bad COMMAND ${run} --jobs 4 fleet.BadChanges fleet.BadChangesWithKilledLeader)
+add_test(NAME rollouts_fleet_abort COMMAND ${run} --jobs 3
+    fleet.Abort fleet.AbortWithKilledLeader fleet.AbortWithoutNodes)
+
+get_property(tests DIRECTORY PROPERTY TESTS)
+set_tests_properties(${tests} PROPERTIES TIMEOUT 600)

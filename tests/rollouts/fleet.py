@@ -1,223 +1,208 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Twelve instances of nginx under `nesoi run`, behind HAProxy, under steady load."""
+"""Changes to twelve instances under steady load. "What the tests show" in the README describes these tests."""
 
-import collections
-import contextlib
-import fcntl
-import http.client
-import shutil
-import threading
-from collections.abc import Iterator
+import os
+import re
+import signal
 
-from common import ROLLOUT, ROLLOUT_LIMIT, RolloutTest, ask
+from common import ROLLOUT
+from fleetsetup import NAMES, NGINX_BASICS, QUARTER, FleetTest, serving
 from patience import eventually
-from processes import Client, Node, clean_environment, free_port
+from processes import Client, free_port
+from recipes.common import program
 
-NAMES = [f"web{number:02}" for number in range(1, 13)]
-TTL = 6  # seconds. That of the first instance, which needs this time to give up a change that fails its check.
-NEVER = 600  # A bake, a timeout or a ttl that the test does not wait for
+CANARY = NAMES[0]
+NEVER = 600  # A bake time that no test waits for
+CRASHES = 'retunr 200 "$name bad";\n'
+UNHEALTHY = serving("bad", 500)
 
-# The application's file is a part of the configuration of nginx.
-FIRST = 'return 200 "$name first";\n'
-ENDS = 'retunr 200 "$name bad";\n'
-FAILS = 'return 500 "$name bad";\n'
-GOOD = 'return 200 "$name good";\n'
-
-NGINX = """
-daemon off; master_process off; pid nginx.pid;
-events {{}}
-http {{
-    access_log off;
-    client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;
-    server {{ listen 127.0.0.1:{port}; set $name {name}; include shop.conf; }}
-}}
-"""
-
-# Notes the configuration of each start, and waits while the test holds the gate.
-START = 'cd "$1" && cat shop.conf >>starts && flock --shared ../gate true && exec "$0" -e stderr -p . -c nginx.conf'
-
-HAPROXY = """
-defaults
-    mode http
-    timeout connect 60s
-    timeout check 60s
-    timeout client 60s
-    timeout server 60s
-resolvers nesoi
-{nameservers}
-    accepted_payload_size 65535
-    hold obsolete 30s
-    timeout resolve 200ms
-frontend clients
-    bind 127.0.0.1:{port}
-    default_backend shop
-backend shop
-    retries 20
-    option redispatch 1
-    retry-on all-retryable-errors
-    server-template web 20 _http._tcp.shop.srv.nesoi.internal check inter 1s fastinter 100ms downinter 100ms \
-resolvers nesoi resolve-opts allow-dup-ip init-addr none
+PROXY = """
+daemon off; pid nginx.pid;
+events {}
+http {
+    %s
+    proxy_read_timeout {{app/proxy/timeout}};
+    upstream shop {
+        {{#srv/shop:http?ip}}
+        server {{address}}:{{port}};
+        {{/srv/shop:http?ip}}
+    }
+    server { listen 127.0.0.1:%d; location / { proxy_pass http://shop; } }
+}
 """
 
 
-def program(name: str) -> str:
-    path = shutil.which(name, path="/usr/sbin:/usr/bin:/sbin:/bin")
-    assert path, f"There is no {name}; scripts/packages install test installs it."
-    return path
-
-
-class Load:
-    """Sends up to 50 requests a second, one after the other."""
-
-    def __init__(self, port: int):
-        self.failures: list[str] = []
-        self.answered = 0
-        self.latest: dict[str, str] = {}  # The last response of each instance.
-        self._port = port
-        self._end = threading.Event()
-        self._thread = threading.Thread(target=self._run)
-        self._thread.start()
-
-    def stop(self) -> None:
-        self._end.set()
-        self._thread.join()
-
-    def await_all(self, text: str) -> None:
-        self.latest = {}
-        eventually(f"all instances respond with {text}", lambda: self.latest == dict.fromkeys(NAMES, text))
-
-    def _run(self) -> None:
-        while not self._end.wait(0.02):
-            try:
-                answer = ask(self._port, "GET", "/")
-            except (OSError, http.client.HTTPException) as error:
-                self.failures.append(repr(error))
-                continue
-            if answer.status != 200:
-                self.failures.append(f"{answer.status} {answer.body[:100]!r}")
-                continue
-            name, text = answer.body.decode().split()
-            self.latest[name] = text
-            self.answered += 1
-
-
-class Fleet(RolloutTest):
-    def test_bad_changes_reach_one_instance_and_a_good_one_all(self) -> None:
-        try:
-            self.roll_out_all_changes()
-        except Exception:
-            for log in sorted(self.folder.glob("*.log")):
-                print(f"--- {log.name}:", *log.read_text(errors="replace").splitlines()[-20:], sep="\n")
-            raise
-
-    def roll_out_all_changes(self) -> None:
-        dns_ports = [free_port() for _ in range(3)]
-        self.nodes = self.start_cluster(*(["--dns-port", port] for port in dns_ports))
-        self.environment = {"NESOI_NODE": ",".join(node.url for node in self.nodes)}
-        self.send(self.nodes[0], 201, "PUT", "/app/shop/config?format=text&copies=3", FIRST.encode())
-        (self.folder / "gate").touch()
-        self.instances = [self.start_instance(name) for name in NAMES]
-        watcher = self.start_client(None, "watch", "/app/shop", environment=self.environment)
+class GoodChanges(FleetTest):
+    def test_a_change_reaches_a_quarter_at_a_time(self):
+        self.start_haproxy_and_load()
+        watcher = self.start_nesoi("watch", "/app/shop")
         watcher.await_output("first")
-        self.await_registration()
-        load = Load(self.start_haproxy(dns_ports))
-        self.addCleanup(load.stop)
-        load.await_all("first")
-
-        for kills_leader in (False, True):
-            for text, cause in (ENDS, "exit"), (FAILS, "check"):
-                self.check_is_taken_back(text, cause, kills_leader)
-                load.await_all("first")
-
-        command = self.start_rollout(GOOD, "--bake", 1, "--timeout", NEVER)
-        self.assertEqual(command.process.wait(ROLLOUT_LIMIT), 0, command.output())
-        load.await_all("good")
+        command = self.start_rollout("shop", serving("good"), "--bake", 1)
+        self.await_start(NAMES[QUARTER], "good")  # The first batch of the last step
+        self.kill_leader_if_wanted()
+        self.assert_promoted(command, NAMES)
         watcher.await_output("good")
-        load.stop()
-        self.assertEqual(load.failures, [])
-        self.assertNotIn("bad", watcher.output())
-        self.assertEqual(self.count_starts(GOOD), dict.fromkeys(NAMES, 1))  # The promotion restarts none.
-        self.assertEqual(self.count_starts(FIRST), dict.fromkeys(NAMES, 1) | {NAMES[0]: 5})
-        self.assertEqual([instance.process.poll() for instance in self.instances], [None] * len(NAMES))
-        for node in self.nodes:
-            eventually("the node has the good version", lambda: node.get("/app/shop")["config"] == GOOD)
+        self.assert_no_outage(QUARTER)
+
+    def test_another_canary_replaces_one_that_is_scaled_down(self):
+        self.start_haproxy_and_load()
+        command = self.start_rollout("shop", serving("good"), "--bake", 5)
+        version = self.await_state("shop", "running")["version"]
+        eventually("the canary is healthy with the change",
+                   lambda: self.leader.get("/srv/shop").get(CANARY, {}).get("using", {}).get("/app/shop") == version)
+        canary = self.instances.pop(CANARY)
+        canary.process.terminate()
+        self.kill_leader_if_wanted()
+        canary.exit_code()
+        rollout = self.assert_promoted(command, NAMES[1:])
+        self.assertEqual(rollout["steps"][0], [f"/srv/shop/{NAMES[1]}"])
+        self.assertEqual([(one["host"], one["cause"]) for one in rollout["skipped"]],
+                         [(f"/srv/shop/{CANARY}", "stopped")])
+        self.assert_no_outage(QUARTER)
+
+    def assert_promoted(self, command: Client, names: list[str]) -> dict:
+        self.assert_exits(command, 0)
+        for node in self.live_nodes:
+            eventually("the node has the change", lambda: node.get("/app/shop")["config"] == serving("good"))
             self.assertEqual(len(node.get("/app/shop/history")), 2)
-        print(f"\n    {load.answered} requests, none failed", flush=True)
+        self.load.await_responses("good", names)
+        self.assertEqual(self.count_starts("good"), dict.fromkeys(NAMES, 1))  # The promotion restarts none.
+        self.assertEqual(self.count_starts("first"), dict.fromkeys(NAMES, 1))
+        return self.await_state("shop", "promoted")
 
-    def check_is_taken_back(self, text: str, cause: str, kills_leader: bool) -> None:
-        leader = self.await_leader(self.nodes)
-        before = self.count_starts(text)
-        with self.gate():
-            # Without a timeout, the check fails after the ttl, also if the instance still waits at the gate.
-            command = self.start_rollout(text, "--bake", NEVER, *(["--timeout", NEVER] if cause == "exit" else []))
-            eventually("an instance starts with the change", lambda: self.count_starts(text) != before)
-            if kills_leader:
-                self.await_state(self.nodes, "running")
-                leader.kill()
-        self.assertEqual(command.process.wait(ROLLOUT_LIMIT), 1, command.output())
-        self.assertIn("11 of 12 instances never got the change", command.output())
-        if kills_leader:
-            leader.start()
-        failure = self.await_state(self.nodes, "taken-back")["failure"]
-        self.assertEqual(failure["host"], f"/srv/shop/{NAMES[0]}")
-        # At a restart, nesoi waits only two seconds for the deletion of its host, which otherwise expires.
-        may_expire = "could not be deleted" in self.instances[0].output()
-        self.assertIn(failure["cause"], (cause, "expired") if may_expire else (cause,))
-        self.assertEqual(self.count_starts(text) - before, {NAMES[0]: 1})
-        self.await_leader(self.nodes)
-        self.await_registration()
 
-    def start_instance(self, name: str) -> Client:
-        folder, port = self.folder / name, free_port()
+class BadChanges(FleetTest):
+    def test_a_change_that_crashes_at_the_start_reaches_only_the_canary(self):
+        self.roll_out_bad_change("shop", CRASHES, "exit")
+
+    def test_a_change_that_never_becomes_healthy_reaches_only_the_canary(self):
+        self.roll_out_bad_change("shop", UNHEALTHY, "check", "--timeout", 8)
+
+    def test_a_bad_value_for_a_template_reaches_only_the_canary(self):
+        self.roll_out_bad_change("theme", "color: bad value\n", "exit")
+
+    def test_a_change_that_crashes_under_load_reaches_only_the_canary(self):
+        self.start_haproxy_and_load()
+        command = self.start_rollout("shop", serving("bad"), "--bake", NEVER)
+        self.load.await_responses("bad", [CANARY])
+        self.kill_leader_if_wanted()
+        os.kill(int((self.folder / CANARY / "nginx.pid").read_text()), signal.SIGKILL)
+        self.assert_rolled_back("shop", command, "exit")
+
+    def test_a_proxy_that_refuses_a_value_keeps_its_hosts_current(self):
+        port, folder = free_port(), self.folder / "proxy"
         folder.mkdir()
-        (folder / "starts").touch()
-        (folder / "nginx.conf").write_text(NGINX.format(port=port, name=name))
-        url = f"http://127.0.0.1:{port}/"
-        return self.start_client(None, "run", "--app", f"shop={folder}/shop.conf", "--on-change", "restart",
-                                 "--srv", f"shop/{name}", "--endpoint", f"http={url}", "--check", url,
-                                 "--ttl", TTL if name == NAMES[0] else NEVER,
-                                 "--", "sh", "-c", START, program("nginx"), folder, environment=self.environment)
+        (folder / "template").write_text(PROXY % (NGINX_BASICS, port))
+        self.send(self.leader, 201, "PUT", "/app/proxy/config?format=yaml&copies=3", b"timeout: 60s\n")
+        nginx = [program("nginx"), "-e", "stderr", "-p", str(folder)]
+        proxy = self.start_nesoi("run", "--template", f"{folder}/template={folder}/nginx.conf", "--on-change", "HUP",
+                                 "--verify", " ".join([*nginx, "-t", "-c"]), "--", *nginx, "-c", "nginx.conf")
+        self.start_load(port)
+        self.send(self.leader, 200, "PUT", "/app/proxy/config?format=yaml&copies=3", b"timeout: 10 sec\n")
+        proxy.await_output("is refused")
 
-    def start_haproxy(self, dns_ports: list[int]) -> int:
-        """Returns its port when it serves requests."""
-        port, file = free_port(), self.folder / "haproxy.cfg"
-        nameservers = "\n".join(f"    nameserver node{dns} tcp@127.0.0.1:{dns}" for dns in dns_ports)
-        file.write_text(HAPROXY.format(nameservers=nameservers, port=port))
-        haproxy = Client([program("haproxy"), "-db", "-f", file], self.folder / "haproxy.log", clean_environment())
-        self.addCleanup(haproxy.kill)
+        old, new = self.instances, [name.replace("web", "new") for name in NAMES]
+        self.instances = {name: self.start_instance(name) for name in new} | {"proxy": proxy}
+        self.kill_leader_if_wanted()
+        self.load.await_responses("first", new)
+        for instance in old.values():
+            instance.stop()
+        eventually("the proxy has only the new hosts",
+                   lambda: set(re.findall(r"server [\d.]+:(\d+);", (folder / "nginx.conf").read_text()))
+                   == {str(self.ports[name]) for name in new})
+        self.load.await_responses("first", new)
+        self.end_load()
+        self.assertEqual(self.load.failures, [])
 
-        def serves() -> bool:
-            assert haproxy.process.poll() is None, haproxy.output()
-            with contextlib.suppress(OSError):
-                return ask(port, "GET", "/").status == 200
-            return False
+    def test_all_instances_return_from_a_write_that_crashes(self):
+        self.write_bad_change(CRASHES, "exit")
 
-        eventually("HAProxy serves", serves)
-        return port
+    def test_all_instances_return_from_a_write_that_never_becomes_healthy(self):
+        self.write_bad_change(UNHEALTHY, "check")
 
-    def start_rollout(self, text: str, *options: object) -> Client:
-        file = self.folder / "new.txt"
-        file.write_text(text)
-        return self.start_client(None, "rollout", "/app/shop", file, *options, environment=self.environment)
+    def roll_out_bad_change(self, application: str, text: str, cause: str, *options: object) -> None:
+        self.start_haproxy_and_load()
+        watcher = self.start_nesoi("watch", f"/app/{application}")
+        watcher.await_output("config")
+        with self.gate(CANARY):
+            command = self.start_rollout(application, text, "--bake", NEVER, *options)
+            self.await_start(CANARY, "bad")
+            self.kill_leader_if_wanted()
+        self.assert_rolled_back(application, command, cause)
+        self.assertNotIn("bad", watcher.output())
 
-    @contextlib.contextmanager
-    def gate(self) -> Iterator[None]:
-        """Meanwhile an instance that starts waits before it runs nginx."""
-        with (self.folder / "gate").open() as file:
-            fcntl.flock(file, fcntl.LOCK_EX)
-            yield
+    def assert_rolled_back(self, application: str, command: Client, cause: str) -> None:
+        self.assert_exits(command, 1)
+        self.assertIn("11 of 12 instances never got the change", command.output())
+        failure = self.await_state(application, "taken-back")["failure"]
+        self.assertEqual((failure["host"], failure["cause"]), (f"/srv/shop/{CANARY}", cause))
+        self.load.await_responses("first")
+        self.assertEqual(self.count_starts("bad"), {CANARY: 1})
+        self.assertEqual(self.count_starts(""), dict.fromkeys(NAMES, 1) | {CANARY: 3})
+        self.assertEqual(len(self.live_nodes[0].get(f"/app/{application}/history")), 1)
+        self.assert_no_outage(1)
 
-    def count_starts(self, text: str) -> collections.Counter:
-        """Returns how often each instance was started with this configuration."""
-        return +collections.Counter({name: (self.folder / name / "starts").read_text().count(text) for name in NAMES})
+    def write_bad_change(self, text: str, cause: str) -> None:
+        """Requests do fail here, because a direct write reaches all instances at once."""
+        self.start_haproxy_and_load()
+        result = self.call(None, "put", "/app/shop/config", "--format", "text", "--copies", 3, text=text,
+                           environment=self.environment)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.kill_leader_if_wanted()
+        for name in NAMES:
+            self.await_start(name, "first", 2)
+        self.load.await_responses("first")
+        self.end_load()
+        self.await_hosts(NAMES)
+        for host in self.live_nodes[0].get("/srv/shop").values():
+            self.assertEqual(host["refused"]["/app/shop"]["cause"], cause)
+        self.assertEqual(self.count_starts(""), dict.fromkeys(NAMES, 3))
 
-    def await_registration(self) -> None:
+
+class Abort(FleetTest):
+    def test_an_abort_in_the_last_step_returns_a_quarter_at_a_time(self):
+        self.start_haproxy_and_load()
+        with self.gate(NAMES[-1]):  # This keeps the last step from passing.
+            command = self.start_rollout("shop", serving("good"), "--bake", 1)
+            self.await_start(NAMES[-1], "good")
+            self.load.await_responses("good", NAMES[:-1])
+            abort = self.start_nesoi("rollout", "/app/shop", "--abort")
+            self.await_start(NAMES[-1], "first", 2)
+        self.await_start(CANARY, "first", 2)
+        self.kill_leader_if_wanted()
+        self.assert_exits(abort, 0)
+        self.assert_exits(command, 1)
+        self.assertEqual(self.await_state("shop", "aborted")["step"], 3)
+        self.load.await_responses("first")
+        self.assertEqual(self.count_starts(""), dict.fromkeys(NAMES, 3))
+        self.assert_no_outage(QUARTER)
+
+
+class AbortWithoutNodes(FleetTest):
+    def test_instances_return_a_quarter_at_a_time_by_their_own_timers(self):
+        self.start_haproxy_and_load()
+        reached = NAMES[:3 * QUARTER]
+        self.start_rollout("shop", serving("good"), "--steps", len(reached), "--bake", NEVER, "--timeout", 10)
+        self.load.await_responses("good", reached)
+        self.send(self.leader, 200, "POST", f"{ROLLOUT}/abort")
+        self.await_start(CANARY, "first", 2)  # The leader waits 2 s before this batch, so all have seen the abort.
         for node in self.nodes:
-            eventually("all instances are registered", lambda: node.alive_hosts() == NAMES)
+            node.kill()
+        self.assertLessEqual(self.count_starts("first").total(), len(NAMES) + QUARTER)
+        self.load.await_responses("first", NAMES[QUARTER:])
+        self.assertEqual(self.count_starts(""), dict.fromkeys(NAMES, 1) | dict.fromkeys(reached, 3))
+        self.assert_no_outage(QUARTER)
 
-    def await_state(self, nodes: list[Node], state: str) -> dict:
-        for node in nodes:
-            eventually(f"the rollout is {state}", lambda: ask(node.port, "GET", ROLLOUT).json().get("state") == state)
-        return nodes[0].get(ROLLOUT)
+
+class GoodChangesWithKilledLeader(GoodChanges):
+    kills_leader = True
+
+
+class BadChangesWithKilledLeader(BadChanges):
+    kills_leader = True
+
+
+class AbortWithKilledLeader(Abort):
+    kills_leader = True
