@@ -11,11 +11,15 @@ from situations import SituationTest, parse_session, to_pattern
 
 # Where the reader waits, the test waits for the condition.
 AWAIT_INSTANCES = "until [[ $(nesoi get /srv/orders | grep -c alive) == 3 ]]; do ((SECONDS < 60)); sleep 0.1; done"
+AWAIT_FALLBACK = """until [[ $(nesoi get --json /srv/orders | grep -c '"refused"') == 3 ]]; do
+    ((SECONDS < 120)); sleep 0.1; done"""
 
 
 def as_script(command: str, shown: str) -> str:
     if command.startswith("for "):
         return f"{command}\n{AWAIT_INSTANCES}"
+    if command.startswith("grep refused"):
+        return f"{AWAIT_FALLBACK}\n{command}"
     if command.startswith("nesoi rollout"):  # A terminal overwrites the progress on stderr.
         return f"code=0; {command} 2>/dev/null || code=$?; ((code == {int('Rolled back' in shown)}))"
     return command
