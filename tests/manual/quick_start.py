@@ -7,7 +7,8 @@ import re
 import subprocess
 
 from pages import README, ROOT
-from processes import LIMIT, ClientTest, clean_environment
+from patience import eventually
+from processes import LIMIT, Client, ClientTest, clean_environment
 
 
 def parse_steps() -> list[tuple[str, str]]:
@@ -16,7 +17,7 @@ def parse_steps() -> list[tuple[str, str]]:
     steps = []
     for block in re.findall(r"^```\w*\n(.*?)^```", section, re.MULTILINE | re.DOTALL):
         assert block.startswith("$ "), f"Begin each command with a dollar sign, so that it is tested: {block}"
-        steps += re.findall(r"^\$ (.*)\n((?:(?!\$ ).*\n)*)", block, re.MULTILINE)
+        steps += re.findall(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", block, re.MULTILINE)
     return steps
 
 
@@ -36,6 +37,11 @@ class QuickStart(ClientTest):
         for command, shown in steps:
             line = command.replace("http://127.0.0.1:6553", node.url)
             self.assertNotIn(":6553", line, "This would reach a node that does not belong to the test.")
+            if "sleep infinity" in line:
+                server = Client(["bash", "-c", f'cd "$HOME" && exec {line}'], self.folder / "output", environment)
+                self.addCleanup(server.kill)
+                eventually(f"{command} prints {shown}", lambda: server.output() == shown)
+                continue
             result = subprocess.run(["bash", "-e", "-o", "pipefail", "-c", line], cwd=self.folder, env=environment,
                                     input="", capture_output=True, encoding="utf-8", timeout=LIMIT)
             self.assertEqual(result.returncode, 0, f"{command}\n{result.stdout}{result.stderr}")
