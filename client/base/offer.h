@@ -31,6 +31,7 @@ struct Offer {
 };
 
 using SharedOffer = std::shared_ptr<const Offer>;
+using Offers = std::map<std::string, SharedOffer>; ///< By the names of their applications; none is null
 
 /// Why an instance does not use a version. Readers of the service see this, so it has nothing of the configuration and
 /// no output of a program.

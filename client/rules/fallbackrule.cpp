@@ -17,8 +17,6 @@ FallbackRule::FallbackRule(Duration probation, bool hasChecks, State state)
 
 void FallbackRule::deliver(const SharedOffer &offer, bool isDifferent, Time now)
 {
-    if (!m_end)
-        beginProbation(now);
     advanceTo(now);
     auto &[current, earlier, refusal] = m_state;
     if (current && (offer == current || offer->version().empty())) // A local copy is what the last run has left.
@@ -46,25 +44,29 @@ void FallbackRule::processCheck(bool isHealthy, Time now)
     advanceTo(now);
 }
 
-FallbackRule::Verdict FallbackRule::processFailure(RefusedVersion failure, Time now)
+bool FallbackRule::fallBack(RefusedVersion failure, Time now)
 {
     advanceTo(now);
     auto &[current, earlier, refusal] = m_state;
-    const bool isExit = failure.cause == "exit";
-    if (!earlier.empty() && (isExit || !isAcquitted())) {
-        failure.version = current->version();
-        refusal = refusal.value_or(std::move(failure));
-        current = earlier.back();
-        earlier.pop_back();
-        m_isReturning = m_hasChecks;
-        beginProbation(now);
-        return Verdict::FallBack;
-    }
-    if (!refusal || !(m_isReturning || (isExit && m_end && now < *m_end)))
-        return Verdict::None;
-    m_acquitted = std::exchange(refusal, std::nullopt)->version;
+    if (earlier.empty() || (failure.cause != "exit" && isAcquitted()))
+        return false;
+    failure.version = current->version();
+    refusal = refusal.value_or(std::move(failure));
+    current = earlier.back();
+    earlier.pop_back();
+    m_isReturning = m_hasChecks;
+    beginProbation(now);
+    return true;
+}
+
+bool FallbackRule::acquit(const RefusedVersion &failure, Time now)
+{
+    const bool isEarlyExit = failure.cause == "exit" && m_end && now < *m_end;
+    if (!m_state.refusal || !(m_isReturning || isEarlyExit))
+        return false;
+    m_acquitted = std::exchange(m_state.refusal, std::nullopt)->version;
     m_isReturning = false;
-    return Verdict::Acquit;
+    return true;
 }
 
 void FallbackRule::advanceTo(Time now)

@@ -15,7 +15,8 @@ namespace nesoi
 
 /// Decides for --fallback to which version of an application a failing program returns. It has no I/O and no clock.
 ///
-/// A new version is on probation for the given time, and beyond that until the program is healthy.
+/// A new version is on probation for the given time, and beyond that until the program is healthy. The time begins
+/// again when the program is restarted.
 class FallbackRule
 {
 public:
@@ -33,21 +34,21 @@ public:
         bool operator==(const State &) const = default;
     };
 
-    enum class Verdict {
-        None, ///< The failure has nothing to do with a change.
-        FallBack, ///< The program must get state().current.
-        Acquit, ///< It has also failed with the earlier version, so the refusal is withdrawn.
-    };
-
-    /// hasChecks: false if processCheck() is never called. Then the program is healthy while it runs.
+    /// hasChecks: false if no health check ever succeeds or fails. Then the program is healthy while it runs.
     FallbackRule(Duration probation, bool hasChecks, State state);
 
     /// The program has got a version that is no candidate. isDifferent: it differs from state().current for the
     /// program.
     void deliver(const SharedOffer &offer, bool isDifferent, Time now);
+    /// Call it after deliver().
+    void programStarted(Time now) { beginProbation(now); }
+    /// A program that is stopped counts as unhealthy.
     void processCheck(bool isHealthy, Time now);
-    /// failure: without a version.
-    [[nodiscard]] Verdict processFailure(RefusedVersion failure, Time now);
+    /// The program has failed. Returns true if it must get state().current. failure: without a version.
+    [[nodiscard]] bool fallBack(RefusedVersion failure, Time now);
+    /// The program has failed, and no application can fall back. Returns true if this withdraws the refusal, because
+    /// the earlier version is no better.
+    [[nodiscard]] bool acquit(const RefusedVersion &failure, Time now);
     /// Call it at dueTime().
     void advanceTo(Time now);
 
@@ -63,7 +64,7 @@ private:
     Duration m_probation;
     bool m_hasChecks;
     State m_state;
-    std::optional<Time> m_end; ///< Of the probation. Nothing before the first delivery.
+    std::optional<Time> m_end; ///< Of the probation. Nothing before the first start.
     bool m_isHealthy = false;
     bool m_isReturning = false; ///< No check has succeeded since the fallback.
     std::string m_acquitted; ///< A version whose failing checks prove nothing until one has succeeded

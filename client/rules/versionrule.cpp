@@ -114,7 +114,7 @@ void VersionRule::fallBack(SharedOffer earlier, RefusedVersion refusal)
 {
     if (m_unverified && m_unverified->version() == refusal.version)
         m_unverified.reset();
-    if (m_good && m_good != m_current && m_good->version() > refusal.version)
+    if (m_good && m_good->version() > refusal.version)
         return;
     if (!m_chosen || !m_chosen->isCandidate())
         m_chosen = earlier;

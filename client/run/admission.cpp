@@ -25,18 +25,22 @@ Admission::Admission(EventLoop &loop, std::list<ApplicationWatch> &watches, std:
                  })
     , m_next(loop, [this] { advance(); })
     , m_pause(loop, [this] { advance(); })
-    , m_retry(loop, [this] {
-        m_tried.clear();
-        advance();
-    })
+    , m_retry(loop,
+              [this] {
+                  m_basis.clear();
+                  advance();
+              })
+    , m_patience(loop, [this] { advance(); })
 {
 }
 
 void Admission::pause()
 {
     m_pause.start(1s);
-    if (m_placesFiles)
+    if (m_placesFiles) {
         cancelTrial();
+        update(); // The trial may have placed only what is written next.
+    }
     if (!m_isVerifying)
         putBack();
 }
@@ -51,13 +55,8 @@ void Admission::stop()
 
 void Admission::advance()
 {
-    // A newer version overtakes the round. Hosts do not, because they may change faster than a command runs.
-    const auto isOutdated = [](const Change &one) { return one.watch && one.watch->rule().unaccepted() != one.offer; };
-    if (std::ranges::any_of(m_trials, [&](const Changes &trial) { return std::ranges::any_of(trial, isOutdated); })) {
-        cancelTrial();
-        m_trials.clear();
-        m_tried.clear();
-    }
+    dropOvertakenTrials();
+    followHosts();
     m_changed(); // A trial builds on the renderings of what is chosen.
     if (m_isVerifying)
         return;
@@ -76,27 +75,100 @@ void Admission::advance()
         beginTrial();
 }
 
+void Admission::dropOvertakenTrials()
+{
+    const auto hasOutdatedVersion = [](const Changes &trial) {
+        return std::ranges::any_of(
+            trial, [](const Change &one) { return one.watch && one.watch->rule().unaccepted() != one.offer; });
+    };
+    // Hosts may change faster than a command runs. So other changes overtake only versions that take unusually long.
+    const bool isSlow = m_isVerifying && m_hasSettled && !m_patience.isActive() && m_trials.front().back().watch;
+    const bool yields = isSlow && std::ranges::any_of(unaccepted(), [this](const Change &one) { return isNew(one); });
+    const auto first = yields ? m_trials.begin() : std::ranges::find_if(m_trials, hasOutdatedVersion);
+    if (first == m_trials.end())
+        return;
+    if (first == m_trials.begin()) {
+        cancelTrial();
+        m_placesFiles = false;
+    }
+    m_trials.erase(first, m_trials.end());
+    m_basis.clear();
+}
+
+/// Accepts the hosts that need no command. They wait while files are placed, because the program would read those.
+void Admission::followHosts()
+{
+    const Offers chosen = offersOf(m_watches, &VersionRule::chosen);
+    for (TemplateFile &file : m_templates) {
+        const SharedHosts hosts = file.unaccepted();
+        const bool isReady = !m_placesFiles && file.hosts() && file.rendering().output.verifyCommand.empty();
+        if (isReady && file.canRender(chosen, hosts) && file.render(chosen, *hosts))
+            file.accept(hosts);
+    }
+}
+
 /// Returns false if there is no change, or if all have been tried with what is accepted.
 bool Admission::beginRound()
 {
-    Changes changes = unaccepted();
-    const auto wasTried = [this](const Change &change) { return std::ranges::count(m_tried, change) > 0; };
-    if (changes.empty() || (std::ranges::all_of(changes, wasTried) && accepted() == m_basis))
+    const Changes changes = unaccepted();
+    Changes versions;
+    for (const Change &change : changes) {
+        if (!isNew(change))
+            continue;
+        if (change.file && change.file->hosts())
+            m_trials.push_back({change});
+        else
+            versions.push_back(change);
+    }
+    if (!versions.empty())
+        m_trials.push_back(std::move(versions));
+    if (changes.empty() || (m_trials.empty() && accepted() == m_basis))
         return false;
+    if (m_trials.empty() || m_trials.front() != changes)
+        m_trials.push_back(changes);
     m_retry.stop();
     ++m_rounds;
     m_tried = changes;
     m_basis = accepted();
     m_hasRefused = false;
-    m_trials.push_back(std::move(changes));
     return true;
 }
 
 void Admission::beginTrial()
 {
-    std::optional<std::vector<std::string>> variables = variablesOnTrial();
-    if (!variables)
+    Changes &trial = m_trials.front();
+    std::erase_if(trial, [](const Change &change) { return change.file && !change.file->unaccepted(); });
+    if (trial.empty()) {
+        m_trials.pop_front();
+        m_placesFiles = false;
+        update();
         return;
+    }
+    std::optional<std::vector<Verifier::File>> files = filesOnTrial();
+    if (!files)
+        return;
+    // Any other file may include one that is placed. But the hosts of a template concern only its own command.
+    const auto isNewAndPlaced = [](const Verifier::File &file) { return file.isNew && file.isPlaced(); };
+    const bool concernsAll = trial.back().watch && std::ranges::any_of(*files, isNewAndPlaced);
+    std::optional<std::vector<std::string>> variables = variablesOnTrial();
+    for (Verifier::File &file : *files)
+        file.needsCommand = !file.output->verifyCommand.empty() && (file.isNew || concernsAll);
+    if (std::ranges::none_of(*files, &Verifier::File::needsCommand))
+        files->clear();
+    else if (!variables)
+        return;
+    m_placesFiles = std::ranges::any_of(*files, &Verifier::File::isPlaced);
+    if (m_placesFiles && m_pause.isActive())
+        return;
+    m_isVerifying = true;
+    m_trialStart = Clock::now();
+    m_patience.start(2 * m_longestSuccess + 1s);
+    m_verifier.start(*std::move(files), std::move(variables).value_or(std::vector<std::string>()));
+}
+
+/// Ends the trial and returns nothing if a template cannot be rendered.
+std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
+{
     std::vector<Verifier::File> files;
     Offers offers;
     for (ApplicationWatch &watch : m_watches) {
@@ -104,8 +176,12 @@ void Admission::beginTrial()
         if (!offer)
             continue;
         offers.emplace(watch.application().name, offer);
-        const bool isNew = !watch.isAvailable() || watch.rule().differ(*offer, *watch.rule().chosen());
-        files.push_back({&watch.application(), &watch.file(), offer->configuration.bytes, isNew});
+        const bool differs = !watch.isAvailable() || watch.rule().differ(*offer, *watch.rule().chosen());
+        files.push_back({.output = &watch.application(),
+                         .file = &watch.file(),
+                         .bytes = offer->configuration.bytes,
+                         .isNew = differs,
+                         .isUnwritten = differs || watch.rule().hasChanged()});
     }
     m_renderedHosts.clear();
     for (TemplateFile &file : m_templates) {
@@ -118,17 +194,17 @@ void Admission::beginTrial()
         if (!bytes) {
             endTrial(RefusedVersion{"template", "The template cannot be rendered."}, file.file().path(),
                      bytes.error().text);
-            return;
+            return std::nullopt;
         }
-        const bool isNew = !file.isChosen(*bytes);
-        files.push_back({&file.rendering().output, &file.file(), *std::move(bytes), isNew});
+        const bool differs = !file.isChosen(*bytes);
+        files.push_back({.output = &file.rendering().output,
+                         .file = &file.file(),
+                         .bytes = *std::move(bytes),
+                         .isNew = differs,
+                         .isUnwritten = differs || file.hasChanged()});
         m_renderedHosts.push_back({.file = &file, .hosts = hosts});
     }
-    m_placesFiles = m_options.verifies() && std::ranges::any_of(files, &Verifier::File::isPlaced);
-    if (m_placesFiles && m_pause.isActive())
-        return;
-    m_isVerifying = true;
-    m_verifier.start(std::move(files), *std::move(variables));
+    return files;
 }
 
 /// Returns null if the application has no version that is accepted, and none in this trial.
@@ -141,10 +217,9 @@ SharedOffer Admission::offerOnTrial(const ApplicationWatch &watch) const
 /// Returns null if the template's file is not in this trial.
 SharedHosts Admission::hostsOnTrial(const TemplateFile &file) const
 {
-    const Changes &trial = m_trials.front();
-    if (const auto change = std::ranges::find(trial, &file, &Change::file); change != trial.end())
-        return change->hosts;
-    return file.hosts() || !concerns(file) ? file.hosts() : file.unaccepted();
+    const bool takesLatest
+        = file.hosts() ? std::ranges::count(m_trials.front(), &file, &Change::file) > 0 : concerns(file);
+    return takesLatest ? file.unaccepted() : file.hosts();
 }
 
 /// Returns whether the trial changes the hosts of a template or one of its applications.
@@ -178,23 +253,27 @@ void Admission::endTrial(const std::optional<RefusedVersion> &refusal, const std
                          const std::string &message)
 {
     m_isVerifying = false;
+    m_placesFiles = false;
+    m_patience.stop();
     const Changes trial = std::move(m_trials.front());
     m_trials.pop_front();
     update();
     if (!refusal) {
+        m_longestSuccess = std::max(m_longestSuccess, Clock::now() - m_trialStart);
         for (const Change &change : m_renderedHosts)
             change.file->accept(change.hosts);
         for (const Change &change : trial) {
             if (change.watch && change.watch->rule().unaccepted() == change.offer)
                 change.watch->accept(change.offer);
         }
+        followHosts(); // The trial may have had older ones.
         return;
     }
     putBack(); // Before a local copy is read.
     if (trial.size() > 1) {
         std::ranges::for_each(m_watches, &ApplicationWatch::loadLocalCopy);
-        for (const Change &change : trial)
-            m_trials.push_back({change});
+        for (auto change = trial.rbegin(); change != trial.rend(); ++change)
+            m_trials.push_front({*change});
         return;
     }
     for (TemplateFile &one : m_templates) {
@@ -220,6 +299,7 @@ void Admission::refuse(const Change &change, const RefusedVersion &refusal)
 void Admission::cancelTrial()
 {
     m_verifier.cancel();
+    m_patience.stop();
     m_isVerifying = false;
 }
 
@@ -228,17 +308,18 @@ void Admission::putBack()
 {
     const bool keepsAccepted = m_options.splay <= 0;
     for (ApplicationWatch &watch : m_watches) {
-        const SharedOffer &chosen = watch.rule().chosen();
-        if (!keepsAccepted || !chosen || !watch.file().hasPlaced(chosen->configuration.bytes))
+        const VersionRule &rule = watch.rule();
+        const bool isDue = keepsAccepted && rule.chosen() && rule.hasChanged();
+        if (!isDue || !watch.file().hasPlaced(rule.chosen()->configuration.bytes))
             watch.file().putBack();
     }
     for (TemplateFile &file : m_templates) {
-        if (!keepsAccepted || !file.hasChosenPlaced())
+        if (!keepsAccepted || !file.hasChanged() || !file.hasChosenPlaced())
             file.file().putBack();
     }
 }
 
-/// The hosts come first, so that they are current soon.
+/// The hosts come first. So a trial has versions if its last change is one.
 Admission::Changes Admission::unaccepted() const
 {
     Changes changes;
@@ -261,6 +342,12 @@ Admission::Changes Admission::accepted() const
     for (ApplicationWatch &watch : m_watches)
         changes.push_back({.watch = &watch, .offer = watch.rule().chosen()});
     return changes;
+}
+
+/// Returns whether a change has come since the last round began.
+bool Admission::isNew(const Change &change) const
+{
+    return std::ranges::count(m_tried, change) == 0;
 }
 
 } // namespace nesoi

@@ -19,9 +19,10 @@ namespace nesoi
 
 /// Accepts or refuses the new versions of applications, and the new hosts of templates.
 ///
-/// It works in rounds. A round tries all changes that are not accepted together, because files may depend on each
-/// other. If that fails, it tries each one alone on top of what is accepted, so that no refused change holds up another
-/// one.
+/// It works in rounds of trials, and runs one trial at a time. A round first tries what is new since the last round, so
+/// that no refused change holds it up: the hosts of each template, and then the versions. Finally, it tries all that is
+/// not accepted together, because files may depend on each other. If a trial of several changes fails, each one is
+/// tried alone on top of what is accepted.
 class Admission
 {
 public:
@@ -54,8 +55,11 @@ private:
     using Changes = std::vector<Change>;
 
     void advance();
+    void dropOvertakenTrials();
+    void followHosts();
     [[nodiscard]] bool beginRound();
     void beginTrial();
+    [[nodiscard]] std::optional<std::vector<Verifier::File>> filesOnTrial();
     [[nodiscard]] SharedOffer offerOnTrial(const ApplicationWatch &watch) const;
     [[nodiscard]] SharedHosts hostsOnTrial(const TemplateFile &file) const;
     [[nodiscard]] bool concerns(const TemplateFile &file) const;
@@ -66,6 +70,7 @@ private:
     void putBack();
     [[nodiscard]] Changes unaccepted() const;
     [[nodiscard]] Changes accepted() const;
+    [[nodiscard]] bool isNew(const Change &change) const;
 
     std::list<ApplicationWatch> &m_watches;
     std::list<TemplateFile> &m_templates;
@@ -75,12 +80,16 @@ private:
     Timer m_next;
     Timer m_pause;
     Timer m_retry;
+    Timer m_patience; ///< Runs while the trial has not taken unusually long.
+    Clock::time_point m_trialStart;
+    Clock::duration m_longestSuccess{}; ///< Of a trial
     std::deque<Changes> m_trials; ///< What is left of the round
     bool m_isVerifying = false; ///< The first of m_trials has begun.
-    bool m_placesFiles = false; ///< The last trial that was prepared does.
+    bool m_placesFiles = false; ///< The first of m_trials does, as soon as the pause is over.
     Changes m_renderedHosts; ///< Of the templates in the trial
     Changes m_tried; ///< The changes of the last round
-    Changes m_basis; ///< What was accepted when that round refused its first change, or else when it began
+    /// What was accepted when that round refused its first change, or else when it began. Empty if a round is due.
+    Changes m_basis;
     bool m_hasRefused = false; ///< In this round
     unsigned m_rounds = 0;
     bool m_hasSettled = false;

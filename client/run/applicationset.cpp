@@ -63,12 +63,8 @@ void ApplicationSet::processChange()
 
 void ApplicationSet::chooseRenderings()
 {
-    Offers chosen;
-    Offers good;
-    for (const ApplicationWatch &watch : m_watches) {
-        if (watch.isAvailable() && chosen.emplace(watch.application().name, watch.rule().chosen()).second)
-            good.emplace(watch.application().name, watch.rule().good());
-    }
+    const Offers chosen = offersOf(m_watches, &VersionRule::chosen);
+    const Offers good = offersOf(m_watches, &VersionRule::good);
     for (TemplateFile &file : m_templates)
         file.choose(chosen, good);
 }
@@ -141,8 +137,12 @@ bool ApplicationSet::blame(const RefusedVersion &failure)
         return true;
     bool fallsBack = false;
     for (ApplicationWatch &watch : m_watches)
-        fallsBack |= watch.fallBack(failure) == FallbackRule::Verdict::FallBack;
-    return fallsBack;
+        fallsBack |= watch.fallBack(failure);
+    if (fallsBack) // Otherwise two applications would bring each other's refused version back without end.
+        return true;
+    for (ApplicationWatch &watch : m_watches)
+        watch.acquit(failure);
+    return false;
 }
 
 bool ApplicationSet::isAvailable() const

@@ -32,6 +32,8 @@ public:
     /// The program has exited for good. Leaves nothing in the files that is not known to be good.
     void finish();
     void collectVerification() { m_admission.collectVerification(); }
+    /// The program is about to read its files, so none may have bytes that are placed for a verification.
+    void prepareReload() { m_admission.pause(); }
     Applied apply(bool isStart);
     void setHealthy(bool isHealthy);
     /// Returns false if the program runs no candidate.

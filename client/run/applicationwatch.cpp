@@ -134,6 +134,8 @@ void ApplicationWatch::choose()
 
 void ApplicationWatch::accept(const SharedOffer &offer)
 {
+    if (const std::optional<RefusedVersion> refusal = m_rule.refusal(); refusal && refusal->version == offer->version())
+        log(m_path + " (version " + offer->version() + ") is accepted after all.");
     m_rule.accept(offer);
     processAccepted(*offer);
     choose();
@@ -195,26 +197,28 @@ void ApplicationWatch::setHealthy(bool isHealthy)
         followRollout();
 }
 
-FallbackRule::Verdict ApplicationWatch::fallBack(const RefusedVersion &failure)
+bool ApplicationWatch::fallBack(const RefusedVersion &failure)
 {
-    using enum FallbackRule::Verdict;
-    const FallbackRule::Verdict verdict = m_fallback ? m_fallback->processFailure(failure, Clock::now()) : None;
-    if (verdict == None)
-        return verdict;
+    if (!m_fallback || !m_fallback->fallBack(failure, Clock::now()))
+        return false;
     const FallbackRule::State &state = m_fallback->state();
-    if (verdict == FallBack) {
-        log(m_path + " (version " + state.refusal->version + ") is refused: " + failure.detail
-            + " The program gets the last good version.");
-        m_rule.fallBack(state.current, *state.refusal);
-        if (!state.current->document.empty())
-            m_copy.cache(*state.current);
-    } else {
-        log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused.");
-        m_rule.cancelFallback();
-        choose();
-    }
+    log(m_path + " (version " + state.refusal->version + ") is refused: " + failure.detail
+        + " The program gets the last good version.");
+    m_rule.fallBack(state.current, *state.refusal);
+    if (!state.current->document.empty())
+        m_copy.cache(*state.current);
     followFallback();
-    return verdict;
+    return true;
+}
+
+void ApplicationWatch::acquit(const RefusedVersion &failure)
+{
+    if (!m_fallback || !m_fallback->acquit(failure, Clock::now()))
+        return;
+    log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused.");
+    m_rule.cancelFallback();
+    choose();
+    followFallback();
 }
 
 void ApplicationWatch::followFallback()
@@ -242,9 +246,12 @@ std::optional<Error> ApplicationWatch::apply(bool isStart)
     if (chosen->isCandidate() && chosen != m_rule.current())
         log("The program is trying the rollout of " + m_path + " (version " + chosen->version() + ").");
     m_rule.confirmDelivery(isStart, Clock::now());
-    if (m_fallback && !chosen->isCandidate()) {
+    // Without --on-change restart, variables reach the program only at its next start.
+    if (m_fallback && !chosen->isCandidate() && (isStart || m_options.triesCandidates(m_application))) {
         const SharedOffer &last = m_fallback->state().current;
         m_fallback->deliver(chosen, last && m_rule.differ(*last, *chosen), Clock::now());
+        if (isStart)
+            m_fallback->programStarted(Clock::now());
         followFallback();
     }
     return std::nullopt;
@@ -272,6 +279,16 @@ std::optional<Error> ApplicationWatch::write(bool isStart)
     if (chosen->isCandidate())
         return m_file.writeCandidate(chosen->configuration.bytes, m_rule.good()->configuration, isNeeded);
     return m_file.write(chosen->configuration, isNeeded, chosen->position);
+}
+
+Offers offersOf(const std::list<ApplicationWatch> &watches, const SharedOffer &(VersionRule::*version)() const)
+{
+    Offers offers;
+    for (const ApplicationWatch &watch : watches) {
+        if (const SharedOffer &offer = (watch.rule().*version)())
+            offers.emplace(watch.application().name, offer);
+    }
+    return offers;
 }
 
 } // namespace nesoi

@@ -15,6 +15,7 @@
 #include "run/run.h"
 
 #include <functional>
+#include <list>
 #include <optional>
 #include <string>
 
@@ -48,8 +49,9 @@ public:
     /// Refuses the candidate that the program may still be running, so that apply() goes back to the good version.
     /// Returns false if there is none.
     bool refuseTriedCandidate(RefusedVersion refusal);
-    /// The program has failed without a candidate. Lets apply() act on the verdict of --fallback.
-    FallbackRule::Verdict fallBack(const RefusedVersion &failure);
+    /// Let apply() act on the functions of FallbackRule with these names.
+    bool fallBack(const RefusedVersion &failure);
+    void acquit(const RefusedVersion &failure);
 
     [[nodiscard]] const VersionRule &rule() const { return m_rule; }
     [[nodiscard]] const RunOptions::Application &application() const { return m_application; }
@@ -89,5 +91,8 @@ private:
     bool m_hasAsked = false;
     bool m_isHealthy = false;
 };
+
+/// Returns one version of each application that has it. version: VersionRule::chosen() or VersionRule::good().
+Offers offersOf(const std::list<ApplicationWatch> &watches, const SharedOffer &(VersionRule::*version)() const);
 
 } // namespace nesoi

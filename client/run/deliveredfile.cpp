@@ -3,7 +3,6 @@
 
 #include "run/deliveredfile.h"
 #include "base/output.h"
-#include "net/offline.h"
 
 #include <filesystem>
 #include <tuple>
@@ -60,13 +59,15 @@ std::optional<Error> DeliveredFile::writeCandidate(const std::string &bytes, con
 std::optional<Error> DeliveredFile::replace(const std::string &bytes)
 {
     std::optional<Error> problem = hasPlaced(bytes) ? std::nullopt : m_writer.write(bytes);
-    if (!problem)
-        m_placement.reset();
+    if (!problem && std::exchange(m_placement, std::nullopt))
+        placementFile().remove();
     return problem;
 }
 
 void DeliveredFile::restoreGoodFile()
 {
+    if (const std::optional<std::string> kept = isRegular() && !m_placement ? placementFile().read() : std::nullopt)
+        m_placement = Placement{.before = kept->empty() ? std::nullopt : std::optional(kept->substr(1))};
     putBack();
     const std::optional<Configuration> good = isRegular() ? readGoodFile(m_path) : std::nullopt;
     if (!good)
@@ -79,46 +80,54 @@ std::optional<Error> DeliveredFile::place(const std::string &bytes)
 {
     if (!isRegular() || hasPlaced(bytes))
         return std::nullopt;
-    putBack();
-    Placement placement{.bytes = bytes, .before = readRegularFile(m_path)};
-    if (placement.before == bytes)
-        return std::nullopt;
-    if (std::error_code error; !placement.before && std::filesystem::exists(m_path, error))
-        return Error{m_path + " cannot be read, so it could not be put back after the verification."};
-    if (const std::optional<Configuration> last = readLastFile(m_path))
-        placement.format = last->format;
-    if (placement.before && !readGoodFile(m_path)) {
-        placement.hasKeptGoodFile = keepGoodFile(
-            m_path, {.bytes = *placement.before, .format = placement.format.value_or(ConfigFormat::Text)});
-        if (!placement.hasKeptGoodFile)
-            return copyProblem("verification");
+    if (!m_placement) {
+        std::optional<std::string> before = readRegularFile(m_path);
+        if (before == bytes)
+            return std::nullopt;
+        if (std::error_code error; !before && std::filesystem::exists(m_path, error))
+            return Error{m_path + " cannot be read, so it could not be put back after the verification."};
+        m_placement = Placement{.before = std::move(before)};
+        if (!keepPlacement() && !std::exchange(m_hasWarned, true))
+            log(copyProblem("verification").text);
     }
-    m_placement = std::move(placement);
+    m_placement->bytes = bytes;
     std::optional<Error> problem = m_writer.write(bytes);
     if (problem) // A part of the file may be overwritten.
         putBack();
     return problem;
 }
 
+/// The copy is empty if there was no file. Otherwise it has a line break, and then the content.
+bool DeliveredFile::keepPlacement() const
+{
+    return placementFile().write(m_placement->before ? '\n' + *m_placement->before : std::string());
+}
+
 void DeliveredFile::putBack()
 {
-    const std::optional<Placement> placement = std::exchange(m_placement, std::nullopt);
-    if (!placement)
+    if (!m_placement)
         return;
-    if (std::error_code error; !placement->before) {
+    m_placement->bytes.reset();
+    const std::optional<std::string> &before = m_placement->before;
+    std::optional<Error> problem;
+    if (std::error_code error; !before)
         std::filesystem::remove(std::filesystem::canonical(m_path, error), error);
+    else if (readRegularFile(m_path) != before)
+        problem = m_writer.write(*before);
+    placementFile().remove();
+    if (problem) // The copy may have had the last free space.
+        problem = m_writer.write(*before);
+    if (!problem) {
+        m_placement.reset();
         return;
     }
-    const bool hasCandidate = !placement->hasKeptGoodFile;
-    if (const std::optional<Error> problem
-        = hasCandidate ? replace(*placement->before) : writeGood(*placement->before)) {
-        log(problem->text);
-        return;
-    }
-    if (placement->format)
-        recordFormat(m_path, *placement->format);
-    if (!hasCandidate)
-        removeGoodFile(m_path);
+    log(problem->text);
+    std::ignore = keepPlacement();
+}
+
+std::optional<Configuration> DeliveredFile::readLast() const
+{
+    return isRegular() && !m_placement && !readGoodFile(m_path) ? readLastFile(m_path) : std::nullopt;
 }
 
 Error DeliveredFile::copyProblem(const std::string &occasion) const

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/configuration.h"
+#include "net/offline.h"
 #include "run/filewriter.h"
 
 #include <optional>
@@ -14,7 +15,8 @@ namespace nesoi
 
 /// The file of an application or a template, as the program reads it.
 ///
-/// Neither a candidate nor a file that is placed for a verification outlasts this process: see keepGoodFile().
+/// While it has a candidate, or bytes that are placed for a verification, a SideFile has what it must return to. So the
+/// next start can repair it if this process is killed.
 class DeliveredFile
 {
 public:
@@ -26,7 +28,7 @@ public:
     std::optional<Error> write(const Configuration &content, bool isNeeded, const std::string &position = {});
     /// Like write(), but keeps the good version first.
     std::optional<Error> writeCandidate(const std::string &bytes, const Configuration &good, bool isNeeded);
-    /// Puts the good version back if the file may have a candidate.
+    /// Puts the good version back if the file may have a candidate or placed bytes.
     void restoreGoodFile();
 
     /// Lets a regular file have these bytes until putBack(), or until a write that is needed.
@@ -34,6 +36,8 @@ public:
     [[nodiscard]] bool hasPlaced(const std::string &bytes) const { return m_placement && m_placement->bytes == bytes; }
     void putBack();
 
+    /// Returns readLastFile(), unless the file may have a candidate or placed bytes.
+    [[nodiscard]] std::optional<Configuration> readLast() const;
     [[nodiscard]] const std::string &path() const { return m_path; }
     /// Returns whether the path names, or will name, a file that stores its content.
     [[nodiscard]] bool isRegular() const { return !m_path.empty() && !isStream(); }
@@ -41,19 +45,20 @@ public:
 
 private:
     struct Placement {
-        std::string bytes;
+        std::optional<std::string> bytes{}; ///< Nothing if it is not known what the file has
         std::optional<std::string> before{}; ///< Nothing if the file did not exist
-        std::optional<ConfigFormat> format{}; ///< Nothing if the file could not serve as a configuration
-        bool hasKeptGoodFile = false; ///< False if the file had a candidate, so that its good version was kept already
     };
 
     [[nodiscard]] std::optional<Error> writeGood(const std::string &bytes);
     [[nodiscard]] std::optional<Error> replace(const std::string &bytes);
+    [[nodiscard]] bool keepPlacement() const;
+    [[nodiscard]] SideFile placementFile() const { return {m_path, "placed"}; }
     [[nodiscard]] Error copyProblem(const std::string &occasion) const;
 
     std::string m_path;
     FileWriter m_writer;
     std::optional<Placement> m_placement;
+    bool m_hasWarned = false; ///< That a placement cannot be kept
 };
 
 } // namespace nesoi

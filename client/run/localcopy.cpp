@@ -45,7 +45,7 @@ LocalCopy::LocalCopy(const DeliveredFile &file, const Nodes &nodes, const RunOpt
 SharedOffer LocalCopy::read() const
 {
     if (m_file.isRegular()) {
-        std::optional<Configuration> last = readGoodFile(m_file.path()) ? std::nullopt : readLastFile(m_file.path());
+        std::optional<Configuration> last = m_file.readLast();
         return last ? std::make_shared<const Offer>(Offer{*std::move(last), Offer::Source::File}) : nullptr;
     }
     Result<Configuration, Error> cached = configurationFor(m_instance, m_cache.read().value_or(""));

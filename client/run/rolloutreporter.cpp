@@ -14,16 +14,25 @@ namespace nesoi
 
 using namespace std::chrono_literals;
 
-RolloutReporter::RolloutReporter(EventLoop &loop, Nodes &nodes, const std::string &host)
-    : m_path(host + "/report")
+RolloutReporter::RolloutReporter(EventLoop &loop, Nodes &nodes, const std::string &host,
+                                 const ApplicationSet &applications)
+    : m_loop(loop)
+    , m_applications(applications)
+    , m_path(host + "/report")
     , m_request(loop, nodes)
     , m_retry(loop, [this] { send(); })
-    , m_limit(loop, [this] { cancel(); })
 {
 }
 
-void RolloutReporter::report(const Refusals &refusals, const Versions &stops)
+void RolloutReporter::update()
 {
+    const Versions rollouts = m_applications.rolloutsToReport();
+    Refusals refusals = m_applications.refusals();
+    std::erase_if(refusals, [&rollouts](const auto &refusal) {
+        return !rollouts.contains(refusal.first) || rollouts.at(refusal.first) != refusal.second.version;
+    });
+    // A heartbeat after the report of a stop would mean that the instance is back.
+    const Versions stops = m_isUnlisted ? m_rolloutsAtStop : Versions();
     if (refusals.empty() && stops.empty()) {
         cancel();
         m_body.clear();
@@ -35,9 +44,24 @@ void RolloutReporter::report(const Refusals &refusals, const Versions &stops)
         send();
 }
 
+void RolloutReporter::noteStop()
+{
+    m_rolloutsAtStop = m_applications.rolloutsToReport();
+    update();
+}
+
+void RolloutReporter::setUnlisted(bool isUnlisted)
+{
+    m_isUnlisted = isUnlisted;
+    update();
+}
+
 void RolloutReporter::finish()
 {
-    m_limit.start(2s);
+    Timer limit(m_loop, [this] { cancel(); });
+    limit.start(2s);
+    while (m_request.isInFlight() || m_retry.isActive())
+        m_loop.processEvents();
 }
 
 void RolloutReporter::send()

@@ -5,6 +5,7 @@
 
 #include "base/offer.h"
 #include "net/nodes.h"
+#include "run/applicationset.h"
 
 #include <string>
 
@@ -17,25 +18,30 @@ class RolloutReporter
 {
 public:
     /// host: its path.
-    RolloutReporter(EventLoop &loop, Nodes &nodes, const std::string &host);
+    RolloutReporter(EventLoop &loop, Nodes &nodes, const std::string &host, const ApplicationSet &applications);
 
-    /// Sends the report if it is new and not empty, until a node has stored it. stops: the rollouts during which the
-    /// program was stopped while it was healthy.
-    void report(const Refusals &refusals, const Versions &stops);
-    /// The process is about to exit. Gives up after two seconds.
+    /// Sends the report if it is new and not empty, until a node has stored it.
+    void update();
+    /// The program was told to exit. A refusal of the candidate outweighs this.
+    void noteStop();
+    /// isUnlisted: the host was deleted, and the program has not started since.
+    void setUnlisted(bool isUnlisted);
+    /// The process is about to exit. Handles events until the report is stored, for two seconds at most.
     void finish();
-    [[nodiscard]] bool isBusy() const { return m_request.isInFlight() || m_retry.isActive(); }
 
 private:
     void send();
     void receive(const HttpResponse &response);
     void cancel();
 
+    EventLoop &m_loop;
+    const ApplicationSet &m_applications;
     std::string m_path;
+    Versions m_rolloutsAtStop;
+    bool m_isUnlisted = false;
     std::string m_body;
     NodeRequest m_request;
     Timer m_retry;
-    Timer m_limit;
 };
 
 } // namespace nesoi

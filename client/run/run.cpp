@@ -64,7 +64,6 @@ private:
     void noteCandidate();
     void publishRefusals();
     void noteStop();
-    void report();
     void signalRole();
     void startProgram();
     void stopProgram();
@@ -89,8 +88,6 @@ private:
     RestartRule m_restartRule;
     bool m_isTerminating = false; ///< SIGTERM has come.
     bool m_isHealthy = false; ///< The last health check of this run of the program has succeeded.
-    Versions m_rolloutsAtStop; ///< Those that the program was told to leave, from ApplicationSet::rolloutsToReport()
-    bool m_isUnlisted = false; ///< The host was deleted, and the program has not started since.
     bool m_hasPendingChange = false; ///< A configuration was applied, and --on-change has not happened yet.
     int m_programExitCode = 0;
     std::optional<int> m_exitCode;
@@ -111,7 +108,7 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
     if (!m_options.host)
         return;
     Registration &registration = m_registration.emplace(m_loop, m_nodes, *m_options.host);
-    m_reporter.emplace(m_loop, m_nodes, m_options.host->path());
+    m_reporter.emplace(m_loop, m_nodes, m_options.host->path(), m_applications);
     m_trialRule.emplace(std::chrono::seconds(m_options.host->ttl), toDuration(m_options.fallback));
     registration.setCheckObserver([this](bool isHealthy) { return processCheck(isHealthy); });
     if (m_options.elects)
@@ -138,8 +135,6 @@ int Supervisor::exec()
         m_loop.processEvents();
     if (m_reporter)
         m_reporter->finish();
-    while (m_reporter && m_reporter->isBusy())
-        m_loop.processEvents();
     m_applications.finish();
     return *m_exitCode;
 }
@@ -181,6 +176,8 @@ void Supervisor::forwardSignal(const signalfd_siginfo &info)
         return;
     const auto signal = static_cast<int>(info.ssi_signo);
     const bool isReload = (signal == SIGHUP || signal == SIGUSR1 || signal == SIGUSR2) && info.ssi_code != SI_KERNEL;
+    if (isReload)
+        m_applications.prepareReload();
     if (signal == SIGINT || signal == SIGQUIT)
         m_tree.sendThroughShells(signal);
     else if (!isReload || !m_tree.sendToHandlers(signal))
@@ -329,35 +326,24 @@ void Supervisor::publishRefusals()
     if (!m_registration)
         return;
     m_registration->setRefusals(m_applications.refusals());
-    report();
+    m_reporter->update();
 }
 
 /// The program was told to exit. A liveness probe does that, too, so a rollout must know whether it was healthy.
 void Supervisor::noteStop()
 {
-    m_rolloutsAtStop = m_applications.rolloutsToReport();
-    if (m_restartRule.isRunning() && !m_isHealthy && m_applications.triedCandidate())
-        m_applications.refuseTriedCandidates({"check", "It was stopped while its health check was failing."});
-    report();
-}
-
-void Supervisor::report()
-{
     if (!m_reporter)
         return;
-    const Versions rollouts = m_applications.rolloutsToReport();
-    Refusals refusals = m_applications.refusals();
-    std::erase_if(refusals, [&rollouts](const auto &refusal) {
-        return !rollouts.contains(refusal.first) || rollouts.at(refusal.first) != refusal.second.version;
-    });
-    // A heartbeat after the report of a stop would mean that the instance is back.
-    m_reporter->report(refusals, m_isUnlisted ? m_rolloutsAtStop : Versions());
+    if (m_restartRule.isRunning() && !m_isHealthy && m_applications.triedCandidate())
+        m_applications.refuseTriedCandidates({"check", "It was stopped while its health check was failing."});
+    m_reporter->noteStop();
 }
 
 void Supervisor::signalRole()
 {
     if (m_options.roleSignal == 0)
         return;
+    m_applications.prepareReload();
     if (m_restartRule.isRunning())
         m_roleSignal.send();
     else // Without a handler, the signal would end the program before its SIGTERM.
@@ -385,11 +371,11 @@ void Supervisor::startProgram()
     }
     m_restartRule.programStarted();
     m_isHealthy = false;
-    m_isUnlisted = false;
     m_hasPendingChange = false;
     m_changeSignal.forgetLast();
     m_roleSignal.forgetLast();
     if (m_registration) {
+        m_reporter->setUnlisted(false);
         m_trialRule->programStarted(Clock::now());
         noteCandidate();
         m_registration->start(m_applications.versions(), std::move(variables));
@@ -417,14 +403,13 @@ void Supervisor::removeHost(std::function<void()> done)
     m_roleSignal.cancel();
     if (m_election)
         m_election->stop();
+    m_applications.setHealthy(false);
     if (!m_registration) {
         done();
         return;
     }
-    m_applications.setHealthy(false);
     m_registration->remove([this, next = std::move(done)] {
-        m_isUnlisted = true;
-        report();
+        m_reporter->setUnlisted(true);
         next();
     });
 }

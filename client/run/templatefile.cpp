@@ -73,10 +73,12 @@ void TemplateFile::choose(const Offers &chosen, const Offers &good)
     Content content{.bytes = {}, .offers = ownOf(chosen), .hosts = m_hosts};
     if (!canRender(chosen, m_hosts) || (m_chosen && m_chosen->offers == content.offers && m_chosen->hosts == m_hosts))
         return;
-    const Result<std::string, Error> bytes = render(chosen, *m_hosts);
+    Result<std::string, Error> bytes = render(chosen, *m_hosts);
     if (!bytes) { // The good values may need an attribute that a host lacks, which has come during a rollout.
         logFailure(bytes.error().text);
-        return;
+        if (!m_chosen || !m_chosen->goodBytes || content.offers != ownOf(good))
+            return;
+        bytes = *m_chosen->goodBytes;
     }
     content.bytes = *bytes;
     if (content.offers != ownOf(good)) {
@@ -92,7 +94,7 @@ void TemplateFile::useLastFile()
 {
     if (m_chosen || std::exchange(m_hasLookedForLastFile, true))
         return;
-    std::optional<Configuration> last = m_file.isStream() ? std::nullopt : readLastFile(m_file.path());
+    std::optional<Configuration> last = m_file.readLast();
     if (!last) {
         log("The program starts when " + m_file.path() + " is rendered.");
         return;

@@ -8,7 +8,6 @@
 #include "run/run.h"
 #include "template/templatesource.h"
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -17,7 +16,6 @@ namespace nesoi
 {
 
 using SharedHosts = std::shared_ptr<const TemplateValues>; ///< The lists of hosts of one template
-using Offers = std::map<std::string, SharedOffer>; ///< By the names of their applications; none is null
 
 /// Keeps the file of one --template up to date. It has the chosen versions of its applications, and the last hosts that
 /// were accepted. Functions with the names of those of ApplicationWatch and VersionRule do the same.

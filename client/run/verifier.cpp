@@ -45,19 +45,15 @@ void Verifier::cancel()
 
 void Verifier::placeFiles()
 {
-    const bool concernsAll = std::ranges::any_of(m_files, [](const File &one) { return one.isNew && one.isPlaced(); });
-    const auto needsNoCommand
-        = [concernsAll](const File &one) { return one.output->verifyCommand.empty() || (!one.isNew && !concernsAll); };
-    const bool needsPlaces = !std::ranges::all_of(m_files, needsNoCommand);
     for (const File &one : m_files) {
-        const std::optional<Error> problem = needsPlaces && one.isPlaced() ? one.file->place(one.bytes) : std::nullopt;
-        if (problem) {
+        const std::optional<Error> problem = one.isPlaced() ? one.file->place(one.bytes) : std::nullopt;
+        if (problem && one.output->verifiesInPlace) { // For other files, the later write reports the problem.
             log(problem->text);
             finish(RefusedVersion{"write", "The file cannot be written."}, one.output->file);
             return;
         }
     }
-    std::erase_if(m_files, needsNoCommand);
+    std::erase_if(m_files, [](const File &one) { return !one.needsCommand; });
     verifyNext();
 }
 
@@ -70,7 +66,7 @@ void Verifier::verifyNext()
     const File &next = m_files.front();
     std::vector<std::string> command = next.output->verifyCommand;
     std::string temporaryFile;
-    if (next.isPlaced()) {
+    if (next.output->verifiesInPlace && next.file->isRegular()) {
         std::error_code error;
         if (std::ranges::any_of(command, isPathPlaceholder))
             command = commandWithPath(command, std::filesystem::absolute(next.output->file, error));

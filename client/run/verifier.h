@@ -22,8 +22,8 @@ namespace nesoi
 
 /// Verifies the next content of a program's files together, in the background.
 ///
-/// It first places the files that have no verify command, or one that verifies in place, because the other files may
-/// depend on them. The caller puts them back.
+/// It first places the files that other files may depend on: those that have no verify command, or one that verifies in
+/// place, and those that are accepted but not written yet. The caller puts them back.
 class Verifier
 {
 public:
@@ -33,10 +33,13 @@ public:
         DeliveredFile *file;
         std::string bytes;
         bool isNew; ///< The program would get something else than what is accepted.
+        bool isUnwritten; ///< It is new, or the program has not got what is accepted.
+        bool needsCommand = false;
 
         [[nodiscard]] bool isPlaced() const
         {
-            return file->isRegular() && (output->verifyCommand.empty() || output->verifiesInPlace);
+            return isUnwritten && file->isRegular()
+                && (!isNew || output->verifyCommand.empty() || output->verifiesInPlace);
         }
     };
     /// refusal: nothing if all commands have succeeded. file: the path of the one that is refused; may be empty.
@@ -45,7 +48,7 @@ public:
     /// start() never calls the function itself.
     Verifier(EventLoop &loop, const RunOptions &options, Done done);
 
-    /// Runs the commands of the new files. If one of those is placed, it runs all commands. variables: additional ones.
+    /// variables: the additional environment of the commands.
     void start(std::vector<File> files, std::vector<std::string> variables);
     /// Kills the command and its descendants, and removes its file.
     void cancel();

@@ -218,7 +218,7 @@ class Templates(ChoiceTest):
             eventually(cause, lambda: self.own_host().get("refused", {}).get(SHOP, {}).get("version") == bad)
             host = self.own_host()
             self.assertEqual((host["refused"][SHOP]["cause"], host["using"], host["nesoi_rollout"]),
-                             (cause, {SHOP: good}, 0))
+                             (cause, {SHOP: good}, 1))
             self.assertEqual(self.output.read_text(), "1")
         self.assertIn('out.in:1: "app/shop/port" has no value', client.output())
         for port in (1, 2):
@@ -234,19 +234,18 @@ class Templates(ChoiceTest):
         eventually("the host is registered", self.own_host)
         self.expect(0, *naming(self.node), "rollout", SHOP, "-", "--bake", "0", text="2")
 
-    def test_only_rollouts_of_an_application_in_a_template_skip_the_instance(self):
+    def test_rollouts_reach_each_application_of_a_file_or_a_template(self):
         files = {name: self.folder / f"{name}.json" for name in ("shop", "both")}
         for name in ("shop", "both", "rendered", "once"):
             self.node.put(f"/app/{name}", {"config": 1})
         self.follow("[{{app/rendered}},{{app/both}}]", "--app", f"shop={files['shop']}",
                     "--app", f"both={files['both']}", "--app", "once", "--srv", "proxy/one")
         eventually("the host is registered", self.own_host)
-        self.assertEqual(self.own_host()["nesoi_rollout"], [SHOP])
-        for name in ("both", "rendered", "once"):
-            result = self.expect(1, *naming(self.node), "rollout", f"/app/{name}", "-", text="2")
-            self.assertIn("/srv/proxy/one does not reload its configuration", result.stderr)
-        self.expect(0, *naming(self.node), "rollout", SHOP, "-", "--bake", "0", text="2")
-        self.assertEqual(json.loads(files["shop"].read_text()), 2)
+        self.assertEqual(self.own_host()["nesoi_rollout"], ["/app/both", "/app/rendered", SHOP])
+        result = self.expect(1, *naming(self.node), "rollout", "/app/once", "-", text="2")
+        self.assertIn("/srv/proxy/one does not reload its configuration", result.stderr)
+        self.expect(0, *naming(self.node), "rollout", "/app/both", "-", "--bake", "0", text="2")
+        self.assertEqual([json.loads(file.read_text()) for file in (files["both"], self.output)], [2, [1, 2]])
 
     def test_an_application_is_awaited_and_outlasts_its_deletion(self):
         client = self.follow("[{{app/shop}}," + NAMES + "]")
@@ -255,7 +254,7 @@ class Templates(ChoiceTest):
         self.node.put(SHOP, {"config": 1})
         self.assertEqual(self.await_event("started")["config"], [1, []])
         self.node.request("DELETE", SHOP)
-        client.await_output("keep the last state of /app/shop")
+        client.await_output("/app/shop was deleted")
         add_host(self.node, "a")
         self.await_reload([1, ["a"]])
 

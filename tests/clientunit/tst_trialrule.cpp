@@ -27,8 +27,10 @@ struct Checked {
 
     void reloadWithCandidate(std::optional<double> timeout = {})
     {
-        rule.setCandidate(std::make_shared<const Offer>(Offer{.configuration = {}, .timeout = timeout}), now);
+        const Offer offer{.configuration = {}, .source = Offer::Source::Rollout, .timeout = timeout, .dueAt = dueAt};
+        rule.setCandidate(std::make_shared<const Offer>(offer), now);
     }
+    void reloadOnProbation() { rule.setCandidate(makeOffer(Offer::Source::Application, "v2"), now); }
     void restartWithCandidate(std::optional<double> timeout = {})
     {
         rule.programStarted(now);
@@ -43,8 +45,9 @@ struct Checked {
         return interval;
     }
 
-    TrialRule rule{12s};
+    TrialRule rule{12s, 20s};
     TrialRule::Time now{1h};
+    std::optional<TrialRule::Time> dueAt; ///< Of the next candidate
 };
 
 } // namespace
@@ -155,6 +158,46 @@ private Q_SLOTS:
         const TrialRule::Time startedAt = program.now;
         program.check("--");
         QVERIFY(program.rule.failsAt() == startedAt + 60s);
+    }
+
+    void candidateFailsBeforeTheLeaderStopsWaiting()
+    {
+        Checked program;
+        program.dueAt = program.now + 5s;
+        program.restartWithCandidate();
+        program.check("--");
+        QVERIFY(program.rule.failsAt() == program.dueAt);
+    }
+
+    void leaderWaitsOnlyForTheFirstSuccess()
+    {
+        Checked program;
+        program.dueAt = program.now + 5s;
+        program.restartWithCandidate();
+        program.check("+");
+        const TrialRule::Time healthyAt = program.now;
+        program.check("--");
+        QVERIFY(program.rule.failsAt() == healthyAt + 9s);
+    }
+
+    void versionOnProbationIsNotBlamedForTheTimeBeforeIt()
+    {
+        Checked program;
+        program.check("+--------");
+        program.reloadOnProbation();
+        const TrialRule::Time changedAt = program.now;
+        program.check("--");
+        QVERIFY(program.rule.failsAt() == changedAt + 9s);
+    }
+
+    void programThatWasNeverHealthyHasAtMostItsProbation()
+    {
+        Checked program;
+        program.check("---");
+        program.reloadOnProbation();
+        const TrialRule::Time changedAt = program.now;
+        program.check("--");
+        QVERIFY(program.rule.failsAt() == changedAt + 20s);
     }
 
     void nextCandidateIsNotBlamedForEarlierFailures()

@@ -111,6 +111,19 @@ Driver trying(VersionRule::Options options = plain)
     return instance;
 }
 
+/// Returns an instance whose program has exited with the file "bad" of version v2, and runs "good" again.
+Driver fallenBack()
+{
+    Driver instance = running(verified);
+    const SharedOffer good = instance.rule.current();
+    instance.put("v2", "bad");
+    instance.passVerification();
+    instance.reload();
+    instance.rule.fallBack(good, {"exit", "", "v2"});
+    instance.start();
+    return instance;
+}
+
 } // namespace
 
 class VersionRuleTest : public QObject
@@ -427,6 +440,85 @@ private Q_SLOTS:
         instance.put("v4", "worst");
         instance.failVerification();
         QCOMPARE(instance.refused(), "v4 verify");
+    }
+
+    // Further verifications
+
+    void refusedApplicationCanBeAcceptedLater()
+    {
+        Driver instance = running(verified);
+        instance.put("v2", "half");
+        instance.failVerification();
+        QCOMPARE(instance.toVerify(), "none");
+        QCOMPARE(textOf(instance.rule.unaccepted()), "half");
+        instance.rule.accept(instance.rule.unaccepted());
+        instance.choose();
+        QCOMPARE(instance.chosen(), "half");
+        QCOMPARE(instance.refused(), "none");
+        QVERIFY(!instance.rule.unaccepted());
+    }
+
+    void refusedCandidateIsNotVerifiedAgain()
+    {
+        Driver instance = running(verified);
+        instance.rollOut("v2", "new");
+        instance.failVerification();
+        QVERIFY(!instance.rule.unaccepted());
+    }
+
+    // --fallback
+
+    void fallbackMakesTheEarlierVersionTheGoodOne()
+    {
+        const Driver instance = fallenBack();
+        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.refused(), "v2 exit");
+        QVERIFY(!instance.rule.unaccepted());
+    }
+
+    void laterVersionEndsAFallback()
+    {
+        Driver instance = fallenBack();
+        instance.put("v3", "bad");
+        QCOMPARE(instance.toVerify(), "bad");
+        instance.passVerification();
+        QCOMPARE(instance.chosen(), "bad");
+        QCOMPARE(instance.refused(), "none");
+    }
+
+    void fallbackKeepsALaterVersionThatIsAccepted()
+    {
+        Driver instance = running();
+        const SharedOffer good = instance.rule.current();
+        instance.put("v2", "bad");
+        instance.reload();
+        instance.put("v3", "repair");
+        instance.rule.fallBack(good, {"exit", "", "v2"});
+        QCOMPARE(instance.chosen(), "repair");
+        QCOMPARE(instance.refused(), "none");
+    }
+
+    void rolloutAfterAFallbackReturnsToTheEarlierVersion()
+    {
+        Driver instance = fallenBack();
+        instance.rollOut("v3", "repair", "v2");
+        instance.passVerification();
+        instance.reload();
+        QCOMPARE(instance.chosen(), "repair");
+        QCOMPARE(instance.refused(), "none");
+        instance.rollBack("v2");
+        instance.reload();
+        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.refused(), "v2 exit");
+    }
+
+    void cancelledFallbackBringsTheApplicationBack()
+    {
+        Driver instance = fallenBack();
+        instance.rule.cancelFallback();
+        instance.passVerification();
+        QCOMPARE(instance.chosen(), "bad");
+        QCOMPARE(instance.refused(), "none");
     }
 
     // Failures of the program
