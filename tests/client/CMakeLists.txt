@@ -34,17 +34,22 @@ foreach(case
 
     # nesoi run
     Candidates
+    CheckCommand
     Configuration
     Delivery
+    DependentFiles
     Election
     FailingCandidates
     Failover
+    Fallback
     FileKinds
     Following
     ProcessTree
     Registration
+    Reports
     Supervision
     Templates
+    TemplateValues
     Terminal
     Verifying
 )
