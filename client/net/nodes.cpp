@@ -115,27 +115,17 @@ void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
 {
     prepare(std::move(request));
     m_done = std::move(done);
-    m_firstNode = m_nodes.current;
-    m_loop.keepConnectionsTo(m_nodes.urls[m_firstNode]);
-    m_isTried.assign(m_nodes.urls.size(), false);
-    m_failedNodes = 0;
-    m_outdatedNode.reset();
-    m_staleNode.reset();
+    m_choice = NodeChoice(m_nodes.urls.size(), m_nodes.current);
+    m_failures = Failures();
     m_catchUpEnd.reset();
-    m_refusal.reset();
-    m_acceptsOutdated = m_nodes.urls.size() == 1;
-    m_isRepeated = false;
-    m_hasMetOldNode = false;
-    m_hasMetUnavailableNode = false;
-    m_errors.clear();
-    tryNode(m_firstNode);
+    m_loop.keepConnectionsTo(m_nodes.urls[m_nodes.current]);
+    tryNode();
 }
 
 void NodeRequest::sendTo(std::size_t node, HttpRequest request, HttpTransfer::Done done)
 {
     prepare(std::move(request));
-    m_node = node;
-    sendToNode(std::move(done));
+    sendToNode(node, std::move(done));
 }
 
 void NodeRequest::cancel()
@@ -176,19 +166,34 @@ bool NodeRequest::isTooStale(const HttpResponse &response) const
     return m_request.needsCurrentData && response.isStale && !hasFailed(response) && response.status != 401;
 }
 
-void NodeRequest::tryNode(std::size_t node)
+void NodeRequest::proceed(NodeChoice::Step step)
 {
-    m_node = node;
-    m_isTried[node] = true;
+    using enum NodeChoice::Step;
+    switch (step) {
+    case Try:
+        return tryNode();
+    case Search:
+        return searchBetterNode();
+    case UseOutdated:
+        return useOutdatedNode();
+    case AwaitStale:
+        return awaitStaleNode();
+    case Fail:
+        return fail();
+    }
+}
+
+void NodeRequest::tryNode()
+{
     // A stale node may carry out a write. If its response would be of no use, it must not get the request.
-    if (canBeRepeated() || (m_acceptsOutdated && !m_request.needsCurrentData)) {
+    if (canBeRepeated() || (m_choice.acceptsOutdated() && !m_request.needsCurrentData)) {
         sendAndReceive();
         return;
     }
-    probe(node, "/livez", m_request.timeout, [this](HttpResponse response) {
+    probe(m_choice.node(), "/livez", m_request.timeout, [this](HttpResponse response) {
         if (hasFailed(response) || isTooStale(response))
             skipNode(std::move(response));
-        else if (response.mayBeOutdated() && !m_acceptsOutdated)
+        else if (response.mayBeOutdated() && !m_choice.acceptsOutdated())
             avoidNode(std::move(response), true);
         else
             sendAndReceive();
@@ -206,33 +211,33 @@ void NodeRequest::probe(std::size_t node, const char *path, std::chrono::millise
     m_transfers[node].send(std::move(request), std::move(done));
 }
 
-void NodeRequest::sendToNode(HttpTransfer::Done done)
+void NodeRequest::sendToNode(std::size_t node, HttpTransfer::Done done)
 {
     HttpRequest request = m_request;
-    request.node = m_nodes.urls[m_node];
+    request.node = m_nodes.urls[node];
     request.url = request.node + m_request.url;
-    m_transfers[m_node].send(std::move(request), std::move(done));
+    m_transfers[node].send(std::move(request), std::move(done));
 }
 
 void NodeRequest::sendAndReceive()
 {
-    sendToNode([this](HttpResponse response) { receive(std::move(response)); });
+    sendToNode(m_choice.node(), [this](HttpResponse response) { receive(std::move(response)); });
 }
 
 void NodeRequest::receive(HttpResponse response)
 {
     if (hasFailed(response) && response.isFinal) {
         if (!response.hasUnreadableFile)
-            response.error = "The response of " + withoutPassword(m_nodes.urls[m_node])
-                + describeProxy(m_nodes.urls[m_node]) + " was interrupted: " + response.error + '.';
+            response.error = "The response of " + withoutPassword(m_nodes.urls[m_choice.node()])
+                + describeProxy(m_nodes.urls[m_choice.node()]) + " was interrupted: " + response.error + '.';
         finish(std::move(response));
     } else if (hasFailed(response) || isTooStale(response) || response.status == 401
                || (isConfigPath(m_request.url) && isUnknownRoute(response))) { // Compat(0.1.0): No /config there.
         // A node says itself that it has written nothing. Other errors may come from a proxy.
-        m_isRepeated |= (hasFailed(response) && response.wasSent && !isFromNode(response)) || isNotStoredHere(response)
-            || (isTooStale(response) && !canBeRepeated());
+        m_failures.isRepeated |= (hasFailed(response) && response.wasSent && !isFromNode(response))
+            || isNotStoredHere(response) || (isTooStale(response) && !canBeRepeated());
         skipNode(std::move(response));
-    } else if (response.mayBeOutdated() && !m_acceptsOutdated && canBeRepeated()) {
+    } else if (response.mayBeOutdated() && !m_choice.acceptsOutdated() && canBeRepeated()) {
         avoidNode(std::move(response), false);
     } else {
         accept(std::move(response));
@@ -242,49 +247,36 @@ void NodeRequest::receive(HttpResponse response)
 /// Goes on with the next node after a failure.
 void NodeRequest::skipNode(HttpResponse response)
 {
-    const std::string &url = m_nodes.urls[m_node];
+    const std::string &url = m_nodes.urls[m_choice.node()];
     const bool isOld = isUnknownRoute(response); // Compat(0.1.0): These nodes know no configuration files.
-    m_hasMetOldNode |= isOld;
-    m_hasMetUnavailableNode |= (hasFailed(response) && isFromNode(response)) || isTooStale(response);
-    if (isTooStale(response)) {
-        m_staleNode = m_staleNode.value_or(m_node);
+    const bool isStale = isTooStale(response);
+    if (isOld || isStale || (hasFailed(response) && isFromNode(response)))
+        m_failures.kind = std::max(m_failures.kind, isOld ? Failures::Kind::TooOld : Failures::Kind::Unavailable);
+    if (isStale) {
         response.error = outdatedText("It", Freshness::Stale)
             + ", so this command cannot compare with its data. Name another node in --node, or check the disk.";
     }
-    m_errors += (m_errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
+    m_failures.errors += (m_failures.errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
         + (isOld ? "too old" : problemOf(response));
-    if (response.status == 401 && !m_refusal)
-        m_refusal = std::move(response);
-    ++m_failedNodes;
-    if (m_outdatedNode) {
-        searchBetterNode();
-        return;
-    }
-    for (std::size_t step = 1; step < m_isTried.size(); ++step) {
-        if (const std::size_t next = (m_node + step) % m_isTried.size(); !m_isTried[next]) {
-            tryNode(next);
-            return;
-        }
-    }
-    if (m_staleNode && !m_catchUpEnd)
-        awaitStaleNode();
-    else
-        fail();
+    if (response.status == 401 && !m_failures.refusal)
+        m_failures.refusal = std::move(response);
+    ++m_failures.count;
+    proceed(m_choice.skip(isStale));
 }
 
 /// Sends the request to the stale node once it has caught up, as after a restart. Does not wait for a faulty disk.
 void NodeRequest::awaitStaleNode()
 {
-    m_node = m_staleNode.value_or(m_firstNode);
     const bool isFirst = !m_catchUpEnd;
     const Clock::time_point end = m_catchUpEnd.value_or(Clock::now() + maxCatchUpTime);
     m_catchUpEnd = end;
-    probe(m_node, "/readyz", maxSearchTime, [this, isFirst, end](const HttpResponse &response) {
+    probe(m_choice.node(), "/readyz", maxSearchTime, [this, isFirst, end](const HttpResponse &response) {
         if (response.status == 200) {
             sendAndReceive();
         } else if (hasProblemType(response, "starting") && Clock::now() < end) {
             if (isFirst)
-                log("Waiting for " + withoutPassword(m_nodes.urls[m_node]) + " to catch up with the other nodes.");
+                log("Waiting for " + withoutPassword(m_nodes.urls[m_choice.node()])
+                    + " to catch up with the other nodes.");
             m_catchUpTimer.start(catchUpInterval);
         } else {
             fail();
@@ -295,19 +287,20 @@ void NodeRequest::awaitStaleNode()
 /// Ends a request that no node could serve.
 void NodeRequest::fail()
 {
-    m_node = m_firstNode;
+    m_choice.select(m_choice.first());
     HttpResponse result;
-    if (m_refusal) {
-        result = *std::move(m_refusal);
+    if (m_failures.refusal) {
+        result = *std::move(m_failures.refusal);
         result.hint = m_nodes.tokenFile.tokenHint();
         m_nodes.localAddress = result.localAddress;
-    } else if (m_hasMetOldNode) { // Compat(0.1.0): These nodes know no configuration files.
+    } else if (m_failures.kind == Failures::Kind::TooOld) { // Compat(0.1.0): These nodes know no configuration files.
         result.status = 501; // Not 404, which would mean that the application does not exist.
-        result.error = "No node supports configuration files (" + m_errors
+        result.error = "No node supports configuration files (" + m_failures.errors
             + "). Upgrade nesoid, or use the JSON document /app/" + nameInPath(m_request.url) + '.';
     } else {
         result.error
-            = (m_hasMetUnavailableNode ? "No node is available (" : "Cannot reach any node (") + m_errors + ").";
+            = (m_failures.kind == Failures::Kind::Unavailable ? "No node is available (" : "Cannot reach any node (")
+            + m_failures.errors + ").";
     }
     finish(std::move(result));
 }
@@ -315,17 +308,8 @@ void NodeRequest::fail()
 /// Looks for another node, because this one is cut off or stale. isProbe: it has not received the request.
 void NodeRequest::avoidNode(HttpResponse response, bool isProbe)
 {
-    if (!m_outdatedNode) {
-        m_outdatedNode = OutdatedNode{m_node, freshnessOf(response), std::nullopt};
-        if (!isProbe)
-            m_outdatedNode->response = std::move(response);
-    }
-    if (!m_isTried[m_nodes.current]) // Another request has found a better node meanwhile.
-        tryNode(m_nodes.current);
-    else if (Clock::now() < m_nodes.nextSearch)
-        useOutdatedNode();
-    else
-        searchBetterNode();
+    const bool maySearch = Clock::now() >= m_nodes.nextSearch;
+    proceed(m_choice.avoid({m_choice.node(), std::move(response), isProbe}, m_nodes.current, maySearch));
 }
 
 /// Probes all remaining nodes at once, so that those that are switched off delay the request only once.
@@ -337,8 +321,8 @@ void NodeRequest::searchBetterNode()
         m_nodes.nextSearch = Clock::now() + searchPause;
         useOutdatedNode();
     };
-    for (std::size_t node = 0; node < m_isTried.size(); ++node) {
-        if (m_isTried[node])
+    for (std::size_t node = 0; node < m_nodes.urls.size(); ++node) {
+        if (m_choice.isTried(node))
             continue;
         probe(node, "/livez", std::min(m_request.timeout / 3, maxSearchTime), [=, this](const HttpResponse &response) {
             if (hasFailed(response) || response.mayBeOutdated()) {
@@ -346,11 +330,12 @@ void NodeRequest::searchBetterNode()
                 return;
             }
             cancel();
+            const NodeChoice::Outdated &outdated = m_choice.outdated();
             if (m_nodes.freshness == Freshness::Current && m_nodes.current != node)
-                log(outdatedText(m_nodes.urls[m_outdatedNode->index], m_outdatedNode->freshness) + ", so "
+                log(outdatedText(m_nodes.urls[outdated.node], freshnessOf(outdated.response)) + ", so "
                     + withoutPassword(m_nodes.urls[node]) + " is tried.");
-            m_nodes.current = m_node = node;
-            m_isTried[node] = true;
+            m_nodes.current = node;
+            m_choice.select(node);
             sendAndReceive();
         });
     }
@@ -359,18 +344,17 @@ void NodeRequest::searchBetterNode()
 
 void NodeRequest::useOutdatedNode()
 {
-    OutdatedNode node = *std::exchange(m_outdatedNode, std::nullopt);
-    m_acceptsOutdated = true;
-    m_nodes.current = m_node = node.index;
-    if (node.response)
-        accept(*std::move(node.response));
-    else
+    NodeChoice::Outdated outdated = m_choice.takeOutdated();
+    m_nodes.current = outdated.node;
+    if (outdated.isProbe)
         sendAndReceive();
+    else
+        accept(std::move(outdated.response));
 }
 
 void NodeRequest::accept(HttpResponse response)
 {
-    const std::string &url = m_nodes.urls[m_node];
+    const std::string &url = m_nodes.urls[m_choice.node()];
     const std::string proxy = describeProxy(url);
     if (hasProblemType(response, "bad-syntax") && isConfigPath(m_request.url))
         response.hint = "With nesoi, use --format.";
@@ -389,11 +373,11 @@ void NodeRequest::accept(HttpResponse response)
 
 void NodeRequest::finish(HttpResponse response)
 {
-    if (m_node != m_firstNode) // Otherwise another request may have chosen a better node meanwhile.
-        m_nodes.current = m_node;
+    if (m_choice.node() != m_choice.first()) // Otherwise another request may have chosen a better node meanwhile.
+        m_nodes.current = m_choice.node();
     m_loop.keepConnectionsTo(m_nodes.urls[m_nodes.current]);
-    response.isRepeated = m_isRepeated;
-    response.failedNodes = m_failedNodes;
+    response.isRepeated = m_failures.isRepeated;
+    response.failedNodes = m_failures.count;
     const HttpTransfer::Done done = std::exchange(m_done, {}); // It may send the next request.
     done(std::move(response));
 }

@@ -5,6 +5,7 @@
 
 #include "net/credentials.h"
 #include "net/eventloop.h"
+#include "net/nodechoice.h"
 
 #include <cstddef>
 #include <deque>
@@ -67,16 +68,23 @@ public:
     [[nodiscard]] bool isInFlight() const;
 
 private:
-    struct OutdatedNode {
-        std::size_t index = 0;
-        Freshness freshness = Freshness::Current;
-        std::optional<HttpResponse> response; ///< Nothing if it has not received the request yet
+    /// What has gone wrong with the nodes that were skipped.
+    struct Failures {
+        /// A later kind says more. Compat(0.1.0): TooOld is a node that does not know configuration files.
+        enum class Kind { Unreachable, Unavailable, TooOld };
+
+        std::size_t count = 0;
+        Kind kind = Kind::Unreachable;
+        std::string errors{}; ///< Of all these nodes, for a message
+        std::optional<HttpResponse> refusal{}; ///< The first response with the status 401
+        bool isRepeated = false; ///< HttpResponse::isRepeated
     };
 
     void prepare(HttpRequest request);
-    void tryNode(std::size_t node);
+    void proceed(NodeChoice::Step step);
+    void tryNode();
     void probe(std::size_t node, const char *path, std::chrono::milliseconds timeout, HttpTransfer::Done done);
-    void sendToNode(HttpTransfer::Done done);
+    void sendToNode(std::size_t node, HttpTransfer::Done done);
     void sendAndReceive();
     void receive(HttpResponse response);
     void skipNode(HttpResponse response);
@@ -95,20 +103,10 @@ private:
     std::deque<HttpTransfer> m_transfers; ///< One for each node
     HttpRequest m_request;
     HttpTransfer::Done m_done;
-    std::size_t m_node = 0;
-    std::size_t m_firstNode = 0;
-    std::vector<bool> m_isTried; ///< For each node
-    std::size_t m_failedNodes = 0;
-    std::optional<OutdatedNode> m_outdatedNode; ///< Is used if there is no better node
-    std::optional<std::size_t> m_staleNode; ///< The first one that was too stale for the request
-    std::optional<Clock::time_point> m_catchUpEnd; ///< Set once the request has begun to wait for that node
+    NodeChoice m_choice{1, 0};
+    Failures m_failures;
+    std::optional<Clock::time_point> m_catchUpEnd; ///< Set once the request has begun to wait for a stale node
     Timer m_catchUpTimer;
-    std::optional<HttpResponse> m_refusal; ///< The first response with the status 401
-    bool m_acceptsOutdated = false;
-    bool m_isRepeated = false; ///< HttpResponse::isRepeated
-    bool m_hasMetOldNode = false; ///< Compat(0.1.0): A node has responded that it does not know configuration files.
-    bool m_hasMetUnavailableNode = false; ///< A node itself has responded with a failure, as for a full disk.
-    std::string m_errors; ///< Of the nodes that did not respond
 };
 
 /// Sends a request and waits for the response.
