@@ -8,13 +8,14 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "config/names.h"
+#include "net/affectedinstances.h"
 #include "net/copies.h"
-#include "net/hosts.h"
 #include "net/refusal.h"
 
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -88,23 +89,6 @@ void printChangesAsJson(const Plan &plan, std::size_t count)
     printBody(printIndented(std::move(changes).finish()));
 }
 
-/// Returns whether the rules of a token allow a write.
-bool rulesAllowWrite(const ConfigValue &rules, const std::string &path)
-{
-    std::size_t best = 0;
-    bool allows = false;
-    for (const ConfigValue &rule : rules.children) {
-        const bool isPrefix = rule.key.ends_with('*');
-        const std::string start = rule.key.substr(0, rule.key.size() - (isPrefix ? 1 : 0));
-        const std::size_t rank = ruleRank(start, isPrefix);
-        if (rank > best && ruleCovers(start, isPrefix, path)) {
-            best = rank;
-            allows = rule.text == "write";
-        }
-    }
-    return allows;
-}
-
 /// Writes the changes of a plan in turn, and stops at the first that fails.
 class PlanWriter
 {
@@ -124,7 +108,7 @@ public:
         const ConfigValue *rules = memberOf(index, "token").find("allow");
         bool hasAll = true;
         for (const PlannedChange &change : m_changes) {
-            if (rules && !rulesAllowWrite(*rules, change.path)) {
+            if (rules && permissionOn(*rules, change.path) != "write") {
                 log("The token " + memberOf(memberOf(index, "token"), "name").text + " has no write permission on "
                     + change.path + '.');
                 hasAll = false;
@@ -146,7 +130,7 @@ public:
                 printPlanLine(verbOf(change.action) + "d " + change.path);
             std::fflush(stdout); // The output is true even if this process is killed.
             if (change.leavesJson) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
-                warnOfOldHosts(m_loop, m_nodes, nameInPath(change.path));
+                affected().warnOfOldHosts(change.path);
         }
         logRest();
         return m_exitCode;
@@ -155,6 +139,34 @@ public:
     [[nodiscard]] std::size_t written() const { return m_written; }
 
 private:
+    /// Counts the instances once for all changes.
+    AffectedInstances &affected()
+    {
+        if (!m_affected) {
+            std::vector<std::string> paths;
+            for (const PlannedChange &change : m_changes) {
+                if (change.action != PlannedAction::Create)
+                    paths.push_back(change.path);
+            }
+            m_affected.emplace(m_nodes, paths);
+        }
+        return *m_affected;
+    }
+
+    bool writeDirectly(PlannedChange &change)
+    {
+        if (change.action == PlannedAction::Create || isSchemaPath(change.path))
+            return write(change);
+        AffectedInstances &instances = affected();
+        if (!write(change))
+            return false;
+        if (change.action == PlannedAction::Delete)
+            instances.logDeletion(change.path);
+        else
+            instances.logChange(change.path);
+        return true;
+    }
+
     bool writeOverBridge(PlannedChange &config, PlannedChange &schema)
     {
         PlannedChange step{
@@ -181,7 +193,8 @@ private:
     bool writeOrRollOut(PlannedChange &change)
     {
         if (!m_options.rollout || !change.format || change.action != PlannedAction::Replace)
-            return write(change);
+            return writeDirectly(change);
+        m_affected.reset(); // The fleet may change while the rollout runs.
         if (!m_printsJson)
             printPlanLine("Rollout of " + change.path + ':');
         const RolloutResult result = startRollout(
@@ -248,6 +261,7 @@ private:
     const ApplyOptions &m_options;
     bool m_printsJson;
     EventLoop m_loop;
+    std::optional<AffectedInstances> m_affected;
     std::size_t m_written = 0;
     int m_exitCode = Success;
     bool m_isUnknown = false; ///< The change that has failed may be stored, or its rollout may go on.

@@ -98,6 +98,14 @@ void log(std::string_view message)
     std::fputs(line.c_str(), stderr);
 }
 
+std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed)
+{
+    std::string list;
+    for (std::size_t index = 0; index < names.size() && index < maxNamed; ++index)
+        list.append(index == 0 ? "" : ", ").append(names[index]);
+    return names.size() > maxNamed ? list + " and " + std::to_string(names.size() - maxNamed) + " more" : list;
+}
+
 void printTable(const std::vector<std::vector<std::string>> &rows)
 {
     std::vector<std::size_t> widths;

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +26,9 @@ void printLines(const std::vector<std::string> &lines);
 
 /// Prints a message on the standard error output.
 void log(std::string_view message);
+
+/// Returns a list such as "web1, web2 and 3 more".
+std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed = 10);
 
 /// Prints rows with aligned columns. The first row is the heading.
 void printTable(const std::vector<std::vector<std::string>> &rows);

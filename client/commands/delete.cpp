@@ -3,6 +3,7 @@
 
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
+#include "net/affectedinstances.h"
 
 #include <cstdio>
 #include <memory>
@@ -16,8 +17,10 @@ namespace
 int deleteResource(CommonOptions &common, const std::string &path)
 {
     Requester requester(common);
+    AffectedInstances affected(common.nodes, {path});
     if (!requester.write("DELETE", path))
         return requester.exitCode();
+    affected.logDeletion(path);
     if (!common.printsJson)
         std::printf("deleted %s\n", path.c_str());
     return requester.exitCode();

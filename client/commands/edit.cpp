@@ -9,8 +9,8 @@
 #include "commands/draft.h"
 #include "config/configfile.h"
 #include "config/names.h"
+#include "net/affectedinstances.h"
 #include "net/copies.h"
-#include "net/hosts.h"
 #include "net/nodes.h"
 #include "net/refusal.h"
 #include "process/program.h"
@@ -290,6 +290,7 @@ int EditCommand::store(const std::string &text)
     const bool isFile = m_draft.isFile || !json;
     const ConfigValue *config = isFile ? nullptr : &*json;
     const bool isNew = m_draft.etag.empty();
+    AffectedInstances affected(m_common.nodes, {m_path});
     HttpResponse response = send(writeRequest(text, config));
     bool hasCurrentVersion = response.status == 412 && fetch() == Success;
     if (hasCurrentVersion && isCurrent(text, config)) {
@@ -311,12 +312,14 @@ int EditCommand::store(const std::string &text)
     printBody(m_common.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
     if (m_options.isSchema)
         return confirmCopies(response, m_common.nodes) ? Success : Failure;
+    if (!isNew)
+        affected.logChange(m_path);
     if (isFile && !m_draft.isFile)
         log("The text is not strict JSON, so it was stored as a configuration file. Change it through " + m_path
             + "/config.");
     // Compat(0.1.0): Its `nesoi run` delivers only JSON, and its nodes sort the keys.
     if (isFile)
-        warnOfOldHosts(m_loop, m_common.nodes, m_options.application);
+        affected.warnOfOldHosts(m_path);
     else if (printCompact(memberOf(parseResponse(response.body), "config")) != printCompact(*json))
         log("Warning: the node has sorted the keys, as release 0.1.0 does. To keep their order, use a newer node.");
     return confirmCopies(response, m_common.nodes) ? Success : Failure;

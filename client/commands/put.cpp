@@ -7,7 +7,7 @@
 #include "commands/common/requester.h"
 #include "config/configfile.h"
 #include "config/encoding.h"
-#include "net/hosts.h"
+#include "net/affectedinstances.h"
 
 #include <cstdio>
 #include <memory>
@@ -66,6 +66,7 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
         losesValues = format == ConfigFormat::Text && hasValues(requester.loop(), common.nodes, nameInPath(path));
     }
     const std::string target = format ? withParameter(path, "format=" + std::string(formatName(*format))) : path;
+    AffectedInstances affected(common.nodes, {path});
     const std::optional<std::string> text = requester.write("PUT", target, *body);
     if (!text) {
         if (requester.status() == 400 && matchesPath(path, {"/app/*"})
@@ -80,8 +81,10 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
     if (body->empty() && isNamelessFile(file) && isConfigPath(path))
         log("Warning: the input was empty. The earlier file is in /app/" + nameInPath(path)
             + "/config/history/previous.");
+    if (requester.status() != 201)
+        affected.logChange(path);
     if (isConfigPath(path)) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
-        warnOfOldHosts(requester.loop(), common.nodes, nameInPath(path));
+        affected.warnOfOldHosts(path);
     if (requester.isRepeated() && requester.status() == 200 && matchesPath(path, {"/tokens/*"}))
         log("Warning: the response of a node was lost. If the token is new, its secret was lost too: delete the token "
             "and create it again.");

@@ -7,6 +7,7 @@
 #include "commands/assignment.h"
 #include "commands/common/options.h"
 #include "config/configfile.h"
+#include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
@@ -74,21 +75,24 @@ int setValues(CommonOptions &common, const SetOptions &options)
         return Failure;
     }
 
+    AffectedInstances affected(nodes, {options.path});
     HttpRequest request = commandRequest("PATCH", withCopies(options.path, nodes));
     request.contentType = "application/merge-patch+json";
     request.body = printCompact(*patch);
     const HttpResponse response = sendAndWait(loop, nodes, std::move(request));
     if (response.status != 200)
         return reportRefusal(response, common.printsJson);
+    ConfigValue after = before; // The response may also have the changes of other clients.
+    applyMergePatch(after, *patch);
     if (common.printsJson) {
         printBody(response.body);
     } else {
-        ConfigValue after = before; // The response may also have the changes of other clients.
-        applyMergePatch(after, *patch);
         const auto lines = ResourceChanges(nodes, options.path, options.showsSecrets).describe(before, after);
         printLines(lines);
         printLines({lines.empty() ? "Nothing differs." : "replaced " + options.path});
     }
+    if (printCompact(after) != printCompact(before))
+        affected.logChange(options.path);
     if (!response.warning.empty())
         log("Warning: " + response.warning);
     if (options.path.starts_with("/srv/") && before.find("ttl") != nullptr)

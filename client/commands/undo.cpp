@@ -6,6 +6,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "commands/common/options.h"
+#include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
@@ -132,6 +133,7 @@ int UndoCommand::store(const HttpResponse &current)
         const std::optional<std::string> version = versionName(m_earlier.etag);
         m_common.nodes.reason = version ? "Undo: back to " + *version : "Undo";
     }
+    AffectedInstances affected(m_common.nodes, {m_path});
     HttpResponse response = write(current);
     if (response.status == 412 && response.isRepeated) {
         // An earlier node may have stored the text. Writing it again confirms the copies.
@@ -152,6 +154,7 @@ int UndoCommand::store(const HttpResponse &current)
                 : "");
     }
     printResult(response, current.status != 200);
+    affected.logChange(m_path);
     return confirmCopies(response, m_common.nodes) ? Success : Failure;
 }
 

@@ -91,4 +91,20 @@ std::string CredentialFile::tokenHint() const
     return "Correct " + place + ": it must contain only the token, which begins with nesoi_.";
 }
 
+std::string permissionOn(const ConfigValue &rules, std::string_view path)
+{
+    std::size_t best = 0;
+    std::string permission = "none";
+    for (const ConfigValue &rule : rules.children) {
+        const bool isPrefix = rule.key.ends_with('*');
+        const std::string start = rule.key.substr(0, rule.key.size() - (isPrefix ? 1 : 0));
+        const std::size_t rank = ruleRank(start, isPrefix);
+        if (rank > best && ruleCovers(start, isPrefix, path)) {
+            best = rank;
+            permission = rule.text;
+        }
+    }
+    return permission;
+}
+
 } // namespace nesoi

@@ -32,4 +32,7 @@ private:
     std::vector<std::string> m_lines; ///< Trimmed. Comments are empty lines.
 };
 
+/// Returns "read", "write" or "none" for a path. rules: the field `allow` of a token.
+std::string permissionOn(const ConfigValue &rules, std::string_view path);
+
 } // namespace nesoi

@@ -5,7 +5,6 @@
 
 #include "base/offer.h"
 #include "config/value.h"
-#include "net/nodes.h"
 
 #include <map>
 #include <string>
@@ -20,9 +19,5 @@ std::map<std::string, std::string> usedApplications(const ConfigValue &host);
 /// Returns the versions that `nesoi run` has refused, with the reasons. A member `refused` of another form is the
 /// user's.
 std::map<std::string, RefusedVersion> refusedApplications(const ConfigValue &host);
-
-/// Compat(0.1.0): Logs a warning if live hosts use this application with a `nesoi run` that cannot deliver files. Sees
-/// only the hosts that the token may read.
-void warnOfOldHosts(EventLoop &loop, Nodes &nodes, const std::string &application);
 
 } // namespace nesoi

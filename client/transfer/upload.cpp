@@ -9,6 +9,7 @@
 #include "base/output.h"
 #include "base/progress.h"
 #include "base/proxy.h"
+#include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 
@@ -257,11 +258,22 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
 int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
 {
     std::optional<InterruptionNotice> notice;
-    if (!upload.isDryRun)
+    std::optional<AffectedInstances> affected;
+    Upload observed = upload;
+    if (!upload.isDryRun) {
+        affected.emplace(nodes, std::vector<std::string>{"/app"});
+        observed.changed = [&](const Change &change) {
+            upload.changed(change);
+            if (change.kind == "replaced")
+                affected->logChange(change.path);
+            else if (change.kind == "deleted")
+                affected->logDeletion(change.path);
+        };
         notice.emplace();
+    }
     bool mayHaveWritten = false;
     for (std::size_t triedNodes = 0;;) {
-        const Attempt attempt = attemptUpload(nodes, file, upload);
+        const Attempt attempt = attemptUpload(nodes, file, observed);
         triedNodes += attempt.response.failedNodes + 1;
         const HttpResponse &response = attempt.response;
         if (response.status / 100 == 2) {

@@ -188,8 +188,8 @@ class Transfers(TransferTest):
     def test_an_old_node_imports_small_files_and_is_skipped_for_large_ones(self):
         old = self.serve_old_node()
         result = self.call(None, "import", self.file, *old)
-        self.assertEqual((result.returncode, result.stdout, result.stderr),
-                         (0, "created /app/a\nreplaced /app/b\n", "nesoi: Warning: take care\n"))
+        self.assertEqual((result.returncode, result.stdout), (0, "created /app/a\nreplaced /app/b\n"))
+        self.assertRegex(result.stderr, r"\Anesoi: Warning: take care\n.*affected instances is unknown.*\n\Z")
         self.file.write_bytes(export_of({name: "x" * 600_000 for name in "ab"}))
         result = self.call(None, "import", self.file, *old)
         self.assertEqual(result.returncode, 1)

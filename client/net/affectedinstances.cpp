@@ -1,0 +1,178 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/affectedinstances.h"
+#include "base/apipath.h"
+#include "base/document.h"
+#include "base/output.h"
+#include "config/rolloutstate.h"
+#include "net/hosts.h"
+
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr std::chrono::seconds maxCountingTime{2};
+
+/// Returns an empty text if the path names neither an application nor its file.
+std::string applicationOfPath(const std::string &path)
+{
+    return matchesPath(path, {"/app/*", "/app/*/config"}) ? "/app/" + nameInPath(path) : std::string();
+}
+
+bool mayReadAllHosts(const ConfigValue &rules)
+{
+    const auto hidesHosts = [](const ConfigValue &rule) { return rule.key.starts_with("/srv") && rule.text == "none"; };
+    return permissionOn(rules, "/srv") != "none" && std::ranges::none_of(rules.children, hidesHosts);
+}
+
+} // namespace
+
+/// Reads from the first node that has current data, until the time is up.
+class AffectedInstances::Reader
+{
+public:
+    explicit Reader(Nodes &nodes)
+        : m_nodes(nodes)
+    {
+    }
+
+    /// Returns nothing if the request fails.
+    std::optional<ConfigValue> read(const std::string &path)
+    {
+        for (std::size_t node = m_failedNodes; node < m_nodes.urls.size() && hasTime(); ++node) {
+            const HttpResponse response = get((m_nodes.current + node) % m_nodes.urls.size(), path);
+            if (response.status == 200 && !response.mayBeOutdated())
+                return parseResponse(response.body);
+            if (response.status == 403 || response.status == 404)
+                break;
+            ++m_failedNodes;
+        }
+        m_hasFailed = true;
+        return std::nullopt;
+    }
+
+    [[nodiscard]] bool hasTime() const { return Clock::now() < m_end; }
+    [[nodiscard]] bool hasFailed() const { return m_hasFailed; }
+
+private:
+    HttpResponse get(std::size_t node, const std::string &path)
+    {
+        HttpRequest request;
+        request.url = path;
+        request.timeout = std::chrono::ceil<std::chrono::milliseconds>(
+            std::max<Clock::duration>(m_end - Clock::now(), std::chrono::milliseconds(1)));
+        std::optional<HttpResponse> result;
+        NodeRequest nodeRequest(m_loop, m_nodes);
+        m_loop.keepConnectionsTo(m_nodes.urls[node]);
+        nodeRequest.sendTo(node, std::move(request), [&](HttpResponse response) { result = std::move(response); });
+        while (!result)
+            m_loop.processEvents();
+        return *std::move(result);
+    }
+
+    Nodes &m_nodes;
+    EventLoop m_loop;
+    Clock::time_point m_end = Clock::now() + maxCountingTime;
+    std::size_t m_failedNodes = 0;
+    bool m_hasFailed = false;
+};
+
+AffectedInstances::AffectedInstances(Nodes &nodes, const std::vector<std::string> &paths)
+{
+    std::set<std::string> applications;
+    for (const std::string &path : paths)
+        applications.insert(path == "/app" ? "/app/" : applicationOfPath(path));
+    applications.erase("");
+    if (applications.empty())
+        return;
+    Reader reader(nodes);
+    const ConfigValue index = reader.read("/").value_or(ConfigValue());
+    search(reader, applications);
+    if (const ConfigValue *rules = index.at("token").find("allow"); rules && !mayReadAllHosts(*rules))
+        m_doubt = "the token has no permission to read all hosts";
+    else if (reader.hasFailed())
+        m_doubt = reader.hasTime() ? "no node could list the current hosts" : "counting would take too long";
+}
+
+/// Reads the services whose hosts mention one of the applications.
+void AffectedInstances::search(Reader &reader, const std::set<std::string> &applications)
+{
+    const std::string &first = *applications.begin();
+    const std::string prefix(first.begin(), std::ranges::mismatch(first, *applications.rbegin()).in1);
+    const bool isWholeName = applications.size() == 1 && first != "/app/";
+    const std::string query
+        = "/search?path=/srv&limit=1000&case=true&q=" + percentEncoded(isWholeName ? prefix + '"' : prefix);
+    std::set<std::string> services;
+    const auto readOnce = [&](const std::string &service) {
+        if (!service.empty() && services.insert(service).second)
+            readService(reader, service);
+    };
+    std::string after;
+    while (const std::optional<ConfigValue> page
+           = reader.read(after.empty() ? query : withParameter(query, "after=" + percentEncoded(after)))) {
+        for (const ConfigValue &found : page->at("resources").children)
+            readOnce(nameInPath(found.at("path").text));
+        after = page->at("next").text;
+        if (after.empty())
+            return;
+    }
+    // Compat(0.1.0): These nodes cannot search. A service often has the name of its application.
+    for (const std::string &application : applications)
+        readOnce(nameInPath(application));
+}
+
+void AffectedInstances::readService(Reader &reader, const std::string &service)
+{
+    const std::string path = "/srv/" + service;
+    const ConfigValue hosts = reader.read(path + "?alive=true").value_or(ConfigValue());
+    for (const ConfigValue &host : hosts.children) {
+        for (const auto &[application, version] : usedApplications(host)) {
+            Users &users = m_users[application];
+            ++users.count;
+            if (printCompact(host.at(host_attribute::fileSupport)) != "1")
+                users.oldHosts.push_back(path + '/' + host.key);
+        }
+    }
+}
+
+void AffectedInstances::logChange(const std::string &path)
+{
+    logCount(path, "The write of ", " without a rollout.");
+}
+
+void AffectedInstances::logDeletion(const std::string &path)
+{
+    logCount(path, "The deletion of ",
+             ". Instances keep running, but may not start again. To bring it back: nesoi undo "
+                 + applicationOfPath(path));
+}
+
+void AffectedInstances::logCount(const std::string &path, const std::string &subject, const std::string &consequence)
+{
+    const std::string application = applicationOfPath(path);
+    if (application.empty())
+        return;
+    const auto users = m_users.find(application);
+    if (const std::size_t count = users == m_users.end() ? 0 : users->second.count; count > 0)
+        log(subject + application + " reaches " + (m_doubt.empty() ? "" : "at least ") + std::to_string(count)
+            + (count == 1 ? " live instance" : " live instances") + consequence);
+    if (!m_doubt.empty() && !std::exchange(m_hasLoggedDoubt, true))
+        log("The number of affected instances is unknown, because " + m_doubt + '.');
+}
+
+void AffectedInstances::warnOfOldHosts(const std::string &path)
+{
+    if (const std::vector<std::string> &hosts = m_users[applicationOfPath(path)].oldHosts; !hosts.empty())
+        log("Warning: An old `nesoi run` writes the values as JSON instead of this file. Upgrade nesoi on "
+            + listOf(hosts, 5) + '.');
+}
+
+} // namespace nesoi
