@@ -11,6 +11,7 @@
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
+#include "rollout/rolloutstart.h"
 
 #include <algorithm>
 #include <array>
@@ -197,11 +198,8 @@ private:
         m_affected.reset(); // The fleet may change while the rollout runs.
         if (!m_printsJson)
             printPlanLine("Rollout of " + change.path + ':');
-        const RolloutResult result = startRollout(
-            m_nodes, {nameInPath(change.path), change.body, change.format, change.etag}, *m_options.rollout);
-        if (result.lacksInstances)
-            log("To store it without trying it on instances first, run nesoi apply without --rollout.");
-        m_exitCode = result.exitCode;
+        const Candidate candidate{nameInPath(change.path), change.body, *change.format, change.etag};
+        m_exitCode = startRollout(m_nodes, candidate, *m_options.rollout).exitCode;
         m_isUnknown = m_exitCode > WrongUsage; // The rollout may go on without this process.
         return m_exitCode == Success;
     }

@@ -4,6 +4,7 @@
 #include "rollout/rollout.h"
 #include "base/apipath.h"
 #include "commands/common/options.h"
+#include "rollout/rolloutstart.h"
 
 #include <memory>
 
@@ -19,6 +20,7 @@ struct RolloutArguments {
     std::string format;
     bool promotes = false;
     bool aborts = false;
+    bool skipsBatches = false;
     RolloutOptions rollout;
 };
 
@@ -42,8 +44,10 @@ int runRollout(CommonOptions &common, RolloutArguments &options)
     options.rollout.printsJson = common.printsJson;
     if (!options.file.empty())
         return rollOutFile(common.nodes, application, options.file, parseFormat(options.format), options.rollout);
-    if (options.promotes || options.aborts)
-        return endRollout(common.nodes, application, options.aborts ? RolloutEnd::Abort : RolloutEnd::Promote,
+    if (options.promotes)
+        return endRollout(common.nodes, application, RolloutEnd::Promote, options.rollout);
+    if (options.aborts)
+        return endRollout(common.nodes, application, options.skipsBatches ? RolloutEnd::AbortNow : RolloutEnd::Abort,
                           options.rollout);
     return followRollout(common.nodes, application, options.rollout);
 }
@@ -75,8 +79,12 @@ Command makeRolloutCommand(CommonOptions &common)
              .excludes = {"FILE"}},
             {.synopsis = "--abort",
              .target = &options->aborts,
-             .help = "Rolls back the change",
+             .help = "Rolls back the change, in batches",
              .excludes = {"FILE", "--promote"}},
+            {.synopsis = "--now",
+             .target = &options->skipsBatches,
+             .help = "Rolls back all instances at once, even if the\nrollback has already begun",
+             .needs = "--abort"},
             reasonOption(common), // There is no --copies: the leader writes the application, and not this client.
             showSecretsOption(options->rollout.showsSecrets),
         },

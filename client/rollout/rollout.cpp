@@ -3,70 +3,23 @@
 
 #include "rollout/rollout.h"
 #include "base/apipath.h"
-#include "base/differences.h"
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
-#include "config/configfile.h"
+#include "base/proxy.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 #include "rollout/rolloutfollower.h"
 
-#include <cstdio>
+#include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace nesoi
 {
 
-using namespace std::chrono_literals;
-
 namespace
 {
-
-constexpr int maxStartLookups = 10; ///< After a lost response; there is one in each second.
-
-HttpRequest startRequest(const Candidate &candidate, const RolloutOptions &options)
-{
-    HttpRequest request = commandRequest("POST", "/app/" + candidate.application + "/rollout");
-    if (candidate.format)
-        request.url = withParameter(request.url, "format=" + std::string(formatName(*candidate.format)));
-    request.contentType = "application/octet-stream"; // It names no format.
-    request.body = candidate.bytes;
-    request.fields.push_back("If-Match: " + candidate.etag);
-    for (const auto &[name, value] : {std::pair("steps=", options.steps), std::pair("label=", options.label),
-                                      std::pair("bake=", options.bake), std::pair("timeout=", options.timeout)}) {
-        if (!value.empty())
-            request.url = withParameter(request.url, name + percentEncoded(value));
-    }
-    return request;
-}
-
-HttpResponse fetchRollout(RolloutFollower &follower, const std::string &application)
-{
-    return follower.send(commandRequest("GET", "/app/" + application + "/rollout"));
-}
-
-bool hasCandidate(const ConfigValue &application, const Candidate &candidate)
-{
-    const std::optional<EffectiveFile> current = effectiveFile(application);
-    return current && current->file.bytes() == candidate.bytes
-        && current->file.format == candidate.format.value_or(current->file.format);
-}
-
-/// Returns the rollout that a request has started whose response was lost. earlier: the version of the last rollout
-/// before that request.
-std::optional<RolloutRecord> findLostStart(RolloutFollower &follower, const Candidate &candidate,
-                                           const std::string &earlier)
-{
-    for (int lookup = 0; lookup < maxStartLookups && follower.interruption() == 0; ++lookup) {
-        follower.waitUntil(Clock::now() + (lookup == 0 ? 0s : 1s));
-        std::optional<RolloutRecord> state = RolloutRecord::parse(fetchRollout(follower, candidate.application).body);
-        if (state && state->version > earlier
-            && hasCandidate(memberOf(parseResponse(state->text), "application"), candidate))
-            return state;
-    }
-    return std::nullopt;
-}
 
 /// Returns false if the response does not say that there is no rollout.
 bool reportNoRollout(const HttpResponse &response, const std::string &path, const RolloutOptions &options)
@@ -75,44 +28,6 @@ bool reportNoRollout(const HttpResponse &response, const std::string &path, cons
         return false;
     log(path + " has no rollout. To start one: nesoi rollout " + path + " FILE");
     return true;
-}
-
-int reportNoChange(const RolloutOptions &options)
-{
-    if (options.printsJson)
-        log("Nothing differs.");
-    else
-        std::puts("Nothing differs.");
-    return Success;
-}
-
-int reportRefusedStart(const HttpResponse &response, const std::string &path, const RolloutOptions &options)
-{
-    if (hasProblemType(response, "no-change"))
-        return reportNoChange(options);
-    if (response.status == 412) {
-        if (options.printsJson)
-            printBody(response.body);
-        log(path + " has changed since it was compared, so no rollout has started. Repeat the command.");
-        return Failure;
-    }
-    std::string advice;
-    if (hasProblemType(response, "no-instances"))
-        advice = "To store a file without trying it on instances first, use nesoi put.";
-    else if (hasProblemType(response, "rollout-running"))
-        advice = "To follow it: nesoi rollout " + path + ". To end it, add --abort or --promote.";
-    return reportRefusal(response, options.printsJson, advice);
-}
-
-/// Reports a response that has no rollout. Returns the exit code.
-int reportMissingRollout(const RolloutFollower &follower, const HttpResponse &response, const RolloutOptions &options)
-{
-    if (response.status / 100 == 2) {
-        log("The response is not a rollout. Check --node, and any proxy in front of the node.");
-        return Failure;
-    }
-    const int code = reportRefusal(response, options.printsJson);
-    return follower.interruption() != 0 ? follower.interruption() : code;
 }
 
 /// Prints who has started a rollout, and what it changes if the history has the version before it.
@@ -131,95 +46,67 @@ void printOrigin(RolloutFollower &follower, const std::string &path, const Rollo
         log("The differences are unknown: " + problemOf(response));
 }
 
-} // namespace
-
-RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const RolloutOptions &options)
+/// Returns whether instances are still returning in batches. A write of the application ends that.
+bool isRollingBack(RolloutFollower &follower, const std::string &path, const RolloutRecord &state)
 {
-    const std::string path = "/app/" + candidate.application;
-    std::fflush(stdout); // The differences are visible before the change begins.
-    RolloutFollower follower(nodes, candidate.application, options.printsJson);
-    const HttpResponse earlier = fetchRollout(follower, candidate.application);
-    if (earlier.status != 200 && earlier.status != 404)
-        return {reportMissingRollout(follower, earlier, options)};
-
-    const HttpResponse response = follower.send(startRequest(candidate, options));
-    std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
-    const bool isUnclear = response.isRepeated || response.status == 500 || follower.interruption() != 0;
-    if (!state && isUnclear)
-        state = findLostStart(follower, candidate, memberOf(parseResponse(earlier.body), "version").text);
-    if (state)
-        return {options.returnsAtOnce ? follower.show(*state) : follower.follow(*state)};
-    if (!isUnclear && response.status / 100 != 2)
-        return {reportRefusedStart(response, path, options), hasProblemType(response, "no-instances")};
-    const int code = logRefusal(response);
-    log("The rollout may have started anyway. To find out: nesoi rollout " + path);
-    return {follower.interruption() != 0 ? follower.interruption() : code};
+    return state.isRolledBack() && state.hasTurns && follower.readTurns().isReturning(state.version)
+        && follower.send(commandRequest("GET", path)).etag == state.baseTag;
 }
 
-int rollOutFile(Nodes &nodes, const std::string &application, const std::string &file,
-                std::optional<ConfigFormat> format, const RolloutOptions &options)
+} // namespace
+
+int reportRolloutRefusal(HttpResponse response, const Nodes &nodes, bool printsJson, const std::string &newOptions,
+                         std::string advice)
 {
-    Result<std::string, Error> bytes = readFile(file, maxBodyBytes);
-    if (!bytes) {
-        log(bytes.error().text);
-        return WrongUsage;
+    std::string detail = hasProblemType(response, "bad-query") ? problemOf(response) : std::string();
+    // Compat(0.2.0): These nodes do not know the parameters, and say so only with this sentence.
+    const bool isOldNode = detail.starts_with("This request has only the parameters");
+    if (!newOptions.empty() && (isOldNode || hasProblemType(response, "old-member"))) {
+        if (isOldNode)
+            response.error
+                = "This needs a newer nesoid on all nodes: upgrade " + withoutPassword(nodes.urls[nodes.current]) + '.';
+        advice = "Until then, leave out " + newOptions + '.';
+    } else if (detail.starts_with('?')) { // It begins with the name of a parameter.
+        detail.erase(std::min(detail.find(" In a URL"), detail.size()));
+        std::replace(detail.begin(), std::ranges::find(detail, ' '), '_', '-');
+        response.error = "--" + detail.substr(1);
     }
-    EventLoop loop;
-    const std::string path = "/app/" + application;
-    const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(path));
-    if (current.status == 404) {
-        log(path + " does not exist, so there is no version to roll back to. Create it with: nesoi put " + path
-            + "/config FILE");
-        return Failure;
-    }
-    if (current.status != 200)
-        return reportRefusal(current, options.printsJson);
-    const ConfigValue before = parseResponse(current.body);
-    if (!format)
-        format = isNamelessFile(file) ? effectiveFile(before).value_or(EffectiveFile()).storedFormat
-                                      : formatOfFileName(file);
-    const Candidate candidate{application, *std::move(bytes), format, current.etag};
-    if (hasCandidate(before, candidate))
-        return reportNoChange(options);
-    // The message of a node about a syntax error may quote a secret.
-    const Result<ConfigValue, Error> after = withConfigFile(before, candidate.bytes, *format);
-    if (!after) {
-        log(file + " is not valid " + std::string(formatName(*format)) + ": " + after.error().text
-            + " If it has another format, use --format.");
-        return Failure;
-    }
-    if (!options.printsJson)
-        printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(before, *after));
-    return startRollout(nodes, candidate, options).exitCode;
+    return reportRefusal(response, printsJson, advice);
 }
 
 int followRollout(Nodes &nodes, const std::string &application, const RolloutOptions &options)
 {
     const std::string path = "/app/" + application;
     RolloutFollower follower(nodes, application, options.printsJson);
-    const HttpResponse response = fetchRollout(follower, application);
+    const HttpResponse response = follower.fetch();
     if (reportNoRollout(response, path, options))
         return Failure;
     const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
     if (!state)
-        return reportMissingRollout(follower, response, options);
+        return follower.reportMissingRollout(response);
     if (!options.printsJson)
         printOrigin(follower, path, *state, ResourceChanges(nodes, path, options.showsSecrets));
-    return options.returnsAtOnce || state->hasEnded() ? follower.show(*state) : follower.follow(*state);
+    follower.warn(*state);
+    const bool follows = !options.returnsAtOnce && (!state->hasEnded() || isRollingBack(follower, path, *state));
+    return follows ? follower.follow(*state) : follower.show(*state);
 }
 
 int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, const RolloutOptions &options)
 {
-    const bool aborts = end == RolloutEnd::Abort;
+    const bool aborts = end != RolloutEnd::Promote;
     RolloutFollower follower(nodes, application, options.printsJson);
     HttpRequest request = commandRequest("POST", "/app/" + application + "/rollout/" + (aborts ? "abort" : "promote"));
+    if (end == RolloutEnd::AbortNow)
+        request.url = withParameter(request.url, "now=true");
     request.needsCurrentData = true; // A stale node may know only an earlier rollout, which has ended.
     const HttpResponse response = follower.send(std::move(request));
     if (reportNoRollout(response, "/app/" + application, options))
         return Failure;
     const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
+    if (end == RolloutEnd::AbortNow && response.status >= 400)
+        return reportRolloutRefusal(response, nodes, options.printsJson, "--now");
     if (!state)
-        return reportMissingRollout(follower, response, options);
+        return follower.reportMissingRollout(response);
     const int code = options.returnsAtOnce ? follower.show(*state) : follower.follow(*state);
     if (!aborts || follower.interruption() != 0)
         return code;

@@ -3,10 +3,8 @@
 
 #pragma once
 
-#include "config/format.h"
 #include "net/nodes.h"
 
-#include <optional>
 #include <string>
 
 namespace nesoi
@@ -18,36 +16,23 @@ struct RolloutOptions {
     std::string label;
     std::string bake;
     std::string timeout;
+    std::string maxUnavailable;
+    std::string tolerate;
+    bool allowsUntested = false; ///< Stores a change that no instance can try.
     bool returnsAtOnce = false; ///< Does not wait for the end.
     bool showsSecrets = false; ///< In differences
     bool printsJson = false; ///< Prints only the last state of the rollout, as the node sends it.
 };
 
-/// A new configuration file for an application that exists.
-struct Candidate {
-    std::string application;
-    std::string bytes;
-    std::optional<ConfigFormat> format; ///< Nothing: the present one
-    std::string etag; ///< Of the version of the application that it replaces
-};
-
-struct RolloutResult {
-    int exitCode = 0; ///< 0 if it was promoted, or if nothing differs
-    bool lacksInstances = false; ///< It has not started, because no instance could try the change.
-};
-
-/// Starts a rollout, and prints its steps and its end.
-RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const RolloutOptions &options);
-
-/// Shows how a file differs from the configuration of an application, and rolls it out. Returns the exit code.
-/// format: if there is none, the name of the file decides, or else the present format stays.
-int rollOutFile(Nodes &nodes, const std::string &application, const std::string &file,
-                std::optional<ConfigFormat> format, const RolloutOptions &options);
+/// Reports why a node has refused to start or end a rollout, in terms of options. Returns the exit code.
+/// newOptions: those of the request that need release 0.3.0 on all nodes; may be empty.
+int reportRolloutRefusal(HttpResponse response, const Nodes &nodes, bool printsJson, const std::string &newOptions,
+                         std::string advice = {});
 
 /// Follows the last rollout of an application, or shows it if it has ended. Returns the exit code.
 int followRollout(Nodes &nodes, const std::string &application, const RolloutOptions &options);
 
-enum class RolloutEnd { Promote, Abort };
+enum class RolloutEnd { Promote, Abort, AbortNow };
 
 /// Ends the running rollout of an application. Returns the exit code, which is 0 if it has ended in this way.
 int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, const RolloutOptions &options);

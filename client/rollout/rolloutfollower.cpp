@@ -8,10 +8,12 @@
 #include "base/output.h"
 #include "config/rolloutstate.h"
 #include "net/hosts.h"
+#include "net/refusal.h"
 
 #include <sys/signalfd.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -25,6 +27,8 @@ namespace
 
 constexpr std::chrono::seconds rolloutPoll = 5s; ///< Short, because only its end shows that a machine was switched off
 constexpr std::chrono::milliseconds rolloutRequestInterval = 500ms; ///< Also if a node does not wait
+constexpr std::chrono::seconds batchMargin = 10s; ///< The leader may release a batch this much later than the timeout.
+constexpr std::size_t maxReportLookups = 50; ///< In one inspection of the hosts
 
 bool isRefusedAccess(const HttpResponse &response)
 {
@@ -37,6 +41,8 @@ RolloutFollower::RolloutFollower(Nodes &nodes, std::string application, bool pri
     : m_nodes(nodes)
     , m_application("/app/" + std::move(application))
     , m_printsJson(printsJson)
+    , m_turnsWatch(m_loop, nodes, m_application + "/rollout/turns",
+                   [this](const HttpResponse &response) { receiveTurns(response); })
 {
     sigprocmask(SIG_SETMASK, nullptr, &m_earlierSignalMask);
     sigset_t signals;
@@ -80,6 +86,47 @@ HttpResponse RolloutFollower::get(const std::string &path)
     return send(std::move(request));
 }
 
+HttpResponse RolloutFollower::fetch()
+{
+    return send(commandRequest("GET", m_application + "/rollout"));
+}
+
+int RolloutFollower::reportMissingRollout(const HttpResponse &response) const
+{
+    if (response.status / 100 == 2) {
+        log("The response is not a rollout. Check --node, and any proxy in front of the node.");
+        return Failure;
+    }
+    const int code = reportRefusal(response, m_printsJson);
+    return m_signal != 0 ? interruption() : code;
+}
+
+const RolloutTurns &RolloutFollower::readTurns()
+{
+    receiveTurns(get(m_application + "/rollout/turns"));
+    return m_turns;
+}
+
+void RolloutFollower::receiveTurns(const HttpResponse &response)
+{
+    const RolloutTurns turns = RolloutTurns::parse(parseResponse(response.body));
+    if (response.status != 200 || turns.progress() <= m_turns.progress())
+        return;
+    m_turns = turns;
+    if (turns.phase == RolloutTurns::Phase::Trying)
+        m_lastTrial = turns;
+    if (turns.isTrying(m_state.version, m_state.step) && !m_state.hasEnded())
+        notify(RolloutReport(m_state).substituteLine(turns.count));
+}
+
+void RolloutFollower::warn(const RolloutRecord &state)
+{
+    if (!state.hasEnded() && !std::exchange(m_hasWarned, true)) {
+        for (const std::string &warning : RolloutReport(state).warnings())
+            log("Warning: " + warning);
+    }
+}
+
 /// Waits a few seconds for another state than that of the last response.
 HttpResponse RolloutFollower::poll()
 {
@@ -95,11 +142,13 @@ HttpResponse RolloutFollower::poll()
 
 int RolloutFollower::show(RolloutRecord state)
 {
-    m_state = std::move(state);
+    m_state = state;
     printPassedSteps();
     Recovery recovery; // The present health of the hosts says nothing about an old rollout.
-    if (m_state.phase == RolloutState::TakenBack)
+    if (m_state.phase == RolloutState::TakenBack) {
         recovery.refusal = inspectHosts().refusal;
+        m_state = std::move(state);
+    }
     const int code = finish(recovery);
     if (!m_state.hasEnded())
         logHowToGoOn();
@@ -111,12 +160,17 @@ int RolloutFollower::follow(RolloutRecord state)
     m_state = std::move(state);
     m_waitingSince = Clock::now();
     printPassedSteps();
+    if (m_state.hasTurns) {
+        readTurns(); // After an abort, they soon forget which hosts were absent.
+        m_turnsWatch.start();
+    }
     showProgress();
     if (const std::optional<int> code = awaitEnd())
         return *code;
-    const Recovery recovery = awaitRecovery();
-    const int code = finish(recovery);
-    if (!recovery.unknown.empty() && m_signal == 0)
+    awaitRecovery();
+    m_turnsWatch.stop();
+    const int code = finish(m_recovery);
+    if (!m_recovery.unknown.empty() && m_signal == 0)
         log("The hosts cannot be read: " + m_serviceProblem);
     return m_signal != 0 ? interruption() : code;
 }
@@ -188,71 +242,151 @@ void RolloutFollower::advanceTo(const std::optional<RolloutRecord> &state)
     printPassedSteps();
 }
 
-Recovery RolloutFollower::awaitRecovery()
+/// Waits as long as the rollback makes progress. Each batch may take the whole timeout.
+void RolloutFollower::awaitRecovery()
 {
-    using enum RolloutState;
     m_waitingSince = Clock::now();
-    Recovery recovery;
-    while (m_state.phase == TakenBack || m_state.phase == Aborted) {
+    Clock::time_point lastProgress = m_waitingSince;
+    RolloutTurns turns = m_turns;
+    for (std::size_t maxHealthy = 0; m_state.isRolledBack();) {
         Recovery latest = inspectHosts();
         if (m_signal != 0) // The responses are missing.
             break;
-        recovery = std::move(latest);
+        m_recovery = std::move(latest);
+        if (m_recovery.healthy.size() > maxHealthy || m_turns.progress() > turns.progress())
+            lastProgress = Clock::now();
+        maxHealthy = std::max(maxHealthy, m_recovery.healthy.size());
+        turns = m_turns;
+        printPassedSteps();
         // Another node may have promoted it at the same time, and that wins.
         advanceTo(RolloutRecord::parse(get(m_application + "/rollout").body));
-        const bool isSettled = recovery.missing.empty() && (recovery.unknown.empty() || m_lacksRights);
-        if (isSettled || Clock::now() > m_waitingSince + m_state.timeout)
+        const bool isSettled = m_recovery.missing.empty() && (m_recovery.unknown.empty() || m_lacksRights);
+        if (isSettled || Clock::now() > lastProgress + m_state.timeout + (awaitsBatches() ? batchMargin : 0s))
             break;
+        if (awaitsBatches() && m_turns.isReturning(m_state.version) && m_recovery.missing.size() > 1)
+            notify("Healthy instances roll back in batches. To roll all of them back at once: nesoi rollout "
+                   + m_application + " --abort --now");
         waitUntil(Clock::now() + rolloutRequestInterval);
     }
-    return recovery;
 }
 
+bool RolloutFollower::awaitsBatches() const
+{
+    return m_state.hasTurns && !m_state.returnsNow && m_turns.version <= m_state.version
+        && !m_turns.hasReturned(m_state.version);
+}
+
+/// Also corrects the state, which does not know all hosts that have got the candidate or have gone.
 Recovery RolloutFollower::inspectHosts()
 {
     Recovery recovery;
-    std::map<std::string, ConfigValue> services; // Null if a service cannot be read
-    for (const std::string &path : m_state.reachedHosts()) {
+    std::map<std::string, std::optional<JsonMembers>> services;
+    std::vector<std::string> absent;
+    for (const std::string &path : m_state.remainingHosts()) {
         const auto [service, isNew] = services.try_emplace(nameInPath(path));
         if (isNew)
             service->second = fetchLiveHosts(service->first);
-        if (service->second.type != ConfigValue::Type::Object) {
-            recovery.unknown.push_back(path);
+        if (!service->second) {
+            if (m_state.reached.contains(path))
+                recovery.unknown.push_back(path);
             continue;
         }
-        const ConfigValue &host = memberOf(service->second, path.substr(path.rfind('/') + 1));
+        const ConfigValue &host = (*service->second)[path.substr(path.rfind('/') + 1)];
+        const std::string used = usedApplications(host)[m_application];
+        if (used == m_state.version)
+            m_state.reached.insert(path);
+        if (!m_state.reached.contains(path))
+            continue;
         const ConfigValue &refusal = memberOf(memberOf(host, host_attribute::refused), m_application);
         const bool hasRefused = memberOf(refusal, "version").text == m_state.version;
         if (hasRefused && path == m_state.failure.host)
             recovery.refusal = {path, memberOf(refusal, "cause").text, memberOf(refusal, "detail").text};
+        if (host.type == ConfigValue::Type::Null && path != m_state.failure.host) {
+            absent.push_back(path);
+            continue;
+        }
         // A host that fails sends nothing, so its record from before the change is alive until the ttl has passed.
         const bool isRecent = hasRefused || memberOf(host, "updated_at").text > m_state.endedAt;
-        const std::string used = usedApplications(host)[m_application];
         (isRecent && !used.empty() && used != m_state.version ? recovery.healthy : recovery.missing).push_back(path);
     }
+    std::ranges::copy(skipGoneHosts(absent), std::back_inserter(recovery.missing));
     return recovery;
 }
 
-/// Returns null if the request fails.
-ConfigValue RolloutFollower::fetchLiveHosts(const std::string &service)
+/// Skips the hosts that were gone at their turn, or were stopped. Returns the others, which may be restarting.
+std::vector<std::string> RolloutFollower::skipGoneHosts(const std::vector<std::string> &absent)
+{
+    if (!m_state.hasTurns)
+        return absent;
+    std::set<std::string> dead;
+    if (m_lastTrial.version == m_state.version)
+        dead.insert(m_lastTrial.absent.begin(), m_lastTrial.absent.end());
+    std::size_t lookups = 0;
+    const auto wasStopped = [&](const std::string &host) {
+        const ConfigValue report = parseResponse(++lookups <= maxReportLookups ? get(host + "/report").body : "");
+        return report.at(host_attribute::stopped).at(m_application).text >= m_state.version;
+    };
+    std::vector<std::string> others;
+    for (const std::string &host : absent) {
+        if (dead.contains(host) || wasStopped(host))
+            m_state.skipped.push_back({host, dead.contains(host) ? "dead" : "stopped", {}});
+        else
+            others.push_back(host);
+    }
+    return others;
+}
+
+/// Returns nothing if the request fails.
+std::optional<JsonMembers> RolloutFollower::fetchLiveHosts(const std::string &service)
 {
     const HttpResponse response = get("/srv/" + service + "?alive=true");
-    if (response.status == 200)
-        return parseResponse(response.body);
+    if (ConfigValue list = parseResponse(response.body);
+        response.status == 200 && list.type == ConfigValue::Type::Object) {
+        JsonMembers hosts;
+        for (ConfigValue &host : list.children) {
+            ConfigValue &place = hosts[host.key];
+            place = std::move(host);
+        }
+        return hosts;
+    }
     m_serviceProblem = problemOf(response);
     m_lacksRights = isRefusedAccess(response);
-    return {};
+    return std::nullopt;
+}
+
+std::string RolloutFollower::describeWaiting() const
+{
+    const auto share
+        = [](std::size_t part, std::size_t all) { return std::to_string(part) + " of " + std::to_string(all); };
+    if (m_state.hasEnded()) {
+        const std::size_t all = m_recovery.healthy.size() + m_recovery.missing.size() + m_recovery.unknown.size();
+        return all == 0 ? "not promoted"
+                        : "rolling back: " + share(m_recovery.healthy.size(), all) + " instances are healthy again";
+    }
+    const std::string step = "step " + share(m_state.step, m_state.steps.size());
+    if (m_turns.phase == RolloutTurns::Phase::Returning && m_turns.version < m_state.version)
+        return step + " begins after the previous rollback";
+    const std::size_t begin = m_state.hostsInSteps(m_state.step - 1);
+    const std::size_t end = m_state.hostsInSteps(m_state.step);
+    if (m_turns.isTrying(m_state.version, m_state.step) && m_turns.count >= begin && m_turns.count < end)
+        return step + ": " + share(m_turns.count - begin, end - begin) + " instances have had their turn";
+    return step + " must be healthy for " + m_state.bake.substr(0, 10) + " s";
 }
 
 void RolloutFollower::showProgress()
 {
     m_ticker.start(1s);
     const auto waited = std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - m_waitingSince);
-    const std::string subject = m_state.hasEnded()
-        ? "not promoted; waiting until the instances are healthy again"
-        : "step " + std::to_string(m_state.step) + " of " + std::to_string(m_state.steps.size())
-            + " must be healthy for " + m_state.bake.substr(0, 10) + " s; waiting";
-    m_progress.show(subject + ", " + std::to_string(waited.count()) + " s");
+    m_progress.show(describeWaiting() + "; waiting, " + std::to_string(waited.count()) + " s");
+}
+
+/// Logs a message, unless it is empty or was the last one.
+void RolloutFollower::notify(const std::string &message)
+{
+    if (message.empty() || std::exchange(m_notice, message) == message)
+        return;
+    m_progress.clear();
+    log(message);
 }
 
 void RolloutFollower::printLine(const std::string &line)
@@ -262,16 +396,29 @@ void RolloutFollower::printLine(const std::string &line)
         printLines({line});
 }
 
+/// Returns the hosts that are not printed yet.
+std::vector<RolloutRecord::HostCause> RolloutFollower::takeUnnamed(const std::vector<RolloutRecord::HostCause> &hosts)
+{
+    std::vector<RolloutRecord::HostCause> unnamed;
+    for (const RolloutRecord::HostCause &entry : hosts) {
+        if (m_named.insert(entry.host + ' ' + entry.cause).second)
+            unnamed.push_back(entry);
+    }
+    return unnamed;
+}
+
 void RolloutFollower::printPassedSteps()
 {
     const RolloutReport report(m_state);
     // Hosts that end before their step are added later.
-    for (const std::string &line : report.skippedLines(std::exchange(m_skipped, m_state.skipped.size())))
+    for (const std::string &line : report.skippedLines(takeUnnamed(m_state.skipped)))
         printLine(line);
     for (; m_step < m_state.step; ++m_step) {
         printLine(report.stepLine(m_step));
         m_waitingSince = Clock::now();
     }
+    for (const std::string &line : report.toleratedLines(takeUnnamed(m_state.tolerated)))
+        printLine(line);
 }
 
 int RolloutFollower::finish(const Recovery &recovery)

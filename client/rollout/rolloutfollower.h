@@ -3,8 +3,9 @@
 
 #pragma once
 
+#include "base/document.h"
 #include "base/progress.h"
-#include "config/value.h"
+#include "config/rolloutturns.h"
 #include "net/nodes.h"
 #include "rollout/rolloutrecord.h"
 #include "rollout/rolloutreport.h"
@@ -12,7 +13,9 @@
 #include <csignal>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
+#include <vector>
 
 namespace nesoi
 {
@@ -37,6 +40,15 @@ public:
     /// Returns the exit code if a signal has come, and otherwise 0.
     [[nodiscard]] int interruption() const { return m_signal == 0 ? 0 : 128 + m_signal; }
 
+    /// Reads the last rollout of the application.
+    HttpResponse fetch();
+    /// Reports a response that has no rollout.
+    [[nodiscard]] int reportMissingRollout(const HttpResponse &response) const;
+    /// Reads which instances have had their turn.
+    const RolloutTurns &readTurns();
+    /// Logs what weakens the trial. Only the first call has an effect.
+    void warn(const RolloutRecord &state);
+
     /// Prints the rollout as it is. The exit code is 0 if it runs or was promoted.
     int show(RolloutRecord state);
     /// Waits for the end, and then until the instances have left a candidate that was not promoted.
@@ -50,11 +62,17 @@ private:
     int giveUp(const HttpResponse &response, bool isReplaced);
     std::optional<RolloutRecord> findInHistory();
     void advanceTo(const std::optional<RolloutRecord> &state);
-    Recovery awaitRecovery();
+    void receiveTurns(const HttpResponse &response);
+    void awaitRecovery();
+    [[nodiscard]] bool awaitsBatches() const;
+    std::vector<std::string> skipGoneHosts(const std::vector<std::string> &absent);
     Recovery inspectHosts();
-    ConfigValue fetchLiveHosts(const std::string &service);
+    std::optional<JsonMembers> fetchLiveHosts(const std::string &service);
+    [[nodiscard]] std::string describeWaiting() const;
     void showProgress();
+    void notify(const std::string &message);
     void printLine(const std::string &line);
+    std::vector<RolloutRecord::HostCause> takeUnnamed(const std::vector<RolloutRecord::HostCause> &hosts);
     void printPassedSteps();
     int finish(const Recovery &recovery);
     void logHowToGoOn() const;
@@ -68,7 +86,13 @@ private:
     RolloutRecord m_state; ///< The furthest one that a node has sent
     std::string m_etag; ///< Of the last response, which may have had an older state
     std::size_t m_step = 1; ///< All steps before this one are printed.
-    std::size_t m_skipped = 0; ///< The number of skipped hosts that are printed
+    std::set<std::string> m_named; ///< The skipped and tolerated hosts that are printed, each with its cause
+    std::string m_notice; ///< The last message of notify()
+    bool m_hasWarned = false;
+    ResourceWatch m_turnsWatch;
+    RolloutTurns m_turns; ///< The furthest ones that a node has sent
+    RolloutTurns m_lastTrial; ///< The furthest ones of the phase Trying
+    Recovery m_recovery; ///< The last findings during a rollback
     Clock::time_point m_waitingSince; ///< For the present step, or for the recovery
     std::string m_serviceProblem; ///< Why the hosts could not be read; may be empty
     bool m_lacksRights = false; ///< The token must not read the hosts.

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
+#include <iterator>
 #include <tuple>
 
 namespace nesoi
@@ -27,6 +28,35 @@ bool isHostPath(const std::string &path)
     return matchesPath(path, {"/srv/*/*"}) && isName(nameInPath(path));
 }
 
+std::vector<std::string> parseHostPaths(const ConfigValue &array)
+{
+    std::vector<std::string> hosts;
+    hosts.reserve(array.children.size());
+    for (const ConfigValue &host : array.children)
+        hosts.push_back(host.text);
+    return hosts;
+}
+
+/// turns: the field `reached`, which counts through all steps. Without it, all hosts of the begun steps were reached.
+std::set<std::string> findReachedHosts(const RolloutRecord &state, const ConfigValue *turns)
+{
+    const std::set<std::string> oldClients(state.oldClients.begin(), state.oldClients.end());
+    const std::size_t begun = state.hostsInSteps(state.step);
+    const std::size_t given = turns ? std::strtoul(turns->text.c_str(), nullptr, 10) : begun;
+    std::set<std::string> reached{state.failure.host};
+    for (const RolloutRecord::HostCause &tolerated : state.tolerated)
+        reached.insert(tolerated.host);
+    std::size_t index = 0;
+    for (const std::vector<std::string> &hosts : state.steps) {
+        for (const std::string &host : hosts) {
+            if (index++ < (oldClients.contains(host) ? begun : given))
+                reached.insert(host);
+        }
+    }
+    reached.erase("");
+    return reached;
+}
+
 } // namespace
 
 std::optional<RolloutRecord> RolloutRecord::parse(std::string_view text)
@@ -37,9 +67,7 @@ std::optional<RolloutRecord> RolloutRecord::parse(std::string_view text)
     state.version = memberOf(json, "version").text;
     state.step = std::strtoul(memberOf(json, "step").text.c_str(), nullptr, 10);
     for (const ConfigValue &step : memberOf(json, "steps").children) {
-        std::vector<std::string> &hosts = state.steps.emplace_back();
-        for (const ConfigValue &host : step.children)
-            hosts.push_back(host.text);
+        const std::vector<std::string> &hosts = state.steps.emplace_back(parseHostPaths(step));
         if (hosts.empty() || !std::ranges::all_of(hosts, isHostPath))
             return std::nullopt;
     }
@@ -49,6 +77,14 @@ std::optional<RolloutRecord> RolloutRecord::parse(std::string_view text)
     for (const ConfigValue &host : memberOf(json, "skipped").children)
         state.skipped.push_back(parseHostCause(host));
     state.failure = parseHostCause(memberOf(json, "failure"));
+    for (const ConfigValue &host : memberOf(json, "tolerated").children)
+        state.tolerated.push_back(parseHostCause(host));
+    state.unproven = parseHostPaths(memberOf(json, "unproven"));
+    state.oldClients = parseHostPaths(memberOf(json, "old_clients"));
+    state.reached = findReachedHosts(state, json.find("reached"));
+    state.hasTurns = json.find("max_unavailable") != nullptr;
+    state.returnsNow = memberOf(json, "now").text == "true";
+    state.baseTag = memberOf(json, "base_tag").text;
     state.bake = memberOf(json, "bake").text;
     if (const double seconds = std::strtod(memberOf(json, "timeout").text.c_str(), nullptr); seconds > 0)
         state.timeout = std::chrono::seconds(std::lround(std::clamp(seconds, 1.0, 604800.0)));
@@ -62,11 +98,23 @@ bool RolloutRecord::isAheadOf(const RolloutRecord &other) const
     return version == other.version && std::tie(phase, step) > std::tie(other.phase, other.step);
 }
 
-std::vector<std::string> RolloutRecord::reachedHosts() const
+std::vector<std::string> RolloutRecord::remainingHosts() const
 {
-    std::vector<std::string> hosts;
-    for (std::size_t index = 0; index < step; ++index)
-        hosts.insert(hosts.end(), steps[index].begin(), steps[index].end());
+    std::set<std::string_view> gone;
+    for (const HostCause &entry : skipped)
+        gone.insert(entry.host);
+    std::vector<std::string> remaining;
+    for (const std::vector<std::string> &hosts : steps)
+        std::ranges::copy_if(hosts, std::back_inserter(remaining),
+                             [&gone](const std::string &host) { return !gone.contains(host); });
+    return remaining;
+}
+
+std::size_t RolloutRecord::hostsInSteps(std::size_t count) const
+{
+    std::size_t hosts = 0;
+    for (std::size_t index = 0; index < count; ++index)
+        hosts += steps[index].size();
     return hosts;
 }
 

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,7 +29,14 @@ struct RolloutRecord {
     RolloutState phase = RolloutState::Running;
     std::size_t step = 1; ///< From 1 to the number of steps
     std::vector<std::vector<std::string>> steps; ///< The paths of the hosts that each step adds
-    std::vector<HostCause> skipped;
+    std::vector<HostCause> skipped; ///< A host that has gone during the rollout may also be in a step.
+    std::vector<HostCause> tolerated;
+    std::set<std::string> reached; ///< The hosts that have had their turn. It is exact only after the end.
+    std::vector<std::string> unproven; ///< The hosts that cannot show that they have loaded the candidate
+    std::vector<std::string> oldClients; ///< Compat(0.2.0): These hosts change with their whole step.
+    bool hasTurns = false; ///< Compat(0.2.0): False if such a node was in the cluster at the start.
+    bool returnsNow = false; ///< It was aborted without batches.
+    std::string baseTag; ///< The ETag of the application that the candidate replaces
     HostCause failure; ///< Empty unless it was taken back
     std::string bake; ///< Seconds
     std::chrono::seconds timeout{60}; ///< How long an instance may take to be healthy with another version
@@ -39,10 +47,16 @@ struct RolloutRecord {
     static std::optional<RolloutRecord> parse(std::string_view text);
 
     [[nodiscard]] bool hasEnded() const { return phase > RolloutState::Promoting; }
+    [[nodiscard]] bool isRolledBack() const
+    {
+        return phase == RolloutState::Aborted || phase == RolloutState::TakenBack;
+    }
     /// Returns whether this is the same rollout as the other one, and has come further.
     [[nodiscard]] bool isAheadOf(const RolloutRecord &other) const;
-    /// Returns the hosts of all steps that have begun.
-    [[nodiscard]] std::vector<std::string> reachedHosts() const;
+    /// Returns the hosts of all steps, without those that have gone during the rollout.
+    [[nodiscard]] std::vector<std::string> remainingHosts() const;
+    /// Returns how many hosts the first steps have.
+    [[nodiscard]] std::size_t hostsInSteps(std::size_t count) const;
 };
 
 } // namespace nesoi

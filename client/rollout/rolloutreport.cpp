@@ -3,10 +3,13 @@
 
 #include "rollout/rolloutreport.h"
 #include "base/apipath.h"
+#include "base/output.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
+#include <utility>
 
 namespace nesoi
 {
@@ -32,16 +35,23 @@ std::string describeFailure(const RolloutRecord::HostCause &failure)
                                          : found->second + ", " + failure.detail.substr(exitCode, 30);
 }
 
-std::string describeSkipping(const std::string &cause)
+std::string describeToleratedFailure(const RolloutRecord::HostCause &failure)
+{
+    const std::string sentence = describeFailure(failure);
+    return sentence.substr(0, sentence.find_last_not_of('.') + 1);
+}
+
+std::string describeSkipping(const RolloutRecord::HostCause &skipped)
 {
     static const std::map<std::string, std::string> phrases{
         {"old-client", "nesoi is too old for rollouts"}, // Compat(0.1.0): Its `nesoi run` tries no candidates.
         {"no-reload", "the program does not reload its configuration"},
         {"dead", "not alive"},
+        {"stopped", "stopped during the rollout"},
         {"maintenance", "out of service"},
     };
-    const auto found = phrases.find(cause);
-    return found != phrases.end() ? found->second : cause;
+    const auto found = phrases.find(skipped.cause);
+    return found != phrases.end() ? found->second : skipped.cause;
 }
 
 } // namespace
@@ -51,14 +61,11 @@ RolloutReport::RolloutReport(const RolloutRecord &state)
 {
     std::set<std::string> services;
     for (const std::vector<std::string> &hosts : state.steps) {
-        m_instances += hosts.size();
         for (const std::string &host : hosts)
             services.insert(nameInPath(host));
     }
-    for (const RolloutRecord::HostCause &skipped : state.skipped) {
-        m_instances += skipped.cause == "dead" ? 0U : 1U;
+    for (const RolloutRecord::HostCause &skipped : state.skipped)
         services.insert(nameInPath(skipped.host));
-    }
     m_hasOneService = services.size() == 1;
 }
 
@@ -67,24 +74,82 @@ std::string RolloutReport::nameOf(const std::string &host) const
     return m_hasOneService ? host.substr(host.rfind('/') + 1) : host;
 }
 
-std::string RolloutReport::namesOf(const std::vector<std::string> &hosts, std::size_t maxNamed) const
+std::string RolloutReport::namesOf(const std::vector<std::string> &hosts) const
 {
-    std::string names;
-    for (std::size_t index = 0; index < std::min(hosts.size(), maxNamed); ++index)
-        names += (index == 0 ? "" : ", ") + nameOf(hosts[index]);
-    return hosts.size() > maxNamed ? names + " and " + std::to_string(hosts.size() - maxNamed) + " more" : names;
+    std::vector<std::string> names(hosts.size());
+    std::ranges::transform(hosts, names.begin(), [this](const std::string &host) { return nameOf(host); });
+    return listOf(names);
 }
 
-std::vector<std::string> RolloutReport::skippedLines(std::size_t first) const
+std::vector<std::string> RolloutReport::skippedServices() const
 {
-    std::map<std::string, std::vector<std::string>> hostsByCause;
-    for (std::size_t index = first; index < m_state.skipped.size(); ++index)
-        hostsByCause[m_state.skipped[index].cause].push_back(m_state.skipped[index].host);
+    std::set<std::string> services;
+    for (const RolloutRecord::HostCause &skipped : m_state.skipped)
+        services.insert("/srv/" + nameInPath(skipped.host));
+    for (const std::vector<std::string> &hosts : m_state.steps) {
+        for (const std::string &host : hosts)
+            services.erase("/srv/" + nameInPath(host));
+    }
+    return {services.begin(), services.end()};
+}
+
+std::vector<std::string> RolloutReport::warnings() const
+{
+    std::vector<std::string> lines;
+    if (const std::vector<std::string> services = skippedServices(); !services.empty())
+        lines.push_back("The rollout skips all instances of " + listOf(services)
+                        + ". They get the change untested when it is promoted.");
+    // Compat(0.2.0): Its nodes give no turns, and its instances take none.
+    if (!m_state.hasTurns)
+        lines.emplace_back("A node runs an older release, so the rollout uses the old rules: the instances of a step "
+                           "change at once, and so do all instances in a rollback. Upgrade nesoid on all nodes.");
+    if (!m_state.oldClients.empty())
+        lines.push_back("Instances with nesoi 0.2.0 change with their whole step, and roll back at once. Upgrade nesoi "
+                        "on "
+                        + namesOf(m_state.oldClients) + '.');
+    if (!m_state.unproven.empty())
+        lines.push_back(namesOf(m_state.unproven)
+                        + " cannot show that the program has loaded the file, and may pass without trying it. Give "
+                          "nesoi run --on-change restart, or --check-proves-reload with a health check that fails "
+                          "after a rejected reload.");
+    return lines;
+}
+
+std::vector<std::string> RolloutReport::linesByCause(const std::string &title,
+                                                     const std::vector<RolloutRecord::HostCause> &hosts,
+                                                     std::string (*describe)(const RolloutRecord::HostCause &)) const
+{
+    std::map<std::pair<std::string, std::string>, std::vector<std::string>> hostsByCause;
+    for (const RolloutRecord::HostCause &entry : hosts)
+        hostsByCause[{entry.cause, describe(entry)}].push_back(entry.host);
     std::vector<std::string> lines;
     lines.reserve(hostsByCause.size());
-    for (const auto &[cause, hosts] : hostsByCause)
-        lines.push_back("Skipped: " + namesOf(hosts, hosts.size()) + " (" + describeSkipping(cause) + ").");
+    for (const auto &[cause, paths] : hostsByCause)
+        lines.push_back(title + namesOf(paths) + " (" + cause.second + ").");
     return lines;
+}
+
+std::vector<std::string> RolloutReport::skippedLines(const std::vector<RolloutRecord::HostCause> &hosts) const
+{
+    return linesByCause("Skipped: ", hosts, describeSkipping);
+}
+
+std::vector<std::string> RolloutReport::toleratedLines(const std::vector<RolloutRecord::HostCause> &hosts) const
+{
+    return linesByCause("Tolerated: ", hosts, describeToleratedFailure);
+}
+
+std::string RolloutReport::substituteLine(std::size_t turns) const
+{
+    std::size_t end = m_state.hostsInSteps(m_state.step);
+    for (std::size_t step = m_state.step; step < m_state.steps.size() && turns > end; ++step) {
+        const std::vector<std::string> &hosts = m_state.steps[step];
+        if (turns <= end + hosts.size())
+            return "No instance of step " + std::to_string(m_state.step) + " is left, so "
+                + nameOf(hosts[turns - end - 1]) + (m_state.step == 1 ? " is the canary." : " takes their place.");
+        end += hosts.size();
+    }
+    return {};
 }
 
 std::string RolloutReport::stepLine(std::size_t step, const Recovery &recovery) const
@@ -124,10 +189,19 @@ std::string RolloutReport::healthOf(const Recovery &recovery) const
 std::string RolloutReport::endLine(const Recovery &recovery) const
 {
     using enum RolloutState;
-    const std::size_t others = m_instances - m_state.reachedHosts().size();
-    const std::string share = ' ' + std::to_string(others) + " of " + std::to_string(m_instances) + " instances ";
-    if (m_state.phase == Promoted)
-        return "Promoted. The change is stored." + (others > 0 ? share + "did not try it first." : "");
+    const auto isAlive
+        = [](const RolloutRecord::HostCause &skipped) { return skipped.cause != "dead" && skipped.cause != "stopped"; };
+    const auto isReached = [this](const std::string &host) { return m_state.reached.contains(host); };
+    const std::vector<std::string> hosts = m_state.remainingHosts();
+    const auto instances = std::ssize(hosts) + std::ranges::count_if(m_state.skipped, isAlive);
+    const auto others = instances - std::ranges::count_if(hosts, isReached);
+    const std::string ofAll = " of " + std::to_string(instances) + " instances ";
+    const std::string share = ' ' + std::to_string(others) + ofAll;
+    if (m_state.phase == Promoted) {
+        const std::string failed = ' ' + std::to_string(m_state.tolerated.size()) + ofAll + "failed with it.";
+        return "Promoted. The change is stored." + (others > 0 ? share + "did not try it first." : "")
+            + (m_state.tolerated.empty() ? "" : failed);
+    }
     const std::string spared = others > 0 ? share + "never got the change." : "";
     if (m_state.phase == Superseded)
         return "Superseded by another change of the application." + spared;

@@ -27,8 +27,13 @@ public:
     /// The state must outlive the report.
     explicit RolloutReport(const RolloutRecord &state);
 
-    /// Returns a line for each cause for which hosts are skipped. first: the index of the first host to name.
-    [[nodiscard]] std::vector<std::string> skippedLines(std::size_t first) const;
+    /// Returns what weakens the trial, and what to do about it.
+    [[nodiscard]] std::vector<std::string> warnings() const;
+    /// Return a line for each cause for which some of these hosts are skipped, or have failed.
+    [[nodiscard]] std::vector<std::string> skippedLines(const std::vector<RolloutRecord::HostCause> &hosts) const;
+    [[nodiscard]] std::vector<std::string> toleratedLines(const std::vector<RolloutRecord::HostCause> &hosts) const;
+    /// Returns which host stands in for a step whose hosts are gone, or an empty text. turns: RolloutTurns::count.
+    [[nodiscard]] std::string substituteLine(std::size_t turns) const;
     /// Returns the line of a step that has begun. It counts from 1.
     [[nodiscard]] std::string stepLine(std::size_t step, const Recovery &recovery = {}) const;
     /// Returns the last line of a rollout that has ended.
@@ -36,12 +41,15 @@ public:
 
 private:
     [[nodiscard]] std::string nameOf(const std::string &host) const;
-    [[nodiscard]] std::string namesOf(const std::vector<std::string> &hosts, std::size_t maxNamed = 10) const;
+    [[nodiscard]] std::string namesOf(const std::vector<std::string> &hosts) const;
+    [[nodiscard]] std::vector<std::string>
+    linesByCause(const std::string &title, const std::vector<RolloutRecord::HostCause> &hosts,
+                 std::string (*describe)(const RolloutRecord::HostCause &)) const;
+    [[nodiscard]] std::vector<std::string> skippedServices() const;
     [[nodiscard]] std::string outcomeOfLastStep(const Recovery &recovery) const;
     [[nodiscard]] std::string healthOf(const Recovery &recovery) const;
 
     const RolloutRecord &m_state;
-    std::size_t m_instances = 0; ///< Also the skipped ones that are alive
     bool m_hasOneService = true;
 };
 

@@ -297,6 +297,12 @@ class ApplyingRollouts(FolderTest):
         self.assertEqual((self.node.get(SHOP)["config"], self.node.get(SCHEMA)), ({"a": 1}, requiring("a")))
 
         self.write({"shop.json": {"b": 2}})
-        self.assert_has(self.expect(1, "apply", *options), "Promoted.", "without --rollout", "not replaced: /app/web\n")
+        self.assert_has(self.expect(1, "apply", *options), "Promoted.", "--allow-untested", "not replaced: /app/web\n")
         self.assertEqual((self.node.get(SHOP)["config"], self.node.get(SCHEMA)), ({"b": 2}, requiring("b")))
         self.assertEqual(self.node.get("/app/web")["config"], {"a": 1})
+
+        self.write({"new.yaml": "a: 3", "shop.json": {"b": 3}})
+        self.assert_has(self.expect(0, "apply", *options, "--allow-untested"), "untested.\nreplaced /app/new\n",
+                        "Promoted. The change is stored.\nreplaced /app/shop\n", "untested.\nreplaced /app/web\n")
+        self.assertEqual([application["config"] for application in self.node.get("/app").values()],
+                         [{"a": 3}, {"b": 3}, {"a": 2}])

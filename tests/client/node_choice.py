@@ -31,7 +31,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
             node.request(self.command, self.path.replace("copies=", "unknown="), body, dict(self.headers))
             response = node.getresponse()
             text = response.read()
-        if self.command == "GET" or not self.server.loses_responses:
+        if self.command == "GET" or "dry_run=" in self.path or not self.server.loses_responses:
             self.send_response_only(response.status)
             for name in {"ETag", "Content-Type"} & set(response.headers):
                 self.send_header(name, response.headers[name])

@@ -189,7 +189,7 @@ class RollingOut(RolloutTest):
         screen.type("\x03")
         self.assertEqual(screen.exit_code(), 128 + signal.SIGINT)
         self.assertIn(f"nesoi rollout {SHOP}", screen.text())
-        self.assertIn("--abort", self.expect(1, "rollout", SHOP, self.file).stderr)
+        self.assertIn("--abort", self.expect(1, "rollout", SHOP, "-", text="other: 1").stderr)
         self.assertEqual(self.expect(0, "rollout", SHOP, "--promote").stdout, "Step 1 of 2: web1 … not finished.\n"
                          "Promoted. The change is stored. 1 of 2 instances did not try it first.\n")
         self.expect(1, "rollout", SHOP, "--abort")

@@ -8,6 +8,7 @@
 #include "config/encoding.h"
 #include "config/format.h"
 #include "config/names.h"
+#include "config/rolloutturns.h"
 #include "net/copies.h"
 
 #include <algorithm>
@@ -26,6 +27,14 @@ std::string checkSeconds(const std::string &value)
     if (value.find_first_not_of("0123456789.") == std::string::npos)
         return {};
     return "Use seconds or a duration such as 90s, 5m or 1h30m, not \"" + value + '"';
+}
+
+std::string checkInstanceShare(const std::string &value, int min)
+{
+    if (const std::optional<InstanceShare> share = InstanceShare::parse(value); share && share->number >= min)
+        return {};
+    return std::string("Use a number of instances or a percentage") + (min > 0 ? " above 0" : "")
+        + ", such as 2 or 25%, not \"" + value + '"';
 }
 
 std::optional<Error> checkPaths(const std::vector<std::string> &paths)
@@ -212,10 +221,19 @@ std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &n
          .target = &options.timeout,
          .help = "How long an instance may take to be healthy with\nthe change. Default: 60",
          .checkValue = checkSeconds},
+        {.synopsis = "--max-unavailable N|N%",
+         .target = &options.maxUnavailable,
+         .help = "How many instances of a service may change at the\nsame time, also in a rollback. Default: 25%",
+         .checkValue = [](const std::string &value) { return checkInstanceShare(value, 1); }},
+        {.synopsis = "--tolerate N|N%",
+         .target = &options.tolerate,
+         .help = "How many instances may fail after the first step\nwithout a rollback. Default: 0",
+         .checkValue = [](const std::string &value) { return checkInstanceShare(value, 0); }},
+        {"--allow-untested", &options.allowsUntested, "Stores the change if no live instance can try it"},
     };
     for (Option &option : all) {
         option.needs = needs;
-        option.refusesEmptyValue = true;
+        option.refusesEmptyValue = !option.isFlag();
     }
     return all;
 }

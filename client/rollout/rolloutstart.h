@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/format.h"
+#include "config/value.h"
+#include "net/nodes.h"
+#include "rollout/rollout.h"
+
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+/// A new configuration file for an application that exists.
+struct Candidate {
+    std::string application;
+    std::string bytes;
+    ConfigFormat format = ConfigFormat::Json;
+    std::string etag; ///< Of the version of the application that it replaces
+};
+
+struct RolloutResult {
+    int exitCode = 0; ///< 0 if the change is stored, or if nothing differs
+    bool hasConflict = false; ///< It has not started, because the application has another version by now.
+};
+
+/// Starts a rollout, or joins the running one if it has this candidate. Prints its steps and its end.
+RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const RolloutOptions &options);
+
+/// Checks a candidate, shows how it differs from the document of its application, and rolls it out.
+/// name: what a message calls the candidate.
+RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, const Candidate &candidate,
+                            const std::string &name, const RolloutOptions &options);
+
+/// Like rollOutChange(), for a file. Returns the exit code.
+/// format: if there is none, the name of the file decides, or else the present format stays.
+int rollOutFile(Nodes &nodes, const std::string &application, const std::string &file,
+                std::optional<ConfigFormat> format, const RolloutOptions &options);
+
+/// Logs that an application that does not exist cannot have a rollout. Returns the exit code.
+/// advice: a sentence that says how to create it.
+int refuseNewApplication(const std::string &path, const std::string &advice);
+
+} // namespace nesoi
