@@ -14,6 +14,7 @@
 #include "net/nodes.h"
 #include "net/refusal.h"
 #include "process/program.h"
+#include "rollout/rolloutstart.h"
 
 #include <sys/signalfd.h>
 #include <sys/wait.h>
@@ -36,6 +37,8 @@ struct EditOptions {
     std::string keptFile; ///< The text of an earlier attempt; may be empty
     std::string application; ///< Follows from the path
     bool isSchema = false; ///< The schema of the application is edited, not its configuration.
+    bool rollsOut = false;
+    RolloutOptions rollout;
 };
 
 std::optional<Error> checkEdit(EditOptions &options)
@@ -48,6 +51,8 @@ std::optional<Error> checkEdit(EditOptions &options)
     options.isSchema = isSchemaPath(path);
     if (options.isSchema && !options.format.empty())
         return wrongValue("--format needs a path such as /app/shop/config", path);
+    if (options.isSchema && options.rollsOut)
+        return wrongValue("--rollout changes only a configuration, so it needs a path such as /app/shop", path);
     return std::nullopt;
 }
 
@@ -98,6 +103,7 @@ private:
     [[nodiscard]] HttpRequest writeRequest(const std::string &text, const ConfigValue *config) const;
     [[nodiscard]] bool isCurrent(const std::string &text, const ConfigValue *config) const;
     int store(const std::string &text);
+    int rollOut(const std::string &text);
     void explainConflict();
     [[nodiscard]] bool hasFile() const { return m_current.source != EffectiveFile::Source::Config; }
 
@@ -119,6 +125,8 @@ int EditCommand::run()
     catchSignals();
     if (const int code = fetch(); code != Success)
         return code;
+    if (m_options.rollsOut && m_etag.empty())
+        return refuseNewApplication(m_path, "To create it, leave out --rollout.");
     if (const std::optional<Error> problem = prepareDraft()) {
         log(problem->text);
         return m_options.keptFile.empty() ? Failure : WrongUsage;
@@ -132,7 +140,7 @@ int EditCommand::run()
         log(text.error().text);
         code = std::max<int>(code, Failure);
     } else if (code == Success && (isEdited || hasNewFormat)) {
-        code = store(*text);
+        code = m_options.rollsOut ? rollOut(*text) : store(*text);
     } else if (code == Success) {
         log("Nothing has changed. If your editor is still open, make it wait, as in EDITOR=\"code --wait\".");
     }
@@ -141,7 +149,8 @@ int EditCommand::run()
     if (code == Success || (!isEdited && !m_draft.hasEditorFiles()))
         m_draft.remove();
     else
-        log("Your text is kept. To continue: nesoi edit " + m_path + " --resume " + quotedForShell(m_draft.file));
+        log("Your text is kept. To continue: nesoi edit " + m_path + (m_options.rollsOut ? " --rollout" : "")
+            + " --resume " + quotedForShell(m_draft.file));
     return code;
 }
 
@@ -325,6 +334,19 @@ int EditCommand::store(const std::string &text)
     return confirmCopies(response, m_common.nodes) ? Success : Failure;
 }
 
+int EditCommand::rollOut(const std::string &text)
+{
+    m_options.rollout.printsJson = m_common.printsJson;
+    // A text that was begun before the application existed conflicts with it.
+    RolloutResult result{.exitCode = Failure, .hasConflict = true};
+    if (!m_draft.etag.empty())
+        result = rollOutChange(m_common.nodes, m_document, {m_options.application, text, m_draft.format, m_draft.etag},
+                               "Your text", m_options.rollout);
+    if (result.hasConflict && fetch() == Success)
+        explainConflict();
+    return result.exitCode;
+}
+
 /// Shows the user the version that was written meanwhile. The next attempt may replace this version.
 void EditCommand::explainConflict()
 {
@@ -349,7 +371,7 @@ Command makeEditCommand(CommonOptions &common)
     Command command;
     command.name = "edit";
     command.summary = "Opens the configuration of an application in $VISUAL or $EDITOR";
-    command.options = {
+    const std::vector<Option> own{
         pathArgument(options->path, "Such as /app/shop, or /app/shop/schema", {"/app/*", "/app/*/schema"}),
         formatOption(options->format, "the current one, or else json"),
         {"--resume FILE",
@@ -359,8 +381,10 @@ Command makeEditCommand(CommonOptions &common)
         reasonOption(common),
         copiesOption(common),
     };
+    command.options = joinOptions({own, optionalRolloutOptions(options->rollsOut, options->rollout)});
     command.examples = {
         {"Edit a configuration", "nesoi edit /app/shop"},
+        {"Try the edits on a few instances first", "nesoi edit /app/shop --rollout"},
         {"Create a new one in YAML", "nesoi edit /app/mail --format yaml"},
     };
     command.check = [options] { return checkEdit(*options); };

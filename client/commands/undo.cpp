@@ -6,10 +6,13 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "commands/common/options.h"
+#include "config/configfile.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
+#include "rollout/rolloutrecord.h"
+#include "rollout/rolloutstart.h"
 
 #include <memory>
 #include <utility>
@@ -25,6 +28,8 @@ struct UndoOptions {
     std::string version; ///< As versionName() returns it; empty for the last text that differs from the current one
     bool isDryRun = false;
     bool showsSecrets = false;
+    bool rollsOut = false;
+    RolloutOptions rollout;
 };
 
 std::optional<Error> checkUndo(UndoOptions &options)
@@ -34,6 +39,8 @@ std::optional<Error> checkUndo(UndoOptions &options)
     if (!hasOwnHistory(options.path))
         return wrongValue("undo needs one application, schema, host, web-hook or token, such as /app/shop",
                           options.path);
+    if (options.rollsOut && !namesApplication(options.path))
+        return wrongValue("--rollout changes only a configuration, so it needs a path such as /app/shop", options.path);
     if (options.version.empty())
         return std::nullopt;
     const std::optional<std::string> name = versionName(options.version);
@@ -61,6 +68,9 @@ private:
     HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_common.nodes, comparisonRequest(path)); }
     [[nodiscard]] bool hasEarlierText(const HttpResponse &current) const;
     [[nodiscard]] int reportMissingVersion(bool exists) const;
+    bool checkLastRollout(const HttpResponse &current);
+    [[nodiscard]] bool canBeRolledOut(const HttpResponse &current) const;
+    int rollOut(const HttpResponse &current);
     HttpResponse write(const HttpResponse &current);
     int store(const HttpResponse &current);
     void printResult(const HttpResponse &response, bool isNew);
@@ -79,6 +89,10 @@ int UndoCommand::run()
     const bool exists = current.status == 200;
     if (!exists && current.status != 404)
         return reportRefusal(current, m_common.printsJson);
+    if (!exists && m_options.rollsOut)
+        return refuseNewApplication(m_path, "To bring it back, leave out --rollout.");
+    if (exists && m_options.version.empty() && namesApplication(m_path) && !checkLastRollout(current))
+        return Failure;
     m_earlier = get(m_path + "/history/" + (m_options.version.empty() ? "previous" : m_options.version));
     if (m_earlier.status != 200)
         return reportMissingVersion(exists);
@@ -90,6 +104,14 @@ int UndoCommand::run()
         printBody(m_common.printsJson ? current.body : "Nothing differs.\n");
         return m_options.isDryRun ? Success : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
     }
+    if (m_common.nodes.reason.empty()) {
+        const std::optional<std::string> version = versionName(m_earlier.etag);
+        m_common.nodes.reason = version ? "Undo: back to " + *version : "Undo";
+    }
+    if (m_options.rollsOut && !canBeRolledOut(current))
+        return Failure;
+    if (m_options.rollsOut && !m_options.isDryRun)
+        return rollOut(current);
     if (!m_common.printsJson) {
         printLines(ResourceChanges(m_common.nodes, m_path, m_options.showsSecrets)
                        .describe(exists ? parseResponse(current.body) : ConfigValue(), parseResponse(m_earlier.body)));
@@ -119,6 +141,56 @@ int UndoCommand::reportMissingVersion(bool exists) const
     return reportRefusal(m_earlier, m_common.printsJson, advice);
 }
 
+/// The user may mean the change of a rollout, which the history does not have. Returns false if the undo is refused.
+bool UndoCommand::checkLastRollout(const HttpResponse &current)
+{
+    const std::optional<RolloutRecord> state = RolloutRecord::parse(get(m_path + "/rollout").body);
+    if (!state || state->baseTag != current.etag)
+        return true;
+    if (state->isRolledBack())
+        log("Warning: the last rollout was rolled back, so its change was never stored. This undo reverts the change "
+            "before it.");
+    // With --rollout, the running rollout may be that of this undo. Any other one prevents the start.
+    if (state->hasEnded() || m_options.rollsOut)
+        return true;
+    log("A rollout of " + m_path
+        + " is running. Its change is not stored yet, so an undo would revert the change before it. "
+          "To roll back the rollout: nesoi rollout "
+        + m_path + " --abort. To return to an earlier version, name it: nesoi undo " + m_path + " VERSION");
+    return false;
+}
+
+/// Logs why not.
+bool UndoCommand::canBeRolledOut(const HttpResponse &current) const
+{
+    const auto otherFields = [](const HttpResponse &response) {
+        ConfigValue document = parseResponse(response.body);
+        document.remove("config");
+        if (hasFileMarker(memberOf(document, "config_file")))
+            document.remove("config_file");
+        return document;
+    };
+    const std::vector<std::string> keys = changedKeys(m_path, otherFields(current), otherFields(m_earlier));
+    if (!keys.empty())
+        log("A rollout changes only the configuration, but that version also differs in " + listOf(keys)
+            + ". To restore all of it at once, leave out --rollout.");
+    return keys.empty();
+}
+
+int UndoCommand::rollOut(const HttpResponse &current)
+{
+    const std::optional<EffectiveFile> earlier = effectiveFile(parseResponse(m_earlier.body));
+    if (!earlier) {
+        log("The response is not an application. Check --node, and any proxy in front of the node.");
+        return Failure;
+    }
+    RolloutOptions rollout = m_options.rollout;
+    rollout.printsJson = m_common.printsJson;
+    rollout.showsSecrets = m_options.showsSecrets;
+    const Candidate candidate{nameInPath(m_path), earlier->file.bytes(), earlier->file.format, current.etag};
+    return rollOutChange(m_common.nodes, parseResponse(current.body), candidate, "That version", rollout).exitCode;
+}
+
 HttpResponse UndoCommand::write(const HttpResponse &current)
 {
     HttpRequest request = commandRequest("PUT", withCopies(m_path, m_common.nodes));
@@ -129,10 +201,6 @@ HttpResponse UndoCommand::write(const HttpResponse &current)
 
 int UndoCommand::store(const HttpResponse &current)
 {
-    if (m_common.nodes.reason.empty()) {
-        const std::optional<std::string> version = versionName(m_earlier.etag);
-        m_common.nodes.reason = version ? "Undo: back to " + *version : "Undo";
-    }
     AffectedInstances affected(m_common.nodes, {m_path});
     HttpResponse response = write(current);
     if (response.status == 412 && response.isRepeated) {
@@ -179,7 +247,7 @@ Command makeUndoCommand(CommonOptions &common)
     command.name = "undo";
     command.synonyms = {"revert", "rollback"};
     command.summary = "Rolls a resource back to an earlier version, even after its deletion";
-    command.options = {
+    const std::vector<Option> own{
         pathArgument(options->path, "Such as /app/shop", resourcePatterns()),
         {.synopsis = "[VERSION]",
          .target = &options->version,
@@ -190,8 +258,10 @@ Command makeUndoCommand(CommonOptions &common)
         copiesOption(common),
         showSecretsOption(options->showsSecrets),
     };
+    command.options = joinOptions({own, optionalRolloutOptions(options->rollsOut, options->rollout)});
     command.examples = {
         {"Show what an undo would change", "nesoi undo /app/shop --dry-run"},
+        {"Try the previous version in steps", "nesoi undo /app/shop --rollout"},
         {"Undo the last change", "nesoi undo /app/shop --reason \"pool too large\""},
     };
     command.check = [options] { return checkUndo(*options); };

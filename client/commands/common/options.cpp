@@ -238,6 +238,15 @@ std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &n
     return all;
 }
 
+std::vector<Option> optionalRolloutOptions(bool &rollsOut, RolloutOptions &options)
+{
+    const Option rollout{.synopsis = "--rollout",
+                         .target = &rollsOut,
+                         .help = "Rolls out the change in steps",
+                         .excludes = {"--copies"}}; // The leader writes the application, and not this client.
+    return joinOptions({{rollout}, rolloutOptions(options, "--rollout")});
+}
+
 std::vector<Option> folderOptions(ApplyOptions &options)
 {
     return {

@@ -43,6 +43,8 @@ Option formatOption(std::string &format, const std::string &defaultHelp, std::st
 
 /// Returns the options that say how a rollout runs. Each of them needs another option.
 std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &needs);
+/// Returns --rollout and rolloutOptions(), for a command that changes one application. Put them after copiesOption().
+std::vector<Option> optionalRolloutOptions(bool &rollsOut, RolloutOptions &options);
 /// Returns FOLDER and --prune.
 std::vector<Option> folderOptions(ApplyOptions &options);
 
