@@ -4748,6 +4748,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
         <translation>Nur Instanzen, die die Änderung testen, werden zurückgerollt. Die Anwendung bleibt unverändert.</translation>
     </message>
+    <message>
+        <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
+        <translation>Fehlerfreie Instanzen werden gruppenweise zurückgerollt, damit der Dienst verfügbar bleibt.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutView</name>
@@ -4916,6 +4920,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Skipped because out of service: %1</source>
         <translation>Übersprungen, weil außer Betrieb: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because stopped: %1</source>
+        <translation>Übersprungen, weil gestoppt: %1</translation>
+    </message>
+    <message>
+        <source>Not rolled back yet: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Noch nicht zurückgerollt: %1</translation>
+    </message>
+    <message>
+        <source>Failed, but tolerated: %1</source>
+        <extracomment>%1: names of hosts. The rollout has continued in spite of their failure.</extracomment>
+        <translation>Fehlgeschlagen, aber toleriert: %1</translation>
+    </message>
+    <message>
+        <source>Cannot show that the file was loaded: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Ohne Nachweis, dass die Datei geladen wurde: %1</translation>
+    </message>
+    <message>
+        <source>Not in batches because nesoi is too old: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Nicht gruppenweise, weil nesoi zu alt ist: %1</translation>
+    </message>
+    <message>
+        <source>A node is too old for batches, so all instances of a step change at once.</source>
+        <translation>Ein Knoten ist zu alt für Gruppen, daher wechseln alle Instanzen eines Schritts gleichzeitig.</translation>
     </message>
 </context>
 <context>

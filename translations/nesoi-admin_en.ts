@@ -4748,6 +4748,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
         <translation>Only the instances that are trying the change are rolled back. The application stays as it is.</translation>
     </message>
+    <message>
+        <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
+        <translation>Healthy instances are rolled back in batches, so that the service stays available.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutView</name>
@@ -4916,6 +4920,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Skipped because out of service: %1</source>
         <translation>Skipped because out of service: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because stopped: %1</source>
+        <translation>Skipped because stopped: %1</translation>
+    </message>
+    <message>
+        <source>Not rolled back yet: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Not rolled back yet: %1</translation>
+    </message>
+    <message>
+        <source>Failed, but tolerated: %1</source>
+        <extracomment>%1: names of hosts. The rollout has continued in spite of their failure.</extracomment>
+        <translation>Failed, but tolerated: %1</translation>
+    </message>
+    <message>
+        <source>Cannot show that the file was loaded: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Cannot show that the file was loaded: %1</translation>
+    </message>
+    <message>
+        <source>Not in batches because nesoi is too old: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Not in batches because nesoi is too old: %1</translation>
+    </message>
+    <message>
+        <source>A node is too old for batches, so all instances of a step change at once.</source>
+        <translation>A node is too old for batches, so all instances of a step change at once.</translation>
     </message>
 </context>
 <context>

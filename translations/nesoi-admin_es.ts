@@ -4748,6 +4748,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
         <translation>Solo se revierten las instancias que prueban el cambio. La aplicación queda como está.</translation>
     </message>
+    <message>
+        <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
+        <translation>Las instancias en buen estado se revierten por lotes, para que el servicio siga disponible.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutView</name>
@@ -4916,6 +4920,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Skipped because out of service: %1</source>
         <translation>Omitidos por estar fuera de servicio: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because stopped: %1</source>
+        <translation>Omitidos por haberse detenido: %1</translation>
+    </message>
+    <message>
+        <source>Not rolled back yet: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Aún sin revertir: %1</translation>
+    </message>
+    <message>
+        <source>Failed, but tolerated: %1</source>
+        <extracomment>%1: names of hosts. The rollout has continued in spite of their failure.</extracomment>
+        <translation>Con fallos, pero tolerados: %1</translation>
+    </message>
+    <message>
+        <source>Cannot show that the file was loaded: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>No pueden demostrar que se cargó el archivo: %1</translation>
+    </message>
+    <message>
+        <source>Not in batches because nesoi is too old: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Sin lotes porque nesoi es demasiado antiguo: %1</translation>
+    </message>
+    <message>
+        <source>A node is too old for batches, so all instances of a step change at once.</source>
+        <translation>Un nodo es demasiado antiguo para usar lotes, así que todas las instancias de un paso cambian a la vez.</translation>
     </message>
 </context>
 <context>

@@ -4748,6 +4748,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
         <translation>Seules les instances qui essaient la modification font un retour arrière. L’application reste telle quelle.</translation>
     </message>
+    <message>
+        <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
+        <translation>Les instances saines font leur retour arrière par lots, afin que le service reste disponible.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutView</name>
@@ -4916,6 +4920,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Skipped because out of service: %1</source>
         <translation>Ignorés car hors service&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because stopped: %1</source>
+        <translation>Ignorés car arrêtés&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Not rolled back yet: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Retour arrière en attente&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Failed, but tolerated: %1</source>
+        <extracomment>%1: names of hosts. The rollout has continued in spite of their failure.</extracomment>
+        <translation>En échec, mais tolérés&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Cannot show that the file was loaded: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Sans preuve que le fichier a été chargé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Not in batches because nesoi is too old: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Hors lots car nesoi est trop ancien&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>A node is too old for batches, so all instances of a step change at once.</source>
+        <translation>Un nœud est trop ancien pour les lots, donc toutes les instances d’une étape changent en même temps.</translation>
     </message>
 </context>
 <context>

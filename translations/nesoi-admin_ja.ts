@@ -4669,6 +4669,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
         <translation>変更を試用中のインスタンスだけがロールバックされます。アプリケーションは変わりません。</translation>
     </message>
+    <message>
+        <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
+        <translation>サービスを止めないよう、正常なインスタンスはバッチごとにロールバックされます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutView</name>
@@ -4837,6 +4841,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Skipped because out of service: %1</source>
         <translation>運用停止中のためスキップ: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because stopped: %1</source>
+        <translation>停止されたためスキップ: %1</translation>
+    </message>
+    <message>
+        <source>Not rolled back yet: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>ロールバック未完了: %1</translation>
+    </message>
+    <message>
+        <source>Failed, but tolerated: %1</source>
+        <extracomment>%1: names of hosts. The rollout has continued in spite of their failure.</extracomment>
+        <translation>失敗しましたが許容: %1</translation>
+    </message>
+    <message>
+        <source>Cannot show that the file was loaded: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>ファイルの読み込みを確認できません: %1</translation>
+    </message>
+    <message>
+        <source>Not in batches because nesoi is too old: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>nesoi が古すぎるためバッチの対象外: %1</translation>
+    </message>
+    <message>
+        <source>A node is too old for batches, so all instances of a step change at once.</source>
+        <translation>バッチに対応していない古いノードがあるため、ステップ内のすべてのインスタンスが同時に切り替わります。</translation>
     </message>
 </context>
 <context>

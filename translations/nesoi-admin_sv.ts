@@ -4748,6 +4748,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
         <translation>Bara instanser som testar ändringen rullas tillbaka. Applikationen förblir oförändrad.</translation>
     </message>
+    <message>
+        <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
+        <translation>Friska instanser rullas tillbaka i omgångar, så att tjänsten förblir tillgänglig.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutView</name>
@@ -4916,6 +4920,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Skipped because out of service: %1</source>
         <translation>Hoppas över (ur drift): %1</translation>
+    </message>
+    <message>
+        <source>Skipped because stopped: %1</source>
+        <translation>Hoppas över (stoppad): %1</translation>
+    </message>
+    <message>
+        <source>Not rolled back yet: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Ännu inte tillbakarullade: %1</translation>
+    </message>
+    <message>
+        <source>Failed, but tolerated: %1</source>
+        <extracomment>%1: names of hosts. The rollout has continued in spite of their failure.</extracomment>
+        <translation>Misslyckades, men tolereras: %1</translation>
+    </message>
+    <message>
+        <source>Cannot show that the file was loaded: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Kan inte visa att filen lästes in: %1</translation>
+    </message>
+    <message>
+        <source>Not in batches because nesoi is too old: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Inte i omgångar (nesoi är för gammalt): %1</translation>
+    </message>
+    <message>
+        <source>A node is too old for batches, so all instances of a step change at once.</source>
+        <translation>En nod är för gammal för omgångar, så alla instanser i ett steg ändras samtidigt.</translation>
     </message>
 </context>
 <context>

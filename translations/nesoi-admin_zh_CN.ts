@@ -4669,6 +4669,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
         <translation>只有正在试用更改的实例会回滚。应用保持不变。</translation>
     </message>
+    <message>
+        <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
+        <translation>健康的实例会分批回滚，以保持服务可用。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutView</name>
@@ -4837,6 +4841,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Skipped because out of service: %1</source>
         <translation>因已停用而跳过：%1</translation>
+    </message>
+    <message>
+        <source>Skipped because stopped: %1</source>
+        <translation>因已停止而跳过：%1</translation>
+    </message>
+    <message>
+        <source>Not rolled back yet: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>尚未回滚：%1</translation>
+    </message>
+    <message>
+        <source>Failed, but tolerated: %1</source>
+        <extracomment>%1: names of hosts. The rollout has continued in spite of their failure.</extracomment>
+        <translation>已失败但被容忍：%1</translation>
+    </message>
+    <message>
+        <source>Cannot show that the file was loaded: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>无法证明已加载文件：%1</translation>
+    </message>
+    <message>
+        <source>Not in batches because nesoi is too old: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>因 nesoi 版本过旧而不分批：%1</translation>
+    </message>
+    <message>
+        <source>A node is too old for batches, so all instances of a step change at once.</source>
+        <translation>有节点版本过旧，不支持分批，因此同一步骤的所有实例会同时变更。</translation>
     </message>
 </context>
 <context>

@@ -105,6 +105,7 @@ class RolloutsTest : public QObject
 private Q_SLOTS:
     void startsWithALabelPromotesAndUndoes();
     void abortsAndEditsTheChangeAgain();
+    void namesTheInstancesThatNeedAttention();
     void doesNotEndALaterRollout();
     void refusesWhatARolloutCannotDo();
     void saysWhatTheTokenMayNotRead();
@@ -172,6 +173,7 @@ void RolloutsTest::abortsAndEditsTheChangeAgain()
     QVERIFY(f.clickSoon(u"abort"_s));
     const PlanReview abort(f.window);
     abort.setReason(u"too early"_s);
+    QVERIFY2(abort.text().contains(u"in batches"_s), qPrintable(abort.text()));
     takePicture(abort.dialog(), u"rollout-abort"_s);
     QVERIFY(abort.send());
     QVERIFY(f.waitForText(u"Aborted in step 1 of 1"_s));
@@ -181,6 +183,31 @@ void RolloutsTest::abortsAndEditsTheChangeAgain()
     QVERIFY(f.clickSoon(u"editCandidate"_s));
     QVERIFY(f.editor().isEdited());
     QVERIFY(f.editor().document().contains("max: 30 # more"));
+}
+
+void RolloutsTest::namesTheInstancesThatNeedAttention()
+{
+    Fixture f;
+    QVERIFY(f.begin("max: 20\n"));
+    const auto report = [&f](const QByteArray &name, const QByteArray &path, const QString &field, QJsonObject host) {
+        host.insert(u"endpoints"_s, QJsonObject());
+        host.insert(u"name"_s, QString::fromLatin1(name));
+        host.insert(u"nesoi_rollout"_s, 1);
+        host.insert(u"using"_s, QJsonObject{{u"/app/shop"_s, jsonOf(f.rest().get(path)).value(field)}});
+        f.rest().put("/srv/shop/" + name, QJsonDocument(host).toJson());
+    };
+    report("web1", "/app/shop", u"updated_at"_s, {});
+    report("web2", "/app/shop", u"updated_at"_s, {{u"nesoi_turns"_s, 1}, {u"nesoi_unproven"_s, true}});
+    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 30\n").status, 201);
+    f.showRollout();
+    QVERIFY(f.waitForText(u"Not in batches because nesoi is too old: shop/web1"_s));
+    QVERIFY(f.waitForText(u"Cannot show that the file was loaded: shop/web2"_s));
+
+    report("web1", "/app/shop/rollout", u"version"_s, {});
+    QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
+    QVERIFY(f.waitForText(u"Not rolled back yet: shop/web1"_s));
+    report("web1", "/app/shop", u"updated_at"_s, {});
+    QVERIFY(waitFor([&] { return !showsText(*f.page, u"Not rolled back yet"_s); }));
 }
 
 void RolloutsTest::doesNotEndALaterRollout()

@@ -28,8 +28,10 @@
 #include <QSplitter>
 #include <QTreeView>
 
+#include <algorithm>
 #include <map>
 #include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -58,6 +60,7 @@ QStringList skippedHostTexts(const Rollout &rollout)
     // Compat(0.1.0): only a client of that release is an "old-client".
     //: %1: names of hosts.
     const QHash<QByteArray, QString> texts{{"dead", RolloutView::tr("Skipped because not alive: %1")},
+                                           {"stopped", RolloutView::tr("Skipped because stopped: %1")},
                                            {"maintenance", RolloutView::tr("Skipped because out of service: %1")},
                                            {"old-client", RolloutView::tr("Skipped because nesoi is too old: %1")},
                                            {"no-reload", RolloutView::tr("Skipped because it does not reload: %1")}};
@@ -67,6 +70,42 @@ QStringList skippedHostTexts(const Rollout &rollout)
     QStringList lines;
     for (const auto &[cause, names] : namesByCause)
         lines << texts.value(cause, RolloutView::tr("Skipped: %1")).arg(joinFirst(names, u", "_s, maxNamedHosts));
+    return lines;
+}
+
+/// Returns what else the user should know about the instances of a rollout.
+QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+{
+    QStringList lines;
+    const auto add = [&lines](const QString &text, const std::vector<QByteArray> &paths) {
+        QStringList names;
+        for (const QByteArray &path : paths)
+            names << nameOfHostPath(path);
+        if (!names.isEmpty())
+            lines << text.arg(joinFirst(names, u", "_s, maxNamedHosts));
+    };
+    std::vector<QByteArray> waiting;
+    for (size_t step = 0; rollout.isRolledBack() && step < rollout.steps.size(); ++step) {
+        for (const ResourcePath &path : rollout.steps[step]) {
+            const qsizetype row = hosts.find({path.collection().name().toByteArray(), path.name().toByteArray()});
+            const ApplicationUse *use = row < 0 ? nullptr : hosts.at(row).useOf(rollout.candidate.path.name());
+            if (use && use->version == rollout.startedAt && hosts.at(row).isAlive)
+                waiting.push_back(path.text());
+        }
+    }
+    std::vector<QByteArray> tolerated(rollout.tolerated.size());
+    std::ranges::transform(rollout.tolerated, tolerated.begin(), &RolloutHost::path);
+    //: %1: names of hosts.
+    add(RolloutView::tr("Not rolled back yet: %1"), waiting);
+    //: %1: names of hosts. The rollout has continued in spite of their failure.
+    add(RolloutView::tr("Failed, but tolerated: %1"), tolerated);
+    //: %1: names of hosts.
+    add(RolloutView::tr("Cannot show that the file was loaded: %1"), rollout.unproven);
+    // Compat(0.2.0): its instances take no turns, and its nodes give none.
+    //: %1: names of hosts.
+    add(RolloutView::tr("Not in batches because nesoi is too old: %1"), rollout.oldClients);
+    if (!rollout.maxUnavailable && !rollout.hasEnded())
+        lines << RolloutView::tr("A node is too old for batches, so all instances of a step change at once.");
     return lines;
 }
 
@@ -143,7 +182,7 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
         << RolloutView::tr("Started by %1, %2.").arg(QString::fromUtf8(rollout.client), timeText(rollout.startedAt));
     if (!rollout.reason.isEmpty())
         texts.details << RolloutView::tr("Reason: %1").arg(QString::fromUtf8(rollout.reason));
-    texts.details << skippedHostTexts(rollout);
+    texts.details << skippedHostTexts(rollout) << rolloutInstanceTexts(rollout, hosts);
     return texts;
 }
 
