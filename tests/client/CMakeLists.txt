@@ -12,14 +12,17 @@ foreach(case
     Commands
     Connections
     ConsulImport
+    DirectWrites
     Editing
     FishCompletion
     Members
     NodeChoice
     Offers
+    OtherRollouts
     Rendering
     Restoring
     RollingOut
+    RolloutBatches
     RolloutFailures
     Setting
     StaleMarks

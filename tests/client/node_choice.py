@@ -29,7 +29,10 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.node.port, timeout=LIMIT)) as node:
             node.request(self.command, self.path.replace("copies=", "unknown="), body, dict(self.headers))
-            response = node.getresponse()
+            try:
+                response = node.getresponse()
+            except ConnectionError:  # The test has ended during a long poll.
+                return
             text = response.read()
         if self.command == "GET" or "dry_run=" in self.path or not self.server.loses_responses:
             self.send_response_only(response.status)
