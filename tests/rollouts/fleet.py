@@ -6,6 +6,7 @@
 import os
 import re
 import signal
+import time
 
 from common import ROLLOUT
 from fleetsetup import NAMES, NGINX_BASICS, QUARTER, FleetTest, serving
@@ -150,11 +151,12 @@ class BadChanges(FleetTest):
         result = self.call(None, "put", "/app/shop/config", "--format", "text", "--copies", 3, text=text,
                            environment=self.environment)
         self.assertEqual(result.returncode, 0, result.stderr)
+        written_at = time.monotonic()
         self.kill_leader_if_wanted()
         for name in NAMES:
             self.await_start(name, "first", 2)
         self.load.await_responses("first")
-        self.end_load()
+        self.end_load(f", all serve again after {time.monotonic() - written_at:.1f} s")
         self.await_hosts(NAMES)
         for host in self.live_nodes[0].get("/srv/shop").values():
             self.assertEqual(host["refused"]["/app/shop"]["cause"], cause)
