@@ -27,7 +27,7 @@ Admission::Admission(EventLoop &loop, std::list<ApplicationWatch> &watches, std:
     , m_pause(loop, [this] { advance(); })
     , m_retry(loop,
               [this] {
-                  m_basis.clear();
+                  m_isRoundDue = true;
                   advance();
               })
     , m_patience(loop, [this] { advance(); })
@@ -92,7 +92,7 @@ void Admission::dropOvertakenTrials()
         m_placesFiles = false;
     }
     m_trials.erase(first, m_trials.end());
-    m_basis.clear();
+    m_isRoundDue = true;
 }
 
 /// Accepts the hosts that need no command. They wait while files are placed, because the program would read those.
@@ -122,7 +122,7 @@ bool Admission::beginRound()
     }
     if (!versions.empty())
         m_trials.push_back(std::move(versions));
-    if (changes.empty() || (m_trials.empty() && accepted() == m_basis))
+    if (changes.empty() || (m_trials.empty() && !m_isRoundDue && accepted() == m_basis))
         return false;
     if (m_trials.empty() || m_trials.front() != changes)
         m_trials.push_back(changes);
@@ -131,6 +131,7 @@ bool Admission::beginRound()
     m_tried = changes;
     m_basis = accepted();
     m_hasRefused = false;
+    m_isRoundDue = false;
     return true;
 }
 
@@ -272,8 +273,9 @@ void Admission::endTrial(const std::optional<RefusedVersion> &refusal, const std
     putBack(); // Before a local copy is read.
     if (trial.size() > 1) {
         std::ranges::for_each(m_watches, &ApplicationWatch::loadLocalCopy);
-        for (auto change = trial.rbegin(); change != trial.rend(); ++change)
-            m_trials.push_front({*change});
+        auto next = m_trials.begin();
+        for (const Change &change : trial)
+            next = m_trials.insert(next, Changes{change}) + 1;
         return;
     }
     for (TemplateFile &one : m_templates) {

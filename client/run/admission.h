@@ -88,8 +88,8 @@ private:
     bool m_placesFiles = false; ///< The first of m_trials does, as soon as the pause is over.
     Changes m_renderedHosts; ///< Of the templates in the trial
     Changes m_tried; ///< The changes of the last round
-    /// What was accepted when that round refused its first change, or else when it began. Empty if a round is due.
-    Changes m_basis;
+    Changes m_basis; ///< What was accepted when that round refused its first change, or else when it began
+    bool m_isRoundDue = false; ///< Even if nothing has changed, because the last one was cut short or is long ago
     bool m_hasRefused = false; ///< In this round
     unsigned m_rounds = 0;
     bool m_hasSettled = false;

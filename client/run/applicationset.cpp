@@ -133,7 +133,8 @@ bool ApplicationSet::refuseTriedCandidates(const RefusedVersion &refusal)
 bool ApplicationSet::blame(const RefusedVersion &failure)
 {
     m_admission.update();
-    if (refuseTriedCandidates(failure))
+    // A program that has not reloaded since a rollback may still exit because of the candidate.
+    if ((failure.cause == "exit" || triedCandidate()) && refuseTriedCandidates(failure))
         return true;
     bool fallsBack = false;
     for (ApplicationWatch &watch : m_watches)

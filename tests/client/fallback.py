@@ -44,12 +44,16 @@ class Fallback(FragileTest):
         self.await_refusal(promoted, "exit")
         self.await_loaded(1, "crash", 1, 2, 1)
 
-    def test_a_health_check_that_fails_after_a_reload_brings_it_back(self):
-        self.run_fragile(f"{FILE} {HASTY} {RELOADED}")
+    def test_a_health_check_that_fails_after_a_reload_brings_it_back_even_just_after_a_rollback(self):
+        client = self.run_fragile(f"{FILE} {HASTY} {RELOADED}")
         pid = self.pid()
+        self.roll_out(b"2")
+        self.await_loaded(1, 2)
+        self.end_rollout("abort")
+        self.await_loaded(1, 2, 1)
         self.await_refusal(self.store("sick"), "check")
-        self.await_loaded(1, "sick", 1)
-        self.assertEqual(self.pid(), pid)
+        self.await_loaded(1, 2, 1, "sick", 1)
+        self.assertEqual((self.pid(), client.output().count("is refused")), (pid, 1))
 
     def test_a_program_that_never_becomes_healthy_gets_it_back(self):
         self.run_fragile(f"{FILE} {HASTY} {RESTARTED}")
