@@ -6,6 +6,7 @@
 import http.server
 import os
 import re
+import socket
 
 from common import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, program, recipe
 from patience import eventually
@@ -35,16 +36,23 @@ class Nginx(RecipeTest):
         template = self.folder / "nginx.conf.mustache"
         template.write_text(recipe("guides/templates.md", "Keep nginx up to date", "upstream", {
             "/run/": f"{self.folder}/", "/var/log/nginx/access.log": "access.log" + folders,
-            "listen 80": f"listen {LOOPBACK}:{self.port}"}))
+            "listen ": f"listen {LOOPBACK}:"}))
+        check = self.folder / "nginx-reloaded"
+        check.write_text(recipe("guides/templates.md", "Notice a rejected reload",
+                                replace={"/var/log/nginx": self.folder}))
+        check.chmod(0o755)
         wrapper = self.folder / "nginx"  # Replaces the paths that are compiled into nginx.
         wrapper.write_text(f'#!/bin/sh\nexec {program("nginx")} -e stderr -p {self.folder} "$@"\n')
         wrapper.chmod(0o755)
+        self.environment = {"PATH": f"{self.folder}:{self.nesoi.parent}:{os.environ['PATH']}",
+                            "NESOI_NODE": ",".join(node.url for node in self.nodes)}
+        put, self.command = recipe("guides/templates.md", "Keep nginx up to date", "nesoi run", {
+            "/etc/nginx": self.folder, "/var/log/nginx": self.folder, "port: 80": f"port: {self.port}",
+            "--srv proxy": "--srv proxy/one --ttl 4"}).split("\n", 1)
+        self.assertEqual(self.run_beside("sh", "-c", put, environment=self.environment).wait(LIMIT), 0)
 
     def start_nginx(self):
-        command = recipe("guides/templates.md", "Keep nginx up to date", "nesoi run", {"/etc/nginx": self.folder})
-        return self.run_beside("sh", "-c", f"exec {command}", environment={
-            "PATH": f"{self.folder}:{self.nesoi.parent}:{os.environ['PATH']}",
-            "NESOI_NODE": ",".join(node.url for node in self.nodes)})
+        return self.run_beside("sh", "-c", f"exec {self.command}", environment=self.environment)
 
     def start_backends(self, count: int) -> list[str]:
         return [f"{LOOPBACK}:{port}" for port in self.start_http_servers(Backend, count)]
@@ -71,6 +79,40 @@ class Nginx(RecipeTest):
             self.set_hosts(self.nodes[1:], "shop", dict(hosts[:count]))
             self.await_servers(backends[:count])
         self.assertNotIn("not replaced", nginx.log.read_text())
+
+    def test_a_reload_that_nginx_rejects_is_rolled_back_or_falls_back(self):
+        first, second = self.start_backends(2)
+        node = self.nodes[0]
+        node.put("/srv/shop/web1", {"endpoints": {"http": first}})
+        busy = self.enterContext(socket.create_server((LOOPBACK, 0))).getsockname()[1]
+        nginx = self.start_nginx()
+        self.await_servers([first])
+        eventually("nginx is registered", lambda: node.alive_hosts("proxy"))
+
+        def roll_out(port: int) -> dict:
+            self.call(node, "rollout", "/app/proxy", "-", "--bake", 2, text=f"port: {port}\n")
+            return node.get("/app/proxy/rollout")
+
+        rollout = roll_out(busy)
+        self.assertEqual((rollout["state"], rollout["failure"]["cause"]), ("taken-back", "check"))
+        self.assertFalse(rollout.get("unproven"))
+        self.assertEqual(fetch(self.port), (200, first.encode()))
+
+        self.call(node, "put", "/app/proxy/config", "--format", "yaml", text=f"port: {busy}\n")
+        bad = node.get("/app/proxy")["updated_at"]
+        eventually("it falls back",
+                   lambda: node.get("/srv/proxy/one").get("refused", {}).get("/app/proxy", {}).get("version") == bad)
+        node.put("/srv/shop/web2", {"endpoints": {"http": second}})
+        self.await_servers([first, second])
+        nginx.terminate()
+        nginx.wait(LIMIT)
+        self.start_nginx()
+        self.await_servers([first, second])
+
+        eventually("nginx is registered", lambda: node.alive_hosts("proxy"))
+        self.port = free_port()
+        self.assertEqual(roll_out(self.port)["state"], "promoted")
+        self.await_servers([first, second])
 
     def test_no_host_can_add_directives_or_stop_the_updates(self):
         first, second = self.start_backends(2)
