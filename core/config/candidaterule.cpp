@@ -59,7 +59,8 @@ bool CandidateRule::observe(const ConfigValue &rollout, Time now)
         m_lastFailure = version();
     if (m_candidate == version() && m_seat)
         m_candidateSeat = *m_seat;
-    if (hasOtherBase || (isFailure && rollout.at("now").text == "true"))
+    const bool isLeftOut = m_candidate == version() && !m_seat; // No leader watches it, or gives it a turn to return.
+    if (hasOtherBase || isLeftOut || (isFailure && rollout.at("now").text == "true"))
         dropCandidate();
     else if (isFailure || m_candidate != version() || (!m_candidateSeat.takesTurns && !mayTry()))
         withdraw(now);
@@ -87,8 +88,8 @@ void CandidateRule::observeTurns(const RolloutTurns &turns, Time now)
 
 void CandidateRule::advanceTo(Time now)
 {
-    if (m_lossTime
-        && now >= *m_lossTime) { // Without its rollout, a candidate would be neither promoted nor rolled back.
+    // Without its rollout, a candidate would be neither promoted nor rolled back.
+    if (m_lossTime && now >= *m_lossTime) {
         m_lossTime.reset();
         m_isLost = true;
         m_isRunning = false;

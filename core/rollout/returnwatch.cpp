@@ -40,11 +40,14 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
     if (std::exchange(m_count, next.count) != next.count)
         m_quietUntil = now + TurnBudget::settleTime;
 
+    // The node that has accepted an abort may not have known the last batch.
+    const bool isLastBatch = turns.version == next.version && turns.phase == RolloutTurns::Phase::Trying;
     TurnBudget budget(m_maxUnavailable);
     bool isBatchOpen = now < m_quietUntil;
     for (size_t i = 0; i < m_hosts.size(); ++i) {
         Host &host = m_hosts[i];
         host.read(store, isAlive, m_application);
+        host.wasReached = host.wasReached || (isLastBatch && i < turns.count && !host.isSkipped);
         examine(host, i < m_count, now);
         isBatchOpen = isBatchOpen || (host.isReturning && isDown(host, now));
         if (host.isAlive || host.isWaiting || isDown(host, now))
@@ -52,7 +55,8 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
     }
     if (isBatchOpen)
         return std::nullopt;
-    if (std::ranges::none_of(m_hosts, &Host::isWaiting))
+    // The next rollout begins with this record, so hosts that have returned out of turn must be back, too.
+    if (std::ranges::none_of(m_hosts, [&](const Host &host) { return host.isWaiting || isDown(host, now); }))
         return RolloutTurns{.version = next.version, .phase = RolloutTurns::Phase::Returned};
 
     bool releasesAny = false;

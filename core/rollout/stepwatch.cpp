@@ -50,24 +50,25 @@ StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAl
     }
     if (std::optional<RolloutHost> failure = failureOfStep())
         return {.failure = std::move(failure)};
-    if (std::ranges::any_of(m_hosts, [](const Host &host) { return host.isOnTrial() && host.missingSince; })) {
+    if (std::ranges::any_of(m_hosts, [&](const Host &host) { return isAwaited(host, now); })) {
         m_healthySince.reset();
         m_emptySince.reset();
         return {};
     }
     m_healthySince = m_healthySince.value_or(now);
 
+    const bool isSettled = m_turns.count == m_stepBegin || now >= *m_healthySince + TurnBudget::settleTime;
     const auto awaitsTurn = [](const Host &host) { return host.takesTurns && !host.hasTurn; };
     const std::span<const Host> step = std::span(m_hosts).subspan(m_stepBegin, m_stepEnd - m_stepBegin);
     if (std::ranges::any_of(step, awaitsTurn))
-        return {.turns = nextBatch(now)};
+        return {.turns = isSettled ? nextBatch(now) : std::nullopt};
     // If no host of this step is left, the next one that is available takes their place.
     const std::span<const Host> rest = std::span(m_hosts).subspan(m_stepBegin);
     if (std::ranges::none_of(rest, &Host::isOnTrial)) {
         const auto substitute = std::ranges::find_if(
             m_hosts, [&](const Host &host) { return awaitsTurn(host) && isAvailable(host, now); });
         if (substitute != m_hosts.end())
-            return {.turns = turnsUpTo(size_t(substitute - m_hosts.begin()) + 1, now)};
+            return {.turns = isSettled ? turnsUpTo(size_t(substitute - m_hosts.begin()) + 1, now) : std::nullopt};
     }
     if (std::ranges::none_of(m_hosts, &Host::isOnTrial))
         return awaitAnyHost(now);
@@ -103,6 +104,9 @@ void StepWatch::examine(Host &host, const RecordPointer &before, qint64 now)
     noteRecord(host, before, now);
     const bool usesCandidate = host.usedVersion() == m_version;
     std::optional<RolloutHost> failure = host.refusalOf(m_version); // It says more than any other failure.
+    if (!failure && host.hasRefused)
+        failure = host.failure;
+    host.hasRefused = failure.has_value();
     host.hasTurn = host.hasTurn || usesCandidate || failure;
     host.isGone = host.hasTurn && !failure && (host.isSkipped || host.hasStopped(m_version));
     if (!host.hasTurn || host.isGone || (host.isAlive && usesCandidate))
@@ -172,15 +176,22 @@ std::optional<RolloutHost> StepWatch::failureOfStep() const
     const auto hasFailed = [](const Host &host) { return host.failure || host.isTolerated; };
     if (size_t(std::ranges::count_if(m_hosts, hasFailed)) <= m_tolerance)
         return std::nullopt;
-    const auto weight = [this](const Host &host) {
-        return std::pair(host.failure.has_value(), host.refusalOf(m_version).has_value());
-    };
+    const auto weight = [](const Host &host) { return std::pair(host.failure.has_value(), host.hasRefused); };
     return std::ranges::max_element(m_hosts, {}, weight)->failure;
 }
 
 bool StepWatch::hasExpired(const Host &host, qint64 now) const
 {
     return host.record && !host.isAlive && now >= m_watchedSince + std::max(expiryGrace, host.ttl.value_or(0));
+}
+
+/// Returns whether a host is on its way to the candidate, or on its way back after a failure that is tolerated.
+bool StepWatch::isAwaited(const Host &host, qint64 now) const
+{
+    if (!host.failure)
+        return host.isOnTrial() && host.missingSince;
+    const bool isBack = host.isAlive && host.usedVersion() != m_version;
+    return !isBack && !host.hasStopped(m_version) && now < host.failedAt + m_timeout;
 }
 
 /// Returns whether a host that has not had its turn can be expected to take it.
@@ -191,16 +202,11 @@ bool StepWatch::isAvailable(const Host &host, qint64 now) const
 
 std::optional<RolloutTurns> StepWatch::nextBatch(qint64 now) const
 {
-    const bool isFirstBatch = m_turns.count == m_stepBegin;
-    if (!isFirstBatch && now < *m_healthySince + TurnBudget::settleTime)
-        return std::nullopt;
     TurnBudget budget(m_maxUnavailable);
     for (const Host &host : m_hosts) {
-        const bool isServing = host.isAlive && (host.isOnTrial() || host.usedVersion() != m_version);
-        const bool isComingBack = host.failure && !isServing && now < host.failedAt + m_timeout;
         const bool isUnread = !host.hasTurn && !host.takesTurns;
-        if (isServing || isComingBack || isUnread)
-            budget.count(host, isComingBack);
+        if (host.isAlive || isUnread)
+            budget.count(host, false);
     }
     size_t count = m_turns.count;
     for (; count < m_stepEnd; ++count) {

@@ -45,6 +45,7 @@ private:
         bool isGone = false; ///< It has had its turn, but was absent then or has been stopped.
         bool isTolerated = false; ///< It has failed in an earlier step.
         std::optional<RolloutHost> failure{};
+        bool hasRefused = false; ///< It stays failed, even if a restart makes it forget its refusal.
         qint64 failedAt = 0;
         std::optional<qint64> missingSince{}; ///< Nothing while it is alive with the candidate.
         std::optional<qint64> ttl{};
@@ -64,6 +65,7 @@ private:
     [[nodiscard]] std::optional<RolloutHost> failureOf(const Host &host, qint64 now) const;
     [[nodiscard]] std::optional<RolloutHost> failureOfStep() const;
     [[nodiscard]] bool hasExpired(const Host &host, qint64 now) const;
+    [[nodiscard]] bool isAwaited(const Host &host, qint64 now) const;
     [[nodiscard]] bool isAvailable(const Host &host, qint64 now) const;
     [[nodiscard]] std::optional<RolloutTurns> nextBatch(qint64 now) const;
     [[nodiscard]] std::optional<RolloutTurns> turnsUpTo(size_t count, qint64 now) const;
@@ -84,7 +86,7 @@ private:
     size_t m_stepBegin = 0; ///< The index of the first host of the current step.
     size_t m_stepEnd = 0;
     RolloutTurns m_turns;
-    std::optional<qint64> m_healthySince; ///< Since when all hosts on trial have been alive with the candidate.
+    std::optional<qint64> m_healthySince; ///< Since when no host has been awaited.
     std::optional<qint64> m_emptySince; ///< Since when no host has been on trial.
     qint64 m_bakingSince = 0;
 };

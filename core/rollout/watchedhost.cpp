@@ -3,6 +3,7 @@
 
 #include "rollout/watchedhost.h"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -36,7 +37,7 @@ void WatchedHost::read(const Store &store, const IsHostAlive &hasNotExpired, con
     else if (!before || before->changedAt != record->changedAt)
         attributes = HostReport::parse(*record, application);
     if (latest)
-        registeredAt = record ? record->changedAt : latest->replaces;
+        lastSign = std::max(lastSign, record ? record->time : latest->replaces);
     isAlive = record && hasNotExpired(path);
 
     const RecordPointer reported = takesTurns ? store.find(path.part(ResourceKind::Report)) : RecordPointer();
@@ -53,8 +54,6 @@ std::optional<RolloutHost> WatchedHost::refusalOf(const QByteArray &version) con
 
 bool WatchedHost::hasStopped(const QByteArray &version) const
 {
-    // An instance that comes back within its ttl may continue the old record with heartbeats.
-    const HybridTime lastSign = record ? record->time : registeredAt;
     return report && report->stoppedVersion >= version && lastSign < reportRecord->time;
 }
 

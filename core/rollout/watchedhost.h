@@ -25,7 +25,7 @@ struct WatchedHost {
     RecordPointer record{}; ///< Null while it is not registered.
     bool isAlive = false; ///< It is registered, and has not expired.
     std::optional<HostReport> attributes{}; ///< Of the record.
-    HybridTime registeredAt{}; ///< The last change of the record, also if that is deleted now.
+    HybridTime lastSign{}; ///< The time of the last known heartbeat, also if the host is deleted.
     RecordPointer reportRecord{}; ///< /srv/SERVICE/HOST/report
     std::optional<HostReport> report{};
 
