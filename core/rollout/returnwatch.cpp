@@ -75,8 +75,10 @@ void ReturnWatch::examine(Host &host, bool hasTurn, qint64 now) const
     // This includes the candidates of earlier rollouts. An expired host may only be cut off from the nodes.
     const bool hasCandidate = !hasStopped && host.usedVersion() > m_baseVersion && host.usedVersion() <= m_version;
     host.wasReached = host.wasReached || hasCandidate;
+    // An instance that is started again forgets its refusal, and may be healthy with the candidate.
+    const bool returnsByItself = host.refusalOf(m_version) && host.isReportLatest();
     const bool hasWaited
-        = std::exchange(host.isWaiting, hasCandidate && host.takesTurns && !hasTurn && !host.refusalOf(m_version));
+        = std::exchange(host.isWaiting, hasCandidate && host.takesTurns && !hasTurn && !returnsByItself);
     if (hasTurn && !host.isReturning && (hasCandidate || hasWaited)) {
         host.isReturning = true;
         host.downSince.reset();

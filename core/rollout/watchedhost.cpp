@@ -54,7 +54,7 @@ std::optional<RolloutHost> WatchedHost::refusalOf(const QByteArray &version) con
 
 bool WatchedHost::hasStopped(const QByteArray &version) const
 {
-    return report && report->stoppedVersion >= version && lastSign < reportRecord->time;
+    return isReportLatest() && report->stoppedVersion >= version;
 }
 
 TurnBudget::TurnBudget(InstanceShare limit)

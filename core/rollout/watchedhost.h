@@ -36,6 +36,8 @@ struct WatchedHost {
 
     [[nodiscard]] QByteArray usedVersion() const { return attributes ? attributes->usedVersion : QByteArray(); }
     [[nodiscard]] std::optional<RolloutHost> refusalOf(const QByteArray &version) const;
+    /// Returns whether it has a report, and has sent no heartbeat since.
+    [[nodiscard]] bool isReportLatest() const { return report && lastSign < reportRecord->time; }
     /// Returns whether it was told to stop during this rollout or a later one, and has not registered again.
     [[nodiscard]] bool hasStopped(const QByteArray &version) const;
 };
