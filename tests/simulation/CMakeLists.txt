@@ -10,6 +10,7 @@ add_library(nesoi-simulation STATIC
     faultinjector.cpp
     faults.cpp
     hostrefreshers.cpp
+    instancechecker.cpp
     joinchecker.cpp
     liveclients.cpp
     longpollclient.cpp

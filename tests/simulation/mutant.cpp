@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 26> mutantNames{{
+const std::array<MutantName, 36> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -35,6 +35,16 @@ const std::array<MutantName, 26> mutantNames{{
     {"confirm-without-copy", Mutant::ConfirmWithoutCopy},
     {"roll-out-cut-off", Mutant::RollOutCutOff},
     {"abort-by-clock", Mutant::AbortByClock},
+    {"try-out-of-turn", Mutant::TryOutOfTurn},
+    {"return-out-of-turn", Mutant::ReturnOutOfTurn},
+    {"return-at-next-rollout", Mutant::ReturnAtNextRollout},
+    {"no-return-timer", Mutant::NoReturnTimer},
+    {"no-substitute", Mutant::NoSubstitute},
+    {"mute-stop", Mutant::MuteStop},
+    {"mute-failure", Mutant::MuteFailure},
+    {"failure-as-stop", Mutant::FailureAsStop},
+    {"tolerate-more", Mutant::TolerateMore},
+    {"report-by-heartbeat", Mutant::ReportByHeartbeat},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

@@ -40,13 +40,23 @@ enum class Mutant : quint8 {
     ConfirmWithoutCopy, ///< A member confirms a copy that it has not stored.
     RollOutCutOff, ///< A leader without a majority moves rollouts on.
     AbortByClock, ///< The abort of a rollout has the time of its request, not a rank.
+    TryOutOfTurn, ///< All instances of a step take the candidate together.
+    ReturnOutOfTurn, ///< Healthy instances return as soon as they see a rollback.
+    ReturnAtNextRollout, ///< Instances that wait for their turn return as soon as they see a new rollout.
+    NoReturnTimer, ///< Instances return only when a leader gives them their turn.
+    NoSubstitute, ///< A step passes when all its instances are gone.
+    MuteStop, ///< Instances do not report that they are stopped.
+    MuteFailure, ///< Instances do not say that they have refused a candidate.
+    FailureAsStop, ///< An instance that is stopped while it fails reports only the stop.
+    TolerateMore, ///< A rollout tolerates more failures than its client has asked for.
+    ReportByHeartbeat, ///< A report also writes the host.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 26> mutantNames;
+extern const std::array<MutantName, 36> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

@@ -110,11 +110,9 @@ void RolloutChecker::stored(const SimulatedNode &node, const Change &change)
                          + rolloutStateName(rollout.state).toByteArray());
     }
     checkReach(rollout, trial.config);
-    if (m_isHealthy && rollout.state == RolloutState::TakenBack && trial.config.flaw == SimulatedConfig::Flaw::None)
-        violated(rollout, "is good, and was taken back in a healthy cluster");
 }
 
-/// Checks that a bad candidate has not passed a step with a host that it hits.
+/// Checks that a bad candidate has not passed a step with a host that it hits, unless the record names it.
 void RolloutChecker::checkReach(const Rollout &rollout, const SimulatedConfig &config)
 {
     const bool hasPassedAll = rollout.state == RolloutState::Promoting || rollout.state == RolloutState::Promoted;
@@ -123,7 +121,11 @@ void RolloutChecker::checkReach(const Rollout &rollout, const SimulatedConfig &c
         violated(rollout, "is promoted before its last step");
     for (int step = 0; step < passed && !config.hasMetWrongClock; ++step) {
         for (const ResourcePath &host : rollout.steps.at(size_t(step))) {
-            if (std::ranges::count(config.hits, host) > 0)
+            const auto isIn = [&host](const std::vector<RolloutHost> &hosts) {
+                return std::ranges::count(hosts, host.text(), &RolloutHost::path) > 0;
+            };
+            if (std::ranges::count(config.hits, host) > 0 && !isIn(rollout.skipped)
+                && (step == 0 || !isIn(rollout.tolerated)))
                 violated(rollout, "has passed step " + QByteArray::number(step + 1) + ", and breaks " + host.text());
         }
     }
@@ -140,7 +142,7 @@ void RolloutChecker::moved(const SimulatedNode &leader, const RolloutMove &move)
     });
     if (others + 1 < leader.gossip().majority())
         violated(from, "is moved on by " + leader.name() + ", which no majority has reached since the last move");
-    if (!move.to)
+    if (!move.to || move.toTurns)
         return;
     if (move.to->state == RolloutState::Promoting) {
         checkReach(*move.to, trial.config);

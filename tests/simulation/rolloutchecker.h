@@ -21,12 +21,16 @@ struct SimulatedConfig {
         Verify, ///< The instance refuses it at once.
         Exit, ///< The program ends. The instance restarts it with the last good one, and refuses this one.
         Check, ///< The check fails. Later the instance does the same.
+        Stall, ///< The check never succeeds. After the rollout's timeout, the instance does the same.
         Hang, ///< The check fails, and the instance does nothing about it.
         Deaf, ///< The instance never gets it.
     };
 
     Flaw flaw = Flaw::None;
     std::vector<ResourcePath> hits{};
+    /// What the client has asked for. Nothing: the rollout has no turns, as if a node of release 0.2.0 were a member.
+    std::optional<InstanceShare> maxUnavailable = InstanceShare{25, true};
+    InstanceShare tolerate{};
     bool isForced = false; ///< A client has asked to promote it, or has written it without a rollout.
     bool hasMetWrongClock = false; ///< The times of heartbeats with it say nothing about how long it has run.
 };
@@ -42,6 +46,7 @@ public:
     [[nodiscard]] static int numberIn(QByteArrayView applicationText);
     [[nodiscard]] static Document documentOf(int number);
     [[nodiscard]] int add(const SimulatedConfig &config); ///< Returns its number.
+    [[nodiscard]] int size() const { return int(m_trials.size()); } ///< The number of the next configuration.
     [[nodiscard]] SimulatedConfig &config(int number) { return m_trials.at(size_t(number)).config; }
     /// Parses each record only once. The record must be a live rollout.
     [[nodiscard]] const Rollout &rolloutIn(const Record &record);

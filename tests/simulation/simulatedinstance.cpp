@@ -3,7 +3,12 @@
 
 #include "simulatedinstance.h"
 
+#include "config/format.h"
+
+#include <QByteArrayList>
+
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <utility>
 
@@ -17,115 +22,273 @@ using Flaw = SimulatedConfig::Flaw;
 
 constexpr VirtualTime instanceTick = 200 * millisecond;
 constexpr VirtualTime instanceTtl = 3 * second;
-constexpr VirtualTime failedCheckTime = 2 * second; // Until the instance gives up a candidate.
+constexpr VirtualTime failedCheckTime = 1400 * millisecond; // Until the instance gives up. Its host is still alive.
+
+/// Returns an attribute of a host that has a value for the application.
+QByteArray attributeOfShop(const char *name, const QByteArray &value)
+{
+    return jsonString(name) + ": {" + jsonString(RolloutChecker::application().text()) + ": " + value + '}';
+}
+
+/// Replaces known, and returns whether the record is another one. Both may be null.
+bool exchangeRecord(RecordPointer &known, const RecordPointer &record)
+{
+    const RecordPointer before = std::exchange(known, record);
+    return before && record ? before->version() != record->version() : before != record;
+}
 
 } // namespace
 
-SimulatedInstance::SimulatedInstance(Cluster &cluster, RolloutChecker &checker, ResourcePath host)
+SimulatedInstance::SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts, InstanceChecker &checker,
+                                     ResourcePath host, bool isOld)
     : m_cluster(cluster)
+    , m_rollouts(rollouts)
     , m_checker(checker)
     , m_random(cluster.random().split())
     , m_host(std::move(host))
-    , m_nextRestart(m_random.between(20 * second, 200 * second))
+    , m_isOld(isOld)
+    , m_process{.rule = CandidateRule(m_host.text().toStdString(), {}), .trialId = "0"}
+    , m_nextStop(m_random.between(10 * second, 120 * second))
 {
+    m_checker.add(m_host);
     m_cluster.timeline().after(m_random.between(0, second), [this] { tick(); });
 }
 
 void SimulatedInstance::tick()
 {
     m_cluster.timeline().after(instanceTick, [this] { tick(); });
+    if (now() < m_nextStart)
+        return;
     if (!m_node || !m_node->isServing() || m_node->isLeaving() || m_random.chance(0.01))
         m_node = m_cluster.anyLive();
-    if (!m_node)
-        return;
-    read();
+    if (m_node)
+        read();
     if (!m_application)
         return;
-    if (const Program program = wanted(); program.version != m_running.version)
-        use(program);
-    if (m_failsAt && now() >= *m_failsAt)
+    if (m_process.failsAt && now() >= *m_process.failsAt)
         fail();
-    else if (!m_failsAt && !m_isHealed && now() >= m_nextRestart)
-        restart();
-    else if (now() >= m_nextHeartbeat)
+    follow();
+    if (isHealthy()) {
+        const Program &running = m_process.running;
+        m_checker.healthy(m_host, running.isCandidate ? std::optional(running.config) : std::nullopt);
+    }
+    if (!m_isHealed && now() >= m_nextStop) {
+        stop();
+        return;
+    }
+    if (isHealthy() && now() >= m_nextHeartbeat)
         sendHeartbeat();
+    sendReport(false);
 }
+
+// ---- The records
 
 /// Keeps the last application if it is deleted.
 void SimulatedInstance::read()
 {
-    const auto take = [this](RecordPointer &known, const RecordPointer &record) {
-        if (record && (!known || m_isHealed || supersedes(*record, *known)))
-            known = record;
-    };
-    const ResourcePath application = RolloutChecker::application();
-    take(m_application, m_node->store().find(application));
-    const RecordPointer rollout = m_node->store().findIncludingTombstone(application.part(ResourceKind::Rollout));
-    take(m_rollout, rollout);
-    if (m_isHealed && !rollout)
-        m_rollout.reset();
+    static const ResourcePath application = RolloutChecker::application();
+    static const ResourcePath rollout = application.part(ResourceKind::Rollout);
+    static const ResourcePath turns = rollout.part(ResourceKind::Turns);
+    const Store &store = m_node->store();
+    const RecordPointer stored = store.find(application);
+    if (stored && (!m_application || m_isHealed || supersedes(*stored, *m_application))
+        && exchangeRecord(m_application, stored))
+        m_stored = {stored->time.toUpdatedAt(), RolloutChecker::numberIn(stored->body())};
+    if (exchangeRecord(m_process.rollout, store.find(rollout)))
+        readRollout(m_process.rollout);
+    if (!exchangeRecord(m_process.turns, m_process.rule.awaitsTurn() ? store.find(turns) : RecordPointer())
+        || !m_process.turns)
+        return;
+    RolloutTurns given = turnsIn(m_process.turns);
+    if (has(Mutant::TryOutOfTurn) && given.phase == RolloutTurns::Phase::Trying)
+        given.count += 100;
+    m_process.rule.observeTurns(given, ruleTime());
+    if (m_process.rollbackSeenAt)
+        m_process.rollbackSeenAt = now();
 }
 
-SimulatedInstance::Program SimulatedInstance::wanted()
+void SimulatedInstance::readRollout(const RecordPointer &record)
 {
-    Program ordinary{m_application->time.toUpdatedAt(), RolloutChecker::numberIn(m_application->body())};
-    if (!m_rollout || m_rollout->isTombstone())
-        return ordinary;
-    const Rollout &rollout = m_checker.rolloutIn(*m_rollout);
-    const bool hasTurn = std::any_of(rollout.steps.begin(), rollout.steps.begin() + rollout.step,
-                                     [this](const auto &hosts) { return std::ranges::count(hosts, m_host) > 0; });
-    const Program candidate{rollout.version(), RolloutChecker::numberIn(rollout.candidate.text)};
-    const bool isOffered = (!rollout.hasEnded() || rollout.state == RolloutState::Promoted)
-        && rollout.base.time.toUpdatedAt() == ordinary.version;
-    return hasTurn && isOffered && candidate.version != m_refused && flawOf(candidate.config) != Flaw::Deaf ? candidate
-                                                                                                            : ordinary;
+    if (!record) {
+        m_process.rule.observeAbsence(ruleTime());
+        return;
+    }
+    if (!m_process.rule.observe(*parseStrictJson(asStd(record->body())), ruleTime()))
+        return;
+    const Rollout &rollout = m_rollouts.rolloutIn(*record);
+    m_process.offered = {rollout.version(), RolloutChecker::numberIn(rollout.candidate.text), true};
+    if (m_process.running.isCandidate && (rollout.isRolledBack() || rollout.version() > m_process.running.version))
+        m_process.rollbackSeenAt = m_process.rollbackSeenAt.value_or(now());
 }
+
+/// Lets the program run what the rule says.
+void SimulatedInstance::follow()
+{
+    CandidateRule &rule = m_process.rule;
+    const Program &running = m_process.running;
+    if (!has(Mutant::NoReturnTimer))
+        rule.advanceTo(ruleTime());
+    if (!isHealthy() || asStd(running.version) != rule.candidate() || has(Mutant::ReturnOutOfTurn)
+        || (has(Mutant::ReturnAtNextRollout) && m_process.offered.version != running.version))
+        rule.skipQueue();
+    if (rule.candidate() != asStd(m_process.candidate.version))
+        m_process.candidate = rule.candidate().empty() ? Program() : m_process.offered;
+
+    const Program &candidate = m_process.candidate;
+    bool tries = candidate.isCandidate && candidate.version != m_process.refusedVersion
+        && rule.base() == asStd(m_stored.version);
+    const Flaw flaw = tries ? flawOf(candidate) : Flaw::None;
+    if (flaw == Flaw::Verify)
+        refuse(candidate, "verify");
+    else if (flaw == Flaw::Deaf)
+        m_checker.failed(m_host, candidate.config, "silent", false);
+    tries = tries && flaw != Flaw::Verify && flaw != Flaw::Deaf;
+    if (const Program &wanted = tries ? candidate : m_stored; wanted.version != running.version)
+        use(wanted);
+    else if (m_process.rollbackSeenAt)
+        m_checker.lingers(m_host, running.config, *m_process.rollbackSeenAt);
+}
+
+// ---- The program
 
 void SimulatedInstance::use(const Program &program)
 {
-    // A flawed application, which a client has forced, would end the run. So only candidates do harm.
-    const bool isCandidate = program.version != m_application->time.toUpdatedAt();
-    const Flaw flaw = isCandidate ? flawOf(program.config) : Flaw::None;
-    m_nextHeartbeat = 0;
-    if (flaw == Flaw::Verify) {
-        m_refused = program.version;
-        return;
-    }
-    m_cluster.trace().add(TraceLog::noNode,
-                          [&] { return m_host.text() + " uses " + QByteArray::number(program.config); });
-    m_running = program;
+    const bool wasHealthy = isHealthy();
+    const Program last = std::exchange(m_process.running, program);
+    const bool isRolledBack = std::exchange(m_process.rollbackSeenAt, std::nullopt).has_value();
     m_clockAhead.reset();
-    m_failsAt = flaw == Flaw::None ? std::nullopt : std::optional(now() + m_random.between(0, maxFlawDelay));
+    m_nextHeartbeat = 0;
+    // A flawed application, which a client has forced, would end the run. So only candidates do harm.
+    m_process.failsAt.reset();
+    if (!last.version.isEmpty() && last.config == program.config && !program.isCandidate)
+        return;
+    trace("starts with", program.config);
+    restartProgram();
+    const bool returns = last.isCandidate && m_process.rule.base() == asStd(m_stored.version);
+    if (!m_process.rule.timeout() || (!program.isCandidate && !returns))
+        return;
+    if (wasHealthy && program.isCandidate)
+        m_checker.takesTurn(m_host, program.config, "tries it");
+    else if (wasHealthy && isRolledBack) // Otherwise it has come back from a stop too late for its step.
+        m_checker.takesTurn(m_host, last.config,
+                            m_process.offered.version == last.version ? "returns" : "returns in the next rollout");
+    else if (!wasHealthy && last.isCandidate)
+        m_checker.recovers(m_host, last.config);
 }
 
-/// The next tick goes back to the application.
+void SimulatedInstance::restartProgram()
+{
+    unregister();
+    const Flaw flaw = flawOf(m_process.running);
+    m_process.startedAt = now();
+    m_process.readyAt = now() + m_random.between(300 * millisecond, 2 * second);
+    if (flaw == Flaw::Stall)
+        m_process.failsAt = now();
+    else if (flaw != Flaw::None)
+        m_process.failsAt = m_process.readyAt + m_random.between(-300 * millisecond, maxFlawDelay);
+    if (flaw != Flaw::None && m_random.chance(0.3)) // A liveness probe stops it.
+        m_nextStop = std::min(m_nextStop, m_process.failsAt.value_or(0) + m_random.between(0, second));
+}
+
+bool SimulatedInstance::isHealthy() const
+{
+    return !m_process.running.version.isEmpty() && now() >= m_process.readyAt
+        && (!m_process.failsAt || now() < *m_process.failsAt);
+}
+
+/// Called at each tick while the flaw of the candidate shows.
 void SimulatedInstance::fail()
 {
-    const Flaw flaw = flawOf(m_running.config);
+    const Program &running = m_process.running;
+    const Flaw flaw = flawOf(running);
+    m_checker.unhealthy(m_host);
+    const VirtualTime givesUpAt = m_isRegistered ? m_process.failsAt.value_or(0) + failedCheckTime
+                                                 : m_process.startedAt + InstanceChecker::timeout;
     if (flaw == Flaw::Exit)
-        m_node->write(m_host, std::nullopt);
-    if (flaw == Flaw::Exit || (flaw == Flaw::Check && now() >= m_failsAt.value_or(0) + failedCheckTime))
-        m_refused = m_running.version;
+        refuse(running, "exit");
+    else if (flaw == Flaw::Hang)
+        m_checker.failed(m_host, running.config, m_isRegistered ? "expired" : "silent", false);
+    else if (now() >= givesUpAt)
+        refuse(running, "check");
 }
 
-void SimulatedInstance::restart()
+void SimulatedInstance::refuse(const Program &program, const char *cause)
 {
-    m_cluster.trace().add(TraceLog::noNode, [&] { return m_host.text() + " restarts"; });
-    m_node->write(m_host, std::nullopt);
-    m_nextHeartbeat = now() + m_random.between(0, second);
-    m_nextRestart = now() + m_random.between(20 * second, 200 * second);
+    trace("refuses", program.config);
+    m_process.refusedVersion = program.version;
+    m_process.cause = cause;
+    m_nextHeartbeat = 0;
+    m_checker.failed(m_host, program.config, cause, m_process.rule.timeout().has_value());
+}
+
+/// A supervisor or an autoscaler stops the instance. It comes back later.
+void SimulatedInstance::stop()
+{
+    trace("is stopped with", m_process.running.config);
+    if (m_process.running.isCandidate && !isHealthy())
+        refuse(m_process.running, "check");
+    if (has(Mutant::FailureAsStop))
+        m_process.refusedVersion.clear();
+    unregister();
+    sendReport(!has(Mutant::MuteStop));
+    m_checker.stopped(m_host);
+    m_process = {.rule = CandidateRule(m_host.text().toStdString(), m_process.rule.lastFailure()),
+                 .trialId = QByteArray::number(now())};
+    m_nextStart = now() + m_random.between(0, m_isOld || m_random.chance(0.4) ? second : 20 * second);
+    m_nextStop = m_nextStart + m_random.between(10 * second, 120 * second);
+}
+
+// ---- The host
+
+void SimulatedInstance::unregister()
+{
+    m_checker.unhealthy(m_host);
+    if (std::exchange(m_isRegistered, false) && m_node)
+        m_node->write(m_host, std::nullopt);
 }
 
 void SimulatedInstance::sendHeartbeat()
 {
-    const QByteArray key = jsonString(RolloutChecker::application().text());
-    QByteArray body = R"({"endpoints": {}, "nesoi_rollout": 1, "ttl": )" + QByteArray::number(instanceTtl / second)
-        + R"(, "name": )" + jsonString(m_host.name()) + R"(, "using": {)" + key + ": " + jsonString(m_running.version);
-    if (!m_refused.isEmpty())
-        body += R"(}, "refused": {)" + key + R"(: {"cause": "exit", "version": )" + jsonString(m_refused) + '}';
+    if (!m_node)
+        return;
+    QByteArray body = R"({"endpoints": {}, "nesoi_rollout": 1, "reap": 3600, "ttl": )"
+        + QByteArray::number(instanceTtl / second) + R"(, "name": )" + jsonString(m_host.name()) + ", "
+        + attributeOfShop(host_attribute::used, jsonString(m_process.running.version));
+    if (!m_isOld)
+        body += R"(, "nesoi_turns": 1)";
+    if (m_process.running.isCandidate)
+        body += R"(, "nesoi_trial": )" + jsonString(m_process.trialId);
+    if (!m_process.refusedVersion.isEmpty() && !has(Mutant::MuteFailure))
+        body += ", " + refusedAttribute();
     noteClock();
-    m_node->write(m_host, body + "}}");
+    m_node->write(m_host, body + '}');
+    m_isRegistered = true;
     m_nextHeartbeat = now() + instanceTtl / 3;
+}
+
+void SimulatedInstance::sendReport(bool isStopped)
+{
+    if (!m_node || m_isOld || (!isStopped && m_process.refusedVersion.isEmpty()))
+        return;
+    const QByteArray rollout = toByteArray(m_process.rule.versionToReport());
+    QByteArrayList attributes;
+    if (!rollout.isEmpty() && m_process.refusedVersion == rollout && !has(Mutant::MuteFailure))
+        attributes.append(refusedAttribute());
+    if (!rollout.isEmpty() && isStopped)
+        attributes.append(attributeOfShop(host_attribute::stopped, jsonString(rollout)));
+    const QByteArray report = attributes.join(", ");
+    if (std::exchange(m_process.report, report) == report || report.isEmpty())
+        return;
+    m_node->write(m_host.part(ResourceKind::Report), '{' + report + '}');
+    if (has(Mutant::ReportByHeartbeat) && !isStopped)
+        sendHeartbeat();
+}
+
+QByteArray SimulatedInstance::refusedAttribute() const
+{
+    return attributeOfShop(host_attribute::refused,
+                           R"({"cause": )" + jsonString(m_process.cause) + R"(, "version": )"
+                               + jsonString(m_process.refusedVersion) + '}');
 }
 
 void SimulatedInstance::noteClock()
@@ -134,13 +297,24 @@ void SimulatedInstance::noteClock()
     const qint64 ahead = std::max(m_node->clusterMicroseconds(), last ? last->time.toMicroseconds() : 0) - now();
     m_clockAhead = m_clockAhead.value_or(ahead);
     if (std::abs(ahead - *m_clockAhead) > second / 2)
-        m_checker.config(m_running.config).hasMetWrongClock = true;
+        m_rollouts.config(m_process.running.config).hasMetWrongClock = true;
 }
 
-Flaw SimulatedInstance::flawOf(int config)
+Flaw SimulatedInstance::flawOf(const Program &program)
 {
-    const SimulatedConfig &known = m_checker.config(config);
-    return std::ranges::count(known.hits, m_host) > 0 ? known.flaw : Flaw::None;
+    const SimulatedConfig &known = m_rollouts.config(program.config);
+    return program.isCandidate && std::ranges::count(known.hits, m_host) > 0 ? known.flaw : Flaw::None;
+}
+
+CandidateRule::Time SimulatedInstance::ruleTime() const
+{
+    return CandidateRule::Time(std::chrono::microseconds(now()));
+}
+
+void SimulatedInstance::trace(const char *what, int config)
+{
+    m_cluster.trace().add(TraceLog::noNode,
+                          [&] { return m_host.text() + ' ' + what + ' ' + QByteArray::number(config); });
 }
 
 } // namespace nesoi::simulation

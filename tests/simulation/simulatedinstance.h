@@ -3,57 +3,91 @@
 
 #pragma once
 
-#include "rolloutchecker.h"
+#include "config/candidaterule.h"
+#include "instancechecker.h"
 
 #include <optional>
 
 namespace nesoi::simulation
 {
 
-/// A small replacement for `nesoi run` and its program. It follows the application and its rollout through any node.
+/// A small replacement for `nesoi run --on-change restart` and its program, with the real CandidateRule. It follows the
+/// application and its rollout through any node.
 class SimulatedInstance
 {
 public:
-    static constexpr VirtualTime maxFlawDelay = second; ///< A flaw shows within this time.
+    static constexpr VirtualTime maxFlawDelay = second; ///< A flaw shows within this time after the start-up.
 
-    SimulatedInstance(Cluster &cluster, RolloutChecker &checker, ResourcePath host);
+    /// isOld: it behaves like release 0.2.0, which takes no turns and writes no reports.
+    SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts, InstanceChecker &checker, ResourcePath host,
+                      bool isOld);
     Q_DISABLE_COPY_MOVE(SimulatedInstance)
 
-    /// From now on it does not restart, and takes what its node has, even if that is older than what it had.
+    /// From now on it is not stopped, and takes the application of its node, even if that is older than what it had.
     void heal() { m_isHealed = true; }
     [[nodiscard]] const ResourcePath &host() const { return m_host; }
-    [[nodiscard]] const QByteArray &version() const { return m_running.version; }
+    [[nodiscard]] const QByteArray &version() const { return m_process.running.version; }
 
 private:
     struct Program {
         QByteArray version{};
         int config = 0;
+        bool isCandidate = false;
+    };
+    /// What a stop loses.
+    struct Process {
+        CandidateRule rule;
+        QByteArray trialId{};
+        RecordPointer rollout{}; ///< The last one that a node has sent.
+        RecordPointer turns{}; ///< The same.
+        Program offered{}; ///< In the last rollout that the rule has accepted.
+        Program candidate{}; ///< Of the rule.
+        Program running{};
+        std::optional<VirtualTime> rollbackSeenAt{}; ///< Or its last turns.
+        QByteArray refusedVersion{};
+        QByteArray cause{};
+        QByteArray report{}; ///< The last one that was sent.
+        VirtualTime startedAt = 0;
+        VirtualTime readyAt = 0;
+        std::optional<VirtualTime> failsAt{};
     };
 
     void tick();
     void read();
-    [[nodiscard]] Program wanted();
+    void readRollout(const RecordPointer &record);
+    void follow();
     void use(const Program &program);
+    void restartProgram();
     void fail();
-    void restart();
+    void refuse(const Program &program, const char *cause);
+    void stop();
+    void unregister();
     void sendHeartbeat();
+    void sendReport(bool isStopped);
     void noteClock();
-    [[nodiscard]] SimulatedConfig::Flaw flawOf(int config);
+    [[nodiscard]] QByteArray refusedAttribute() const;
+    [[nodiscard]] bool isHealthy() const;
+    [[nodiscard]] bool has(Mutant mutant) const { return m_cluster.world().mutant == mutant; }
+    [[nodiscard]] SimulatedConfig::Flaw flawOf(const Program &program);
     [[nodiscard]] VirtualTime now() const { return m_cluster.timeline().now(); }
+    [[nodiscard]] CandidateRule::Time ruleTime() const;
+    void trace(const char *what, int config);
 
     Cluster &m_cluster;
-    RolloutChecker &m_checker;
+    RolloutChecker &m_rollouts;
+    InstanceChecker &m_checker;
     Random m_random;
     const ResourcePath m_host;
+    const bool m_isOld;
     SimulatedNode *m_node = nullptr;
-    RecordPointer m_application;
-    RecordPointer m_rollout;
-    Program m_running;
-    QByteArray m_refused; ///< A version.
-    std::optional<VirtualTime> m_failsAt;
+    RecordPointer m_application; ///< As in the cache, it outlasts a stop.
+    Program m_stored; ///< Of m_application.
+    Process m_process;
     std::optional<qint64> m_clockAhead; ///< Of its first heartbeat with the running version.
     VirtualTime m_nextHeartbeat = 0;
-    VirtualTime m_nextRestart = 0;
+    VirtualTime m_nextStop = 0;
+    VirtualTime m_nextStart = 0;
+    bool m_isRegistered = false;
     bool m_isHealed = false;
 };
 

@@ -29,6 +29,8 @@ QByteArray describeMove(const RolloutMove &move)
 {
     if (!move.to)
         return "deletes the rollout";
+    if (move.toTurns)
+        return "gives turns: " + toByteArray(move.toTurns->print());
     const QByteArray failure = move.to->failure ? ": " + move.to->failure->path + ' ' + move.to->failure->cause : "";
     return "moves the candidate " + QByteArray::number(RolloutChecker::numberIn(move.to->candidate.text)) + " to "
         + rolloutStateName(move.to->state).toByteArray() + ", step " + QByteArray::number(move.to->step) + failure;
@@ -36,16 +38,20 @@ QByteArray describeMove(const RolloutMove &move)
 
 } // namespace
 
-SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy)
+SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy, double oldShare)
     : m_cluster(cluster)
     , m_random(cluster.random().split())
     , m_checker(cluster, isHealthy)
+    , m_instanceChecker(cluster, m_checker, isHealthy)
 {
-    for (const char *host : {"/srv/web/w1", "/srv/web/w2", "/srv/web/w3", "/srv/jobs/j1", "/srv/jobs/j2"})
-        m_instances.emplace_back(cluster, m_checker, *ResourcePath::parse(host));
+    for (const char *host :
+         {"/srv/web/w1", "/srv/web/w2", "/srv/web/w3", "/srv/web/w4", "/srv/jobs/j1", "/srv/jobs/j2"})
+        m_instances.emplace_back(cluster, m_checker, m_instanceChecker, *ResourcePath::parse(host),
+                                 m_random.chance(oldShare));
     cluster.world().racerStored = [](const SimulatedNode &, const Record &, bool) {};
     cluster.world().committed = [this](const SimulatedNode &node, const Commit &commit) {
         m_checker.committed(node, commit);
+        m_instanceChecker.committed(node, commit);
         for (const ResourcePath &rollout : rolloutsChangedBy(commit))
             driverOf(node).notice(rollout);
     };
@@ -83,14 +89,30 @@ void SimulatedRollouts::drive()
     m_cluster.timeline().after(RolloutDriver::interval, [this] { drive(); });
 }
 
+/// Mutant::NoSubstitute.
+void SimulatedRollouts::passWithoutSubstitute(RolloutMove &move)
+{
+    if (!move.to || !move.toTurns || move.toTurns->phase != RolloutTurns::Phase::Trying)
+        return;
+    Rollout next = *move.to;
+    if (++next.step > std::ssize(next.steps) || move.toTurns->count <= next.turnsGiven({}))
+        return;
+    move.writes = {{.document = next.print(), .client = "nesoi"}};
+    move.to = std::move(next);
+    move.toTurns.reset();
+}
+
 void SimulatedRollouts::apply(SimulatedNode &node, RolloutMove &&move)
 {
+    if (m_cluster.world().mutant == Mutant::NoSubstitute)
+        passWithoutSubstitute(move);
     const auto records = std::make_shared<std::vector<RecordPointer>>();
     const auto job = [this, &node, records, pending = std::move(move)](Batch &batch) mutable {
         *records = pending.apply(batch);
         if (records->empty())
             return;
         m_cluster.trace().add(node.number(), [&] { return describeMove(pending); });
+        m_instanceChecker.moved(pending);
         m_checker.moved(node, pending);
     };
     node.submit(job, [&node, records](bool isOnDisk) {
@@ -119,9 +141,9 @@ void SimulatedRollouts::act()
     const Rollout *rollout = record ? &m_checker.rolloutIn(*record) : nullptr;
     if (!node->store().find(application))
         write(*node, m_checker.add({}));
-    else if (m_random.chance(0.01))
+    else if (m_random.chance(0.005))
         node->write(application, std::nullopt);
-    else if (rollout && m_random.chance(rollout->state == RolloutState::Promoting ? 0.8 : 0.15))
+    else if (rollout && m_random.chance(rollout->state == RolloutState::Promoting ? 0.8 : 0.08))
         interfere(*node, *rollout);
     else
         start(*node, m_checker.add(randomConfig()));
@@ -132,33 +154,52 @@ void SimulatedRollouts::interfere(SimulatedNode &node, const Rollout &rollout)
     const int config = RolloutChecker::numberIn(rollout.candidate.text);
     const QByteArray number = QByteArray::number(config);
     const double choice = m_random.unit();
-    if (choice < 0.4) {
-        WriteRequest abort = abortRollout(node.store(), rollout.path(), rollout.version(), callerAt(node));
-        if (m_cluster.world().mutant == Mutant::AbortByClock)
-            abort.document.ticks = 0;
-        request(node, std::move(abort), "abort " + number);
-    } else if (choice < 0.7) {
+    if (choice < 0.6) {
+        abort(node, rollout, choice < 0.15);
+    } else if (choice < 0.8) {
         m_checker.config(config).isForced = true;
+        m_instanceChecker.liftLimit();
         request(node, promoteRollout(node.store(), rollout.path(), rollout.version(), callerAt(node)),
                 "promote " + number);
     } else {
-        write(node, choice < 0.8 ? config : m_checker.add({}));
+        write(node, choice < 0.87 ? config : m_checker.add({}));
     }
+}
+
+void SimulatedRollouts::abort(SimulatedNode &node, const Rollout &rollout, bool isNow)
+{
+    if (isNow)
+        m_instanceChecker.liftLimit();
+    WriteRequest write
+        = (isNow ? abortRolloutNow : abortRollout)(node.store(), rollout.path(), rollout.version(), callerAt(node));
+    if (m_cluster.world().mutant == Mutant::AbortByClock)
+        write.document.ticks = 0;
+    request(node, std::move(write),
+            (isNow ? "abort now " : "abort ") + QByteArray::number(RolloutChecker::numberIn(rollout.candidate.text)));
 }
 
 void SimulatedRollouts::write(SimulatedNode &node, int config)
 {
     m_checker.config(config).isForced = true;
+    m_instanceChecker.liftLimit();
     node.submit({.document = RolloutChecker::documentOf(config)});
 }
 
 void SimulatedRollouts::start(SimulatedNode &node, int config)
 {
-    const char *steps = m_random.chance(0.5) ? "1,50%" : "2";
-    const RolloutStart start{.base = node.store().find(RolloutChecker::application()),
-                             .candidate = RolloutChecker::documentOf(config),
-                             .options = *RolloutOptions::parse({.steps = steps, .bake = "2", .timeout = "10"})};
-    static_assert(SimulatedInstance::maxFlawDelay < 2 * second);
+    const SimulatedConfig &known = m_checker.config(config);
+    RolloutStart start{.base = node.store().find(RolloutChecker::application()),
+                       .candidate = RolloutChecker::documentOf(config),
+                       .options = *RolloutOptions::parse({.steps = m_random.chance(0.5) ? "1,50%" : "2"})};
+    static_assert(SimulatedInstance::maxFlawDelay < InstanceChecker::bake);
+    start.options.bake = InstanceChecker::bake;
+    start.options.timeout = InstanceChecker::timeout;
+    start.options.maxUnavailable = known.maxUnavailable;
+    start.options.tolerate = known.maxUnavailable ? known.tolerate : InstanceShare();
+    if (m_cluster.world().mutant == Mutant::TolerateMore)
+        start.options.tolerate = {100, true};
+    if (!known.maxUnavailable)
+        m_instanceChecker.liftLimit();
     if (auto write = startRollout(node.store(), livenessOf(node), start, callerAt(node)))
         request(node, *std::move(write), "start " + QByteArray::number(config));
 }
@@ -177,15 +218,21 @@ void SimulatedRollouts::request(SimulatedNode &node, WriteRequest &&request, con
 
 SimulatedConfig SimulatedRollouts::randomConfig()
 {
+    SimulatedConfig config;
     if (m_random.chance(0.5))
-        return {};
-    SimulatedConfig config{.flaw = SimulatedConfig::Flaw(m_random.between(1, qint64(SimulatedConfig::Flaw::Deaf)))};
-    const double share = m_random.chance(0.5) ? 1 : 0.3;
+        config.maxUnavailable = m_random.chance(0.5) ? InstanceShare{2, false} : InstanceShare{75, true};
+    if (m_random.chance(0.1))
+        config.maxUnavailable.reset();
+    if (m_random.chance(0.4))
+        config.tolerate = m_random.chance(0.5) ? InstanceShare{1, false} : InstanceShare{40, true};
+    const double share = m_random.chance(0.5) ? 0 : m_random.chance(0.3) ? 1 : 0.3;
     for (const SimulatedInstance &instance : m_instances) {
         if (m_random.chance(share))
             config.hits.push_back(instance.host());
     }
-    return config.hits.empty() ? SimulatedConfig() : config;
+    if (!config.hits.empty())
+        config.flaw = SimulatedConfig::Flaw(m_random.between(1, qint64(SimulatedConfig::Flaw::Deaf)));
+    return config;
 }
 
 // ---- The end

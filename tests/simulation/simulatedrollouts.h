@@ -17,18 +17,21 @@ namespace nesoi::simulation
 class SimulatedRollouts
 {
 public:
-    /// isHealthy: the run has no faults.
-    SimulatedRollouts(Cluster &cluster, bool isHealthy);
+    /// isHealthy: the run has no faults. oldShare: the chance of each instance to behave like release 0.2.0.
+    SimulatedRollouts(Cluster &cluster, bool isHealthy, double oldShare = 0);
 
     /// Lets clients start, promote and abort rollouts, and write the application, through any node.
     void startClients();
     void write(SimulatedNode &node, int config);
     void start(SimulatedNode &node, int config);
-    void heal(); ///< Stops the clients.
+    void abort(SimulatedNode &node, const Rollout &rollout, bool isNow);
+    void heal(); ///< Stops the clients, and keeps the instances running.
 
     /// Returns what is wrong if a rollout has not ended on all nodes, or if an instance does not use the application.
     [[nodiscard]] std::optional<QByteArray> trouble();
     [[nodiscard]] RolloutChecker &checker() { return m_checker; }
+    [[nodiscard]] InstanceChecker &instanceChecker() { return m_instanceChecker; }
+    [[nodiscard]] const std::deque<SimulatedInstance> &instances() const { return m_instances; }
 
 private:
     struct Driver {
@@ -38,6 +41,7 @@ private:
 
     void drive();
     [[nodiscard]] RolloutDriver &driverOf(const SimulatedNode &node);
+    void passWithoutSubstitute(RolloutMove &move);
     void apply(SimulatedNode &node, RolloutMove &&move);
     void act();
     void interfere(SimulatedNode &node, const Rollout &rollout);
@@ -47,6 +51,7 @@ private:
     Cluster &m_cluster;
     Random m_random;
     RolloutChecker m_checker;
+    InstanceChecker m_instanceChecker;
     std::deque<SimulatedInstance> m_instances;
     std::map<int, Driver> m_drivers; ///< By the number of the node.
     bool m_isHealed = false;

@@ -262,7 +262,7 @@ Verdict runRollouts(const Scenario &scenario, const TraceLog::Listener &trace)
 {
     Cluster cluster(settingsOf(scenario, trace));
     FaultInjector faults(cluster, scenario.faults);
-    SimulatedRollouts rollouts(cluster, !scenario.faults);
+    SimulatedRollouts rollouts(cluster, !scenario.faults, scenario.seed % 3 == 0 ? 0.3 : 0);
     WriteChecker &checker = cluster.writeChecker();
     cluster.deaths().setClocks(clocksOf(scenario));
     rollouts.startClients();

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+#include <algorithm>
+
 namespace tst_simulatedrollouts
 {
 
@@ -50,6 +52,8 @@ private Q_SLOTS:
         for (const int tenths : {1, 25, 50, 75}) {
             Cluster cluster({.seed = quint64(tenths)});
             SimulatedRollouts rollouts(cluster, false);
+            rollouts.heal();
+            rollouts.instanceChecker().promiseLimit();
             rollouts.write(cluster.node(0), rollouts.checker().add({}));
             cluster.runFor(8 * second);
             SimulatedNode *leader = cluster.leader();
@@ -60,23 +64,71 @@ private Q_SLOTS:
                 cluster.network().isolate(leader->number());
             else
                 leader->crash(SimulatedNode::Tail::Lost);
-            cluster.runFor(30 * second);
+            cluster.runFor(minute);
             QCOMPARE(cluster.writeChecker().violation(), std::nullopt);
             QCOMPARE(rollouts.checker().count(isGood ? RolloutState::Promoted : RolloutState::TakenBack), 1);
+        }
+    }
+
+    void instancesReturnInTurnWithoutAnyNode()
+    {
+        for (const Mutant mutant : {Mutant::None, Mutant::NoReturnTimer}) {
+            Cluster cluster({.mutant = mutant});
+            SimulatedRollouts rollouts(cluster, false);
+            rollouts.heal();
+            rollouts.instanceChecker().promiseLimit();
+            SimulatedNode &node = cluster.node(0);
+            rollouts.write(node, rollouts.checker().add({}));
+            cluster.runFor(8 * second);
+            rollouts.start(node, rollouts.checker().add({}));
+            cluster.runFor(second);
+            const Rollout &rollout = rollouts.checker().rolloutIn(
+                *node.store().find(RolloutChecker::application().part(ResourceKind::Rollout)));
+            const auto tryingCount = [&] {
+                return std::ranges::count(rollouts.instances(), rollout.version(), &SimulatedInstance::version);
+            };
+            while (tryingCount() < std::ssize(rollouts.instances()) && cluster.timeline().now() < minute)
+                cluster.runFor(100 * millisecond);
+            rollouts.abort(node, rollout, false);
+            cluster.runFor(second);
+            for (SimulatedNode *live : cluster.live())
+                live->crash(SimulatedNode::Tail::Lost);
+            QVERIFY(tryingCount() >= 4);
+            cluster.runFor(2 * minute);
+            QCOMPARE(tryingCount() > 0, mutant != Mutant::None);
+            QCOMPARE(cluster.writeChecker().violation().has_value(), mutant != Mutant::None);
         }
     }
 
     void aBrokenRuleIsCaught_data()
     {
         QTest::addColumn<Mutant>("mutant");
-        QTest::newRow("a leader without a majority goes on") << Mutant::RollOutCutOff;
-        QTest::newRow("an abort has the time of its request") << Mutant::AbortByClock;
+        QTest::addColumn<QByteArray>("faults");
+        QTest::addColumn<QByteArray>("violation");
+        const auto add = [](Mutant mutant, const char *faults, const char *violation) {
+            QTest::newRow(toText(mutant).constData()) << mutant << QByteArray(faults) << QByteArray(violation);
+        };
+        add(Mutant::RollOutCutOff, "partition", "no majority");
+        add(Mutant::AbortByClock, "partition", "the candidate");
+        add(Mutant::TryOutOfTurn, "none", "tries it");
+        add(Mutant::ReturnOutOfTurn, "none", "returns");
+        add(Mutant::ReturnAtNextRollout, "none", "returns in the next rollout");
+        add(Mutant::NoSubstitute, "none", "without an instance that has baked");
+        add(Mutant::MuteStop, "none", "is good, and fails");
+        add(Mutant::MuteFailure, "none", "a wrong cause");
+        add(Mutant::FailureAsStop, "none", "step 1 with more failures");
+        add(Mutant::TolerateMore, "none", "more failures than it tolerates");
+        add(Mutant::ReportByHeartbeat, "none", "is made alive");
     }
     void aBrokenRuleIsCaught()
     {
         QFETCH(const Mutant, mutant);
+        QFETCH(const QByteArray, faults);
+        QFETCH(const QByteArray, violation);
         for (quint64 seed = 1; seed <= 60; ++seed) {
-            if (run({.seed = seed, .faults = Fault::Partition, .mutant = mutant, .hasRollouts = true}).violation)
+            const Verdict verdict
+                = run({.seed = seed, .faults = *faultsFromText(faults), .mutant = mutant, .hasRollouts = true});
+            if (verdict.violation.value_or(QByteArray()).contains(violation))
                 return;
         }
         QFAIL("survived");
