@@ -44,6 +44,38 @@ struct Follower {
     CandidateRule::Time now{1h};
 };
 
+/// A host of a rollout with turns, in which one host may be unavailable and has 10 s.
+struct TurnTaker {
+    explicit TurnTaker(const std::string &name)
+        : rule("/srv/shop/" + name, {})
+    {
+    }
+
+    /// more: further keys, each with a comma after it.
+    void receive(const std::string &version, const std::string &state, int step, const std::string &more = {},
+                 const std::string &lastStep = R"("/srv/shop/b", "/srv/other/b", "/srv/shop/c")")
+    {
+        rule.observe(parseResponse("{" + more + R"("base": "v1", "max_unavailable": "1", "timeout": 10, "version": ")"
+                                   + version + R"(", "state": ")" + state + R"(", "step": )" + std::to_string(step)
+                                   + R"(, "steps": [["/srv/shop/a"], [)" + lastStep + "]]}"),
+                     now);
+    }
+    void give(const RolloutTurns &turns) { rule.observeTurns(turns, now); }
+    /// Lets it take the candidate v2, and aborts that.
+    void tryAndAbort()
+    {
+        receive("v2", "running", 2);
+        give({.version = "v2", .step = 2, .count = 4});
+        receive("v2", "aborted", 2);
+    }
+    void wait(std::chrono::milliseconds time) { rule.advanceTo(now += time); }
+
+    CandidateRule rule;
+    CandidateRule::Time now{1h};
+};
+
+constexpr RolloutTurns::Phase returning = RolloutTurns::Phase::Returning;
+
 } // namespace
 
 class CandidateRuleTest : public QObject
@@ -189,6 +221,128 @@ private Q_SLOTS:
         Follower b;
         b.rule.observeAbsence(b.now);
         QVERIFY(!b.rule.dueTime());
+    }
+
+    // ---- Turns
+
+    void hostWaitsForItsTurnInThisRolloutAndStep()
+    {
+        TurnTaker c("c");
+        c.receive("v2", "running", 2);
+        for (const RolloutTurns &turns : {RolloutTurns{.version = "v1", .step = 2, .count = 4},
+                                          RolloutTurns{.version = "v2", .step = 1, .count = 4},
+                                          RolloutTurns{.version = "v2", .step = 2, .count = 3}}) {
+            c.give(turns);
+            QVERIFY(c.rule.awaitsTurn());
+        }
+        c.give({.version = "v2", .step = 2, .count = 4});
+        QCOMPARE(c.rule.candidate(), "v2");
+        QVERIFY(!c.rule.awaitsTurn());
+        QVERIFY(c.rule.timeout() == 10s);
+    }
+
+    void hostOfALaterStepCanReplaceTheCanary()
+    {
+        TurnTaker b("b");
+        b.give({.version = "v2", .step = 1, .count = 2});
+        b.receive("v2", "running", 1);
+        QCOMPARE(b.rule.candidate(), "v2");
+    }
+
+    void hostThatWasAbsentAtItsTurnDoesNotTakeItLater()
+    {
+        TurnTaker b("b");
+        b.receive("v2", "running", 2);
+        b.give({.version = "v2", .step = 2, .count = 4, .absent = {"/srv/shop/b"}});
+        QCOMPARE(b.rule.candidate(), "");
+    }
+
+    void hostThatIsRemovedFromTheStepsGivesUpTheCandidate()
+    {
+        TurnTaker b("b");
+        b.receive("v2", "running", 1);
+        b.give({.version = "v2", .step = 1, .count = 2});
+        b.receive("v2", "running", 2, {}, R"("/srv/shop/c")");
+        QCOMPARE(b.rule.candidate(), "");
+    }
+
+    void hostThatWasAnOldClientAtTheStartTakesNoTurns()
+    {
+        TurnTaker c("c");
+        const std::string oldClients = R"("old_clients": ["/srv/shop/c"], )";
+        c.receive("v2", "running", 2, oldClients);
+        QCOMPARE(c.rule.candidate(), "v2");
+        QCOMPARE(c.rule.versionToReport(), "");
+        c.receive("v2", "aborted", 2, oldClients);
+        QCOMPARE(c.rule.candidate(), "");
+    }
+
+    void healthyHostReturnsAtItsTurn()
+    {
+        TurnTaker c("c");
+        c.tryAndAbort();
+        c.give({.version = "v2", .phase = returning, .count = 3});
+        QVERIFY(c.rule.isWithdrawn());
+        c.give({.version = "v2", .phase = returning, .count = 4});
+        QCOMPARE(c.rule.candidate(), "");
+        QVERIFY(!c.rule.dueTime());
+    }
+
+    void failingHostAndAnUrgentAbortSkipTheQueue()
+    {
+        TurnTaker failing("c");
+        failing.tryAndAbort();
+        failing.rule.skipQueue();
+        QCOMPARE(failing.rule.candidate(), "");
+
+        TurnTaker urged("c");
+        urged.tryAndAbort();
+        urged.receive("v2", "aborted", 2, R"("now": true, )");
+        QCOMPARE(urged.rule.candidate(), "");
+    }
+
+    void withoutALeaderHostsOfAServiceReturnOneAfterAnother()
+    {
+        for (const auto &[name, time] : {std::pair("a", 15s), std::pair("b", 30s), std::pair("c", 45s)}) {
+            TurnTaker host(name);
+            host.tryAndAbort();
+            host.wait(time - 1ms);
+            QCOMPARE(host.rule.candidate(), "v2");
+            host.wait(1ms);
+            QCOMPARE(host.rule.candidate(), "");
+        }
+    }
+
+    void eachBatchOfTheLeaderStartsTheTimerAgain()
+    {
+        TurnTaker c("c");
+        c.tryAndAbort();
+        c.wait(40s);
+        c.give({.version = "v2", .phase = returning, .count = 1});
+        QVERIFY(c.rule.dueTime() == c.now + 30s);
+    }
+
+    void newRolloutDoesNotReleaseAWaitingHost()
+    {
+        TurnTaker c("c");
+        c.tryAndAbort();
+        const auto due = c.rule.dueTime();
+        c.receive("v3", "running", 1);
+        c.give({.version = "v3", .step = 1, .count = 1});
+        QCOMPARE(c.rule.candidate(), "v2");
+        QVERIFY(c.rule.dueTime() == due);
+    }
+
+    void hostReportsOnlyWhileTheLeaderMayWaitForIt()
+    {
+        TurnTaker c("c");
+        QCOMPARE(c.rule.versionToReport(), "");
+        c.receive("v2", "running", 1);
+        QCOMPARE(c.rule.versionToReport(), "v2");
+        c.tryAndAbort();
+        QCOMPARE(c.rule.versionToReport(), "v2");
+        c.give({.version = "v2", .phase = RolloutTurns::Phase::Returned});
+        QCOMPARE(c.rule.versionToReport(), "");
     }
 };
 

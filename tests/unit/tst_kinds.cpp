@@ -50,10 +50,10 @@ std::vector<ResourcePath> allPaths()
             paths.push_back(*path.member("x"));
         if (path.traits().hasHooks)
             paths.push_back(path.hooks());
-        if (path.kind() == Kind::Application)
-            paths.insert(paths.end(), {path.part(Kind::Schema), path.part(Kind::Rollout)});
-        if (path.kind() == Kind::Host)
-            paths.push_back(path.part(Kind::Maintenance));
+        for (const KindTraits &traits : resourceKinds) {
+            if (!traits.part.isEmpty() && traits.owner == path.kind())
+                paths.push_back(path.part(traits.kind));
+        }
     }
     return paths;
 }
@@ -119,7 +119,8 @@ void TestKinds::everyKindHasAPathThatLeadsBack()
     QCOMPARE(std::ssize(kinds), std::ranges::count_if(resourceKinds, &KindTraits::isKnown));
     QCOMPARE(texts.join(' '),
              "/app /srv /web-hooks /tokens /maintenance /app/x /srv/x /tokens/x /app/x/web-hooks /app/x/schema "
-             "/app/x/rollout /srv/x/x /srv/x/web-hooks /app/x/web-hooks/x /srv/x/x/maintenance /srv/x/web-hooks/x");
+             "/app/x/rollout /srv/x/x /srv/x/web-hooks /app/x/web-hooks/x /app/x/rollout/turns "
+             "/srv/x/x/report /srv/x/x/maintenance /srv/x/web-hooks/x");
 }
 
 void TestKinds::whatClientsSeeHasNoSecretAndCanBeWrittenBack()
