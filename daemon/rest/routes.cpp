@@ -46,7 +46,7 @@ constexpr auto routeTable = [] {
         {Post, "/app/{name}/rollout/abort", Access::Resource, postAbort},
         {Get, "/app/{name}/rollout/turns", Access::Resource, getResource},
         {Get, "/srv/{name}/{host}/report", Access::Resource, getResource},
-        {Put, "/srv/{name}/{host}/report", Access::Resource, putRecord, 64 * 1024},
+        {Put, "/srv/{name}/{host}/report", Access::Resource, putRecord},
         {Get, "/app/{name}/schema", Access::Resource, getResource},
         {Put, "/app/{name}/schema", Access::Registration, putRecord, large},
         {Delete, "/app/{name}/schema", Access::Resource, deleteRecord},

@@ -227,6 +227,26 @@ class OpenNode(ApiTest):
         self.delete("/app/shop/schema")
         self.assert_both_refuse("PUT", "/app/shop/schema", [], None)
 
+    def test_turns_and_reports(self) -> None:
+        path, report = "/app/shop/rollout", "/srv/shop/web1/report"
+        self.send(404, "GET", f"{path}/turns")
+        self.send(404, "GET", report)
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        instance = {"endpoints": {}, "nesoi_rollout": 1, "using": {"/app/shop": "2026-11-24 21:13:33.123456"}}
+        self.node.put("/srv/shop/web1", instance | {"nesoi_turns": 1, "nesoi_unproven": True})
+        self.node.put("/srv/shop/web2", instance)
+        start = f"{path}?format=yaml&timeout=600&max_unavailable=50%25&tolerate=1"
+        self.send(200, "POST", f"{start}&dry_run=true", b"currency: SEK\n")
+        version = self.send(201, "POST", start, b"currency: SEK\n").json()["version"]
+        eventually("the canary has its turn", lambda: self.node.request("GET", f"{path}/turns")[0] == 200)
+        tag = self.send(200, "GET", f"{path}/turns").fields["ETag"].strip('"')
+        self.read_conditionally(f"{path}/turns?seen={tag}")
+        self.send(200, "POST", f"{path}/abort?now=true")
+        self.send(201, "PUT", report, {"stopped": {"/app/shop": version}})
+        refusal = {"version": version, "cause": "exit", "detail": "The program exited."}
+        tag = self.send(200, "PUT", report, {"refused": {"/app/shop": refusal}}).fields["ETag"].strip('"')
+        self.read_conditionally(f"{report}?seen={tag}")
+
     def test_rollouts(self) -> None:
         path, file = "/app/shop/rollout", b"currency: SEK\n"
         self.send(404, "GET", path)

@@ -20,6 +20,8 @@ from processes import LIMIT, Node, clean_environment
 OLD = b"pool: 20\n"
 NEW = b"pool: 30 # candidate\n"
 SLOW = "?bake=600&timeout=600"  # Such a rollout stays in its first step.
+TURNS = f"{ROLLOUT}/turns"
+REPORT = "/srv/shop/web1/report"
 
 
 class RoutesTest(RolloutTest):
@@ -58,6 +60,17 @@ class RoutesTest(RolloutTest):
         eventually("the rollout ends", has_ended, ROLLOUT_LIMIT)
         rollout = node.get(ROLLOUT)
         self.assertEqual(rollout["state"], state, rollout)
+        return rollout
+
+    def await_turns(self, node: Node, **expected: object) -> None:
+        eventually(f"the turns are {expected}",
+                   lambda: expected.items() <= json.loads(node.request("GET", TURNS)[1]).items(), ROLLOUT_LIMIT)
+
+    def start_with_turns(self, node: Node, query: str = "") -> dict:
+        """Starts a rollout in which web1 is the canary and takes turns. Returns when it has its turn."""
+        self.register(node, "/srv/shop/web1", self.base, nesoi_turns=1)
+        rollout = self.start(node, SLOW + query)
+        self.await_turns(node, version=rollout["version"], phase="trying", count=1)
         return rollout
 
     def file(self, node: Node) -> bytes:
@@ -180,12 +193,73 @@ class OneNode(RoutesTest):
         self.assert_refused(self.node, 413, "body-too-large", ROLLOUT, b"# x\n" * 300_000)
         self.assert_refused(self.node, 400, "bad-reason", ROLLOUT, fields={"Nesoi-Reason": "x" * 1001})
         self.assert_refused(self.node, 412, "precondition-failed", ROLLOUT, fields={"If-Match": '"other"'})
-        for query in ("format=xls", "bake=-1", "bake=soon", "timeout=0", "steps=0", "steps=200%25", "backe=600"):
+        for query in ("format=xls", "bake=-1", "bake=soon", "timeout=0", "steps=0", "steps=200%25", "backe=600",
+                      "max_unavailable=0", "max_unavailable=101%25", "tolerate=-1", "tolerate=", "dry_run=maybe"):
             self.assert_refused(self.node, 400, "bad-query", f"{ROLLOUT}?{query}")
         self.send(self.node, 201, "PUT", "/app/shop/schema", b'{"properties": {"pool": {"maximum": 25}}}')
         self.assert_refused(self.node, 422, "schema-violation", ROLLOUT)
         self.send(self.node, 405, "PUT", ROLLOUT, b"{}")
         self.send(self.node, 404, "GET", ROLLOUT)
+
+    def test_a_dry_run_shows_the_plan_and_stores_nothing(self) -> None:
+        self.prepare(self.node, hosts=1)
+        self.register(self.node, "/srv/shop/web2", self.base, nesoi_turns=1, nesoi_unproven=True)
+        query = "?max_unavailable=2&tolerate=10%25"
+        plan = self.send(self.node, 200, "POST", f"{ROLLOUT}{query}&dry_run=true", NEW).json()
+        self.send(self.node, 404, "GET", ROLLOUT)
+        self.assertEqual([plan[key] for key in ("max_unavailable", "tolerate", "old_clients", "unproven")],
+                         ["2", "10%", ["/srv/shop/web1"], ["/srv/shop/web2"]])
+        self.assertEqual(self.send(self.node, 409, "POST", f"{ROLLOUT}?label=x", NEW).json()["subtype"], "no-label")
+        started = self.start(self.node, query)
+        self.assertEqual(plan | {key: started[key] for key in ("version", "updated_at")}, started)
+        self.assert_refused(self.node, 409, "rollout-running", f"{ROLLOUT}?dry_run=true")
+
+    def test_a_report_ends_a_rollout_and_leaves_the_host_alone(self) -> None:
+        self.prepare(self.node)
+        rollout = self.start_with_turns(self.node)
+        self.assertEqual((rollout["max_unavailable"], rollout["tolerate"]), ("25%", "0"))
+        self.send(self.node, 204, "DELETE", "/srv/shop/web1")
+        self.send(self.node, 400, "PUT", REPORT, b"[]")
+        self.send(self.node, 405, "PUT", TURNS, b"{}")
+        refusal = {"cause": "check", "detail": "It is unhealthy."}
+        self.node.put(REPORT, {"refused": {"/app/shop": refusal | {"version": rollout["version"]}}})
+        self.assertEqual(self.await_end(self.node, "taken-back")["failure"], refusal | {"host": "/srv/shop/web1"})
+        self.send(self.node, 404, "GET", "/srv/shop/web1")
+        self.register(self.node, "/srv/shop/web1", self.base, nesoi_turns=1)
+        self.await_turns(self.node, phase="returned")
+        self.send(self.node, 404, "GET", REPORT)
+
+    def test_abort_now_skips_the_batches_before_or_during_a_rollback(self) -> None:
+        self.prepare(self.node)
+        self.start_with_turns(self.node)
+        self.assert_refused(self.node, 400, "bad-query", f"{ROLLOUT}/abort?now=maybe", None)
+        self.assert_refused(self.node, 400, "bad-query", f"{ROLLOUT}/promote?now=true", None)
+        aborted = self.send(self.node, 200, "POST", f"{ROLLOUT}/abort?now=true").json()
+        self.assertEqual((aborted["state"], aborted["now"], aborted["reached"]), ("aborted", True, 1))
+
+        version = self.start_with_turns(self.node)["version"]
+        self.register(self.node, "/srv/shop/web1", version, nesoi_turns=1)
+        aborted = self.send(self.node, 200, "POST", f"{ROLLOUT}/abort").json()
+        self.await_turns(self.node, version=version, phase="returning")
+        self.assertEqual(self.send(self.node, 200, "POST", f"{ROLLOUT}/abort?now=true").json(), aborted)
+        self.assertEqual(self.node.get(TURNS)["phase"], "returned")
+
+    def test_no_list_shows_turns_or_reports(self) -> None:
+        self.prepare(self.node)
+        self.start_with_turns(self.node)
+        for path in REPORT, "/srv/gone/one/report":
+            self.node.put(path, {"stopped": {"/app/other": "secret"}})
+        for target in ("/app", "/app/shop", "/srv", "/srv/shop", "/srv/shop/web1", "/srv/shop/web1/history", "/export",
+                       "/history", "/history?path=/srv/", f"{ROLLOUT}/history", "/search?q=trying", "/search?q=secret",
+                       "/v1/catalog/services", "/discovery/prometheus"):
+            body = self.send(self.node, 200, "GET", target).body
+            self.assertNotRegex(body, rb'/turns|/report|"phase"|stopped|gone', target)
+        for path in TURNS, REPORT:
+            file = {"nesoi_export": 1, "resources": {path: self.node.get(path)}}
+            self.assert_refused(self.node, 400, "bad-export", "/import", json.dumps(file).encode())
+        metrics = self.node.request("GET", "/metrics")[1]
+        self.assertIn(b'\nnesoi_store_resources{kind="host_report"} 2\n', metrics)
+        self.assertIn(b'\nnesoi_store_resources{kind="rollout_turns"} 1\n', metrics)
 
     def test_a_long_poll_waits_for_the_start(self) -> None:
         self.prepare(self.node)
@@ -214,23 +288,26 @@ class OneNode(RoutesTest):
         receiver.notifications = queue.Queue()
         threading.Thread(target=receiver.serve_forever, args=(0.05,), daemon=True).start()
         self.addCleanup(receiver.shutdown)
-        self.node.put("/app/shop/web-hooks/mine", {"endpoint": f"http://127.0.0.1:{receiver.server_port}/"})
+        for subject in "/app/shop", "/srv/other":
+            self.node.put(f"{subject}/web-hooks/mine", {"endpoint": f"http://127.0.0.1:{receiver.server_port}/"})
         streams = {}
-        for path in ("/app/", ROLLOUT):
+        for path in ("/app/", "/srv/", ROLLOUT):
             connection = http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=LIMIT)
             self.addCleanup(connection.close)
             connection.request("GET", f"/events?path={path}")
             streams[path] = self.enterContext(connection.getresponse())
 
+        self.node.put("/srv/other/one/report", {"stopped": {}})
         self.start(self.node)
         self.send(self.node, 200, "POST", f"{ROLLOUT}/abort")
+        self.await_turns(self.node, phase="returned")
         self.start(self.node, "?bake=0&timeout=600")
         self.await_end(self.node, "promoted", follows=True)
         promoted_at = self.node.get("/app/shop")["updated_at"]
         first = {path: next(json.loads(line[5:]) for line in stream if line.startswith(b"data:") and b"path" in line)
                  for path, stream in streams.items()}
         self.assertEqual((first["/app/"]["path"], first["/app/"]["updated_at"]), ("/app/shop", promoted_at))
-        self.assertEqual(first[ROLLOUT]["path"], ROLLOUT)
+        self.assertEqual((first[ROLLOUT]["path"], first["/srv/"]["path"]), (ROLLOUT, "/srv/shop/web1"))
         self.assertEqual(receiver.notifications.get(timeout=LIMIT)["updated_at"], promoted_at)
 
     def test_a_restore_does_not_bring_a_rollout_back(self) -> None:
@@ -285,16 +362,29 @@ class Tokens(RoutesTest):
         self.await_leader([node])
         self.prepare(node)
         rules = {"reader": {"/app/shop": "read"}, "rollout": {"/app/shop": "read", ROLLOUT: "write"},
-                 "application": {"/app/shop": "write", ROLLOUT: "read"}, "writer": {"/app/shop": "write"}}
+                 "application": {"/app/shop": "write", ROLLOUT: "read"}, "writer": {"/app/shop": "write"},
+                 "instance": {"/app/shop": "read", "/srv/shop/web1": "write"}, "stranger": {"/srv/shop": "read"}}
         secrets = {name: node.put(f"/tokens/{name}", {"allow": allow})["token"] for name, allow in rules.items()}
 
+        self.start_with_turns(node)
+        node.token = secrets["instance"]
+        self.send(node, 200, "GET", TURNS)
+        self.send(node, 201, "PUT", REPORT, b"{}")
+        self.send(node, 403, "PUT", "/srv/shop/web2/report", b"{}")
+        node.token = secrets["stranger"]
+        self.send(node, 200, "GET", REPORT)
+        self.send(node, 403, "PUT", REPORT, b"{}")
+        self.send(node, 403, "GET", TURNS)
+
         node.token = secrets["writer"]
+        self.send(node, 403, "GET", REPORT)
+        self.send(node, 200, "POST", f"{ROLLOUT}/abort?now=true")
         self.start(node)
         for name in ("reader", "rollout", "application"):
             node.token = secrets[name]
             self.send(node, 200, "GET", ROLLOUT)
             self.assert_refused(node, 403, "forbidden", ROLLOUT)
-            for action in ("promote", "abort"):
+            for action in ("promote", "abort", "abort?now=true"):
                 self.assert_refused(node, 403, "forbidden", f"{ROLLOUT}/{action}", None)
         node.token = secrets["writer"]
         self.send(node, 202, "POST", f"{ROLLOUT}/promote")
