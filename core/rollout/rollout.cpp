@@ -24,10 +24,10 @@ namespace
 using JsonType = JsonMember::Type;
 using ValueType = ConfigValue::Type;
 
-constexpr std::array<QByteArrayView, 22> rolloutMembers{
-    "application", "bake",        "base",      "base_tag", "client",     "ended_at", "failure", "max_unavailable",
-    "now",         "old_clients", "reached",   "reason",   "skipped",    "state",    "step",    "steps",
-    "timeout",     "tolerate",    "tolerated", "unproven", "updated_at", "version"};
+constexpr std::array<QByteArrayView, 23> rolloutMembers{
+    "application", "bake",        "base",      "base_tag",   "client",   "ended_at",   "failure", "max_unavailable",
+    "now",         "old_clients", "reached",   "reason",     "skipped",  "state",      "step",    "steps",
+    "timeout",     "tolerate",    "tolerated", "turns_step", "unproven", "updated_at", "version"};
 
 QByteArray momentText(qint64 moment)
 {
@@ -107,8 +107,11 @@ std::vector<QByteArray> pathsIn(const CanonicalObject &object, QByteArrayView ke
 
 void parsePace(const CanonicalObject &object, Rollout &rollout)
 {
-    rollout.maxUnavailable = InstanceShare::parse(asStd(stringIn(object, "max_unavailable")));
-    rollout.tolerate = InstanceShare::parse(asStd(stringIn(object, "tolerate"))).value_or(InstanceShare());
+    // Compat(0.2.0): Such a leader begins a step without changing `turns_step`, and gives no turns.
+    if (const JsonMember *step = object.find("turns_step"); !step || step->text.toInt() == rollout.step)
+        rollout.maxUnavailable = InstanceShare::parse(asStd(stringIn(object, "max_unavailable")));
+    if (rollout.maxUnavailable)
+        rollout.tolerate = InstanceShare::parse(asStd(stringIn(object, "tolerate"))).value_or(InstanceShare());
     const ConfigValue tolerated = valueIn(object, "tolerated");
     std::ranges::transform(tolerated.children, std::back_inserter(rollout.tolerated), parseRolloutHost);
     rollout.oldClients = pathsIn(object, "old_clients");
@@ -240,6 +243,7 @@ Document Rollout::print() const
     if (maxUnavailable) {
         setString("max_unavailable", toByteArray(maxUnavailable->toText()));
         setString("tolerate", toByteArray(tolerate.toText()));
+        setCompact("turns_step", JsonType::Number, QByteArray::number(step));
     }
     if (!tolerated.empty())
         setCompact("tolerated", JsonType::Array, printCompactArray(tolerated, printRolloutHost));

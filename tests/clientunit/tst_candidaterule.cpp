@@ -277,6 +277,15 @@ private Q_SLOTS:
         QCOMPARE(c.rule.candidate(), "");
     }
 
+    void hostNeedsNoTurnInAStepThatAnOldLeaderHasBegun()
+    {
+        TurnTaker c("c");
+        c.receive("v2", "running", 1, R"("turns_step": 1, )");
+        QVERIFY(c.rule.awaitsTurn());
+        c.receive("v2", "running", 2, R"("turns_step": 1, )");
+        QCOMPARE(c.rule.candidate(), "v2");
+    }
+
     void healthyHostReturnsAtItsTurn()
     {
         TurnTaker c("c");

@@ -158,6 +158,15 @@ private Q_SLOTS:
         QCOMPARE(fleet.turns(), "trying 3");
     }
 
+    void aRolloutContinuesWithoutTurnsAfterAnOldLeaderHasBegunAStep()
+    {
+        Fleet fleet("abc");
+        fleet.edit("'step': 1", "'step': 2");
+        QVERIFY(!fleet.rollout().maxUnavailable);
+        fleet.serve("abc", 4);
+        QCOMPARE(fleet.state(), "promoted");
+    }
+
     // ---- Hosts that stop or fail
 
     void anotherHostReplacesAStoppedCanary()
