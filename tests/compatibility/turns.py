@@ -1,0 +1,76 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Rollouts with turns beside releases that have rollouts, but no turns."""
+
+import json
+from contextlib import ExitStack
+
+from contents import SLOW_ROLLOUT, await_rollout, instance, start_rollout
+from data_files import go_back
+from node import Node
+from patience import eventually
+from releases import Build, ReleaseTest, for_each_release, get_json
+
+ROLLOUT = "/app/shop/rollout"
+TURNS = f"{ROLLOUT}/turns"
+REPORT = "/srv/shop/gone/report"
+
+
+class Turns(ReleaseTest):
+    @for_each_release(lambda release: release.level == 1)
+    def test_old_instances_change_with_their_step_and_return_at_once(self, release: Build):
+        with self.cluster(self.present, 1) as cluster, ExitStack() as instances:
+            [node] = cluster.nodes
+            node.put("/app/shop/config", b"1")
+            files = [self.folder / f"{name}.json" for name in "abc"]
+            for client, file in zip((self.present, release, release), files):
+                instances.enter_context(self.running(client, node, "run", "--app", f"shop={file}", "--srv",
+                                                     f"shop/{file.stem}", "--ttl", "60", "--", "sleep", "infinity"))
+            eventually("all instances run", lambda: len(get_json(node, "/srv/shop")) == len(files))
+
+            start_rollout(node, "shop", f"{SLOW_ROLLOUT}&steps=100%25&max_unavailable=1", b"2")
+            self.assertEqual(get_json(node, ROLLOUT)["old_clients"], ["/srv/shop/b", "/srv/shop/c"])
+            self.await_equal("all have the candidate", lambda: {file.read_bytes() for file in files}, {b"2"})
+            self.assertEqual(node.ask("POST", f"{ROLLOUT}/abort").status, 200)
+            self.await_equal("all have returned", lambda: {file.read_bytes() for file in files}, {b"1"})
+            eventually("the rollback is over", lambda: get_json(node, TURNS)["phase"] == "returned")
+
+    @for_each_release(lambda release: release.level == 1)
+    def test_beside_an_old_member_a_rollout_has_no_turns(self, release: Build):
+        with self.cluster(release, 2) as cluster:
+            old, new = cluster.nodes
+            self.restart(self.present, new)
+            cluster.await_meeting()
+            self._add_instance(new)
+            for request in (("POST", f"{ROLLOUT}?max_unavailable=1", b"2"), ("POST", f"{ROLLOUT}?tolerate=1", b"2"),
+                            ("POST", f"{ROLLOUT}/abort?now=true"), ("PUT", REPORT, b"{}")):
+                self.assertIn(b"problem:old-member", new.ask(*request).body)
+            self.assertIn(b"problem:bad-query", old.ask("POST", f"{ROLLOUT}?dry_run=true", b"2").body)
+            cluster.await_equality()
+            start_rollout(new, "shop")
+            self.assertEqual(await_rollout(old, "shop", "running").keys() & {"max_unavailable", "old_clients"}, set())
+
+    @for_each_release(lambda release: release.level == 1)
+    def test_the_release_opens_a_data_file_with_turns_and_reports_and_keeps_them(self, release: Build):
+        with self.cluster(self.present, 1) as cluster:
+            [node] = cluster.nodes
+            self._add_instance(node)
+            version = start_rollout(node, "shop")
+            eventually("the canary has its turn", lambda: node.get(TURNS))
+            node.put(REPORT, {"stopped": {"/app/shop": version}})
+            stored = {path: node.get(path) for path in (ROLLOUT, TURNS, REPORT)}
+
+            go_back(self, release, node)
+            self.assertEqual(node.get(ROLLOUT), stored[ROLLOUT])
+            self.assertEqual(get_json(node, "/export")["resources"].keys(), {"/app/shop", "/srv/shop/one"})
+            self.restart(self.present, node)
+            self.assertEqual({path: node.get(path) for path in stored}, stored)
+
+            go_back(self, release, node)
+            self.assertEqual(json.loads(node.ask("POST", f"{ROLLOUT}/abort").body)["max_unavailable"], "25%")
+
+    @staticmethod
+    def _add_instance(node: Node) -> None:
+        node.put("/app/shop/config", b"1")
+        node.put("/srv/shop/one", instance("shop", get_json(node, "/app/shop")["updated_at"]) | {"nesoi_turns": 1})
