@@ -69,6 +69,8 @@ void InstanceChecker::failed(const ResourcePath &host, int candidate, const QByt
     m_candidates[candidate].causes.emplace(host.text(), cause);
     if (isRefusal)
         m_candidates[candidate].refusedAt.emplace(host, now());
+    else if (m_instances.at(host).turn == candidate) // It never comes back, and the leader does not wait for ever.
+        m_instances.at(host).countsFrom.reset();
 }
 
 void InstanceChecker::stopped(const ResourcePath &host)

@@ -68,7 +68,7 @@ void RolloutChecker::watchNetwork()
     for (const SimulatedNode *from : nodes) {
         for (int to = 0; to < m_cluster.size(); ++to) {
             if (from->number() != to && m_cluster.network().reaches(from->number(), to))
-                m_reachedAt[{from->number(), to}] = m_cluster.timeline().now() + maxDatagramAge;
+                m_reachedAt[{from->number(), from->id(), to}] = m_cluster.timeline().now() + maxDatagramAge;
         }
     }
     m_cluster.timeline().after(networkWatchInterval, [this] { watchNetwork(); });
@@ -109,7 +109,9 @@ void RolloutChecker::stored(const SimulatedNode &node, const Change &change)
                      "goes back on " + node.name() + " from " + rolloutStateName(before.state).toByteArray() + " to "
                          + rolloutStateName(rollout.state).toByteArray());
     }
-    checkReach(rollout, trial.config);
+    // A leader that receives only the promoted application notes the promotion in its own, older record.
+    if (rollout.state != RolloutState::Promoted || !trial.hasReachedPromoting)
+        checkReach(rollout, trial.config);
 }
 
 /// Checks that a bad candidate has not passed a step with a host that it hits, unless the record names it.
@@ -138,7 +140,7 @@ void RolloutChecker::moved(const SimulatedNode &leader, const RolloutMove &move)
     Trial &trial = trialOf(from);
     const VirtualTime since = trial.changedAt[leader.number()];
     const auto others = std::ranges::count_if(m_reachedAt, [&](const auto &reached) {
-        return reached.first.second == leader.number() && reached.second >= since;
+        return std::get<2>(reached.first) == leader.number() && reached.second >= since;
     });
     if (others + 1 < leader.gossip().majority())
         violated(from, "is moved on by " + leader.name() + ", which no majority has reached since the last move");

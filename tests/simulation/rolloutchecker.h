@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 namespace nesoi::simulation
@@ -80,7 +81,8 @@ private:
     const bool m_isHealthy;
     std::vector<Trial> m_trials; ///< By the number of the configuration.
     std::map<RecordVersion, Rollout> m_parsed;
-    std::map<std::pair<int, int>, VirtualTime> m_reachedAt; ///< When a datagram could last arrive: from, to.
+    /// When a datagram could last arrive: from, its id, to. A node with a new data file is a further member.
+    std::map<std::tuple<int, NodeId, int>, VirtualTime> m_reachedAt;
 };
 
 } // namespace nesoi::simulation

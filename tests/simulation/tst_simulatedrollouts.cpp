@@ -100,6 +100,32 @@ private Q_SLOTS:
         }
     }
 
+    void aPromotionWinsAgainstAnAbortBeyondAPartition()
+    {
+        for (const Mutant mutant : {Mutant::None, Mutant::AbortByClock}) {
+            Cluster cluster({.mutant = mutant});
+            SimulatedRollouts rollouts(cluster, false);
+            rollouts.heal();
+            rollouts.write(cluster.node(0), rollouts.checker().add({}));
+            cluster.runFor(8 * second);
+            SimulatedNode &leader = *cluster.leader();
+            SimulatedNode &other = cluster.node((leader.number() + 1) % cluster.size());
+            const int config = rollouts.checker().add({.isForced = true});
+            rollouts.start(leader, config);
+            cluster.runFor(second);
+            const Rollout &rollout = rollouts.checker().rolloutIn(
+                *other.store().find(RolloutChecker::application().part(ResourceKind::Rollout)));
+            cluster.network().isolate(other.number());
+            rollouts.write(leader, config);
+            rollouts.abort(other, rollout, false);
+            cluster.runFor(20 * second);
+            cluster.network().rejoin(other.number());
+            cluster.runFor(20 * second);
+            QCOMPARE(rollouts.checker().count(RolloutState::Promoted), 1);
+            QCOMPARE(cluster.writeChecker().violation().value_or("").contains("goes back"), mutant != Mutant::None);
+        }
+    }
+
     void aBrokenRuleIsCaught_data()
     {
         QTest::addColumn<Mutant>("mutant");
@@ -109,7 +135,6 @@ private Q_SLOTS:
             QTest::newRow(toText(mutant).constData()) << mutant << QByteArray(faults) << QByteArray(violation);
         };
         add(Mutant::RollOutCutOff, "partition", "no majority");
-        add(Mutant::AbortByClock, "partition", "the candidate");
         add(Mutant::TryOutOfTurn, "none", "tries it");
         add(Mutant::ReturnOutOfTurn, "none", "returns");
         add(Mutant::ReturnAtNextRollout, "none", "returns in the next rollout");
