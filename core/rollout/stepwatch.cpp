@@ -274,7 +274,7 @@ void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const
     for (const Host &host : m_hosts) {
         if (host.failure && host.failure != verdict.failure && rollout.tolerated.size() < m_tolerance)
             rollout.tolerated.push_back(*host.failure);
-        if (host.isGone && !(host.isSkipped && host.step < m_step))
+        if (host.isGone && (!host.isSkipped || host.step >= m_step))
             rollout.skipped.push_back({host.path.text(), host.hasStopped(m_version) ? "stopped" : "dead"});
     }
     if (!verdict.hasSucceeded)

@@ -168,6 +168,8 @@ std::map<QByteArray, Expectation> expectations()
     hookTest.methods["GET"] = readers(405);
     Expectation noVersion = resource("/app/there/history/none", 405, 405, 405);
     noVersion.methods["GET"] = readers(404);
+    Expectation noTurns = resource("/app/there/rollout/turns", 405, 405, 405);
+    noTurns.methods["GET"] = readers(404);
     const auto ofRollout = [](const char *path, int get) { // Neither it nor its application exists.
         Expectation expectation = resource(path, 405, 404, 405);
         expectation.methods["GET"] = readers(get);
@@ -192,10 +194,12 @@ std::map<QByteArray, Expectation> expectations()
         {"/app/{name}/rollout", ofRollout("/app/missing/rollout", 404)},
         {"/app/{name}/rollout/promote", ofRollout("/app/missing/rollout/promote", 405)},
         {"/app/{name}/rollout/abort", ofRollout("/app/missing/rollout/abort", 405)},
+        {"/app/{name}/rollout/turns", noTurns},
         {"/srv", resource("/srv", 405, 405, 405)},
         {"/srv/{name}", resource("/srv/there", 405, 405, 405)},
         {"/srv/{name}/{host}", resource("/srv/there/host", 200, 405, 204, 200)},
         {"/srv/{name}/{host}/maintenance", resource("/srv/there/host/maintenance", 200, 405, 204)},
+        {"/srv/{name}/{host}/report", resource("/srv/there/host/report", 200, 405, 405)},
         {"/maintenance", resource("/maintenance", 405, 405, 405)},
         {"/{subject}/web-hooks", resource("/app/there/web-hooks", 405, 201, 405)},
         {"/{subject}/web-hooks/{hook}", resource("/app/there/web-hooks/hook", 200, 405, 204)},
@@ -314,6 +318,7 @@ void TestAccess::prepare() const
     client.put("/app/there/schema", "true", bearer(admin));
     client.put("/srv/there/host", hostBody("host"), bearer(admin));
     client.put("/srv/there/host/maintenance", "{}", bearer(admin));
+    client.put("/srv/there/host/report", "{}", bearer(admin));
     client.put("/app/there/web-hooks/hook", hookBody("hook", "http://127.0.0.1:1/"), bearer(admin));
     client.put("/tokens/there", tokenBody("there", "{}"), bearer(admin));
     client.remove("/app/there/web-hooks/there", bearer(admin));
