@@ -15,7 +15,7 @@ from processes import Client, free_port
 from recipes.common import program
 
 CANARY = NAMES[0]
-NEVER = 600  # A bake time that no test waits for
+NEVER = 600  # A bake time or a timeout that no test waits for
 CRASHES = 'retunr 200 "$name bad";\n'
 UNHEALTHY = serving("bad", 500)
 
@@ -40,7 +40,7 @@ class GoodChanges(FleetTest):
         self.start_haproxy_and_load()
         watcher = self.start_nesoi("watch", "/app/shop")
         watcher.await_output("first")
-        command = self.start_rollout("shop", serving("good"), "--bake", 1)
+        command = self.start_rollout("shop", serving("good"), "--bake", 1, "--timeout", NEVER)
         self.await_start(NAMES[QUARTER], "good")  # The first batch of the last step
         self.kill_leader_if_wanted()
         self.assert_promoted(command, NAMES)
@@ -49,7 +49,7 @@ class GoodChanges(FleetTest):
 
     def test_another_canary_replaces_one_that_is_scaled_down(self):
         self.start_haproxy_and_load()
-        command = self.start_rollout("shop", serving("good"), "--bake", 5)
+        command = self.start_rollout("shop", serving("good"), "--bake", 5, "--timeout", NEVER)
         version = self.await_state("shop", "running")["version"]
         eventually("the canary is healthy with the change",
                    lambda: self.leader.get("/srv/shop").get(CANARY, {}).get("using", {}).get("/app/shop") == version)
@@ -76,17 +76,17 @@ class GoodChanges(FleetTest):
 
 class BadChanges(FleetTest):
     def test_a_change_that_crashes_at_the_start_reaches_only_the_canary(self):
-        self.roll_out_bad_change("shop", CRASHES, "exit")
+        self.roll_out_bad_change("shop", CRASHES, "exit", "--timeout", NEVER)
 
     def test_a_change_that_never_becomes_healthy_reaches_only_the_canary(self):
-        self.roll_out_bad_change("shop", UNHEALTHY, "check", "--timeout", 8)
+        self.roll_out_bad_change("shop", UNHEALTHY, "check")
 
     def test_a_bad_value_for_a_template_reaches_only_the_canary(self):
-        self.roll_out_bad_change("theme", "color: bad value\n", "exit")
+        self.roll_out_bad_change("theme", "color: bad value\n", "exit", "--timeout", NEVER)
 
     def test_a_change_that_crashes_under_load_reaches_only_the_canary(self):
         self.start_haproxy_and_load()
-        command = self.start_rollout("shop", serving("bad"), "--bake", NEVER)
+        command = self.start_rollout("shop", serving("bad"), "--bake", NEVER, "--timeout", NEVER)
         self.load.await_responses("bad", [CANARY])
         self.kill_leader_if_wanted()
         os.kill(int((self.folder / CANARY / "nginx.pid").read_text()), signal.SIGKILL)
@@ -167,7 +167,7 @@ class Abort(FleetTest):
     def test_an_abort_in_the_last_step_returns_a_quarter_at_a_time(self):
         self.start_haproxy_and_load()
         with self.gate(NAMES[-1]):  # This keeps the last step from passing.
-            command = self.start_rollout("shop", serving("good"), "--bake", 1)
+            command = self.start_rollout("shop", serving("good"), "--bake", 1, "--timeout", NEVER)
             self.await_start(NAMES[-1], "good")
             self.load.await_responses("good", NAMES[:-1])
             abort = self.start_nesoi("rollout", "/app/shop", "--abort")
@@ -186,7 +186,7 @@ class AbortWithoutNodes(FleetTest):
     def test_instances_return_a_quarter_at_a_time_by_their_own_timers(self):
         self.start_haproxy_and_load()
         reached = NAMES[:3 * QUARTER]
-        self.start_rollout("shop", serving("good"), "--steps", len(reached), "--bake", NEVER, "--timeout", 10)
+        self.start_rollout("shop", serving("good"), "--steps", len(reached), "--bake", NEVER, "--timeout", 15)
         self.load.await_responses("good", reached)
         self.send(self.leader, 200, "POST", f"{ROLLOUT}/abort")
         self.await_start(CANARY, "first", 2)  # The leader waits 2 s before this batch, so all have seen the abort.
