@@ -70,7 +70,8 @@ class Applications(SituationTest):
             eventually("nginx has the file", lambda: fetch(port) == (200, b"%d" % len(hosts)))
         store("lisen", "wrong")
         eventually("the file is refused", lambda: shown.rpartition(" is refused")[2] in client.log.read_text())
-        self.assertEqual(fetch(port), (200, b"301"))
+        self.assertIn('return 200 "301"', (self.folder / "nginx.conf").read_text())
+        eventually("the workers from before the last reload have exited", lambda: fetch(port) == (200, b"301"))
 
     def test_the_entry_point_of_a_container_runs_its_command(self):
         """Joins ENTRYPOINT and CMD as an engine does. tests/client has nesoi as process 1."""
