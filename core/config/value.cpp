@@ -121,7 +121,7 @@ bool haveSameValues(const ConfigValue &a, const ConfigValue &b)
 void applyMergePatch(ConfigValue &target, const ConfigValue &patch)
 {
     if (patch.type != Type::Object) {
-        target = {patch.type, patch.text, patch.children, target.key};
+        target = {patch.type, patch.text, patch.children, target.key, 0, patch.spelling};
         return;
     }
     if (target.type != Type::Object)

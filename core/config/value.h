@@ -24,6 +24,8 @@ struct ConfigValue {
     std::vector<ConfigValue> children{}; ///< Elements of an array, or members of an object.
     std::string key{}; ///< Name of this value if it is a member of an object. No object has a key twice.
     std::size_t line = 0; ///< Of a member's key or an element in the file that parseConfig() read, from 1. 0: unknown.
+    /// A scalar as its file has it, with its quotes and tag, or the tag of a collection. Only parseSource() sets it.
+    std::string spelling{};
 
     [[nodiscard]] static ConfigValue string(std::string text) { return {Type::String, std::move(text)}; }
 
