@@ -21,11 +21,13 @@ struct FormatRow {
     std::array<std::string_view, 2> extensions; ///< The usual one first.
     std::string_view mediaType; ///< Of responses.
     std::string_view otherSubtype; ///< Names the format in a Content-Type, as its name does.
-    ParsedConfig (*parse)(std::string_view, const ParseLimits &);
+    ParsedConfig (*parse)(std::string_view, const ParseLimits &, SourceEntry *);
 };
 
-ParsedConfig parseTextFile(std::string_view text, const ParseLimits &)
+ParsedConfig parseTextFile(std::string_view text, const ParseLimits &, SourceEntry *outline)
 {
+    if (outline)
+        outline->end = text.size();
     return ConfigValue::string(std::string(text));
 }
 
@@ -66,6 +68,18 @@ std::string_view takePrefix(std::string_view &text, std::string_view characters,
     const std::string_view prefix = text.substr(0, std::min(text.find_first_not_of(characters), maxSize));
     text.remove_prefix(prefix.size());
     return prefix;
+}
+
+ParsedConfig parseInFormat(ConfigFormat format, std::string_view text, const ParseLimits &limits, SourceEntry *outline)
+{
+    if (format != ConfigFormat::Text) {
+        // These are byte order marks that decodeText() took for Latin-1.
+        if (text.starts_with("ï»¿") || text.starts_with("ÿþ") || text.starts_with("þÿ"))
+            return SyntaxError{.cause = "the file does not have the encoding that its byte order mark names"};
+        if (const size_t nul = text.find('\0'); nul != std::string_view::npos)
+            return SyntaxError::at(text, nul, "this is a NUL character; save the file as UTF-8, UTF-16 or Latin-1");
+    }
+    return rowOf(format).parse(text, limits, outline);
 }
 
 } // namespace
@@ -138,14 +152,16 @@ std::string SyntaxError::message() const
 
 ParsedConfig parseConfig(ConfigFormat format, std::string_view text, const ParseLimits &limits)
 {
-    if (format != ConfigFormat::Text) {
-        // These are byte order marks that decodeText() took for Latin-1.
-        if (text.starts_with("ï»¿") || text.starts_with("ÿþ") || text.starts_with("þÿ"))
-            return SyntaxError{.cause = "the file does not have the encoding that its byte order mark names"};
-        if (const size_t nul = text.find('\0'); nul != std::string_view::npos)
-            return SyntaxError::at(text, nul, "this is a NUL character; save the file as UTF-8, UTF-16 or Latin-1");
-    }
-    return rowOf(format).parse(text, limits);
+    return parseInFormat(format, text, limits, nullptr);
+}
+
+Result<ParsedSource, SyntaxError> parseSource(ConfigFormat format, std::string_view text, const ParseLimits &limits)
+{
+    SourceEntry outline;
+    auto values = parseInFormat(format, text, limits, &outline);
+    if (!values)
+        return values.error();
+    return ParsedSource{*std::move(values), std::move(outline)};
 }
 
 ConfigValue decimalOrString(std::string_view text)
@@ -176,6 +192,13 @@ ConfigValue decimalOrString(std::string_view text)
 std::string tooDeepCause(const ParseLimits &limits)
 {
     return "values may be nested at most " + std::to_string(limits.maxDepth) + " levels deep";
+}
+
+size_t skipSpaceAndComments(std::string_view text, size_t place)
+{
+    while ((place = text.find_first_not_of(" \t\r\n", place)) < text.size() && text[place] == '#')
+        place = text.find_first_of("\r\n", place);
+    return std::min(place, text.size());
 }
 
 std::string_view trimBlanks(std::string_view text)

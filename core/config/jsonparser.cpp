@@ -25,12 +25,12 @@ public:
     {
     }
 
-    ParsedConfig parse()
+    ParsedConfig parse(SourceEntry *outline)
     {
         ConfigValue value;
-        if (skipSpace() && parseValue(value, 0) && skipSpace()
+        if (skipSpace() && parseElement(value, 0, outline) && skipSpace()
             && (m_scanner.isAtEnd() || fail("nothing may follow the value")))
-            return value;
+            return withLine(std::move(value), 0);
         return m_error ? *m_error : SyntaxError::at(m_text, m_scanner.position(), m_scanner.fault());
     }
 
@@ -41,11 +41,27 @@ private:
         return !m_isFile || m_scanner.skipComments();
     }
 
-    bool parseValue(ConfigValue &value, size_t depth)
+    bool parseValue(ConfigValue &value, size_t depth, SourceEntry *entry)
     {
         const char first = m_scanner.next();
-        if (first == '{' || first == '[')
-            return depth < m_limits.maxDepth ? parseContainer(value, depth + 1) : fail(tooDeepCause(m_limits));
+        const size_t begin = m_scanner.position();
+        const bool isContainer = first == '{' || first == '[';
+        if (isContainer && depth >= m_limits.maxDepth)
+            return fail(tooDeepCause(m_limits));
+        if (!(isContainer ? parseContainer(value, depth + 1, entry) : parseScalar(value, first)))
+            return false;
+        if (entry) {
+            entry->form = isContainer ? SourceEntry::Form::Flow : SourceEntry::Form::Scalar;
+            entry->isList = first == '[';
+            entry->tagBegin = entry->valueBegin = begin;
+            entry->end = m_scanner.position();
+            value.spelling = isContainer ? std::string_view() : entry->valueIn(m_text);
+        }
+        return true;
+    }
+
+    bool parseScalar(ConfigValue &value, char first)
+    {
         if (first == '"') {
             value.type = Type::String;
             return parseString(value.text);
@@ -72,14 +88,15 @@ private:
         return true;
     }
 
-    bool parseContainer(ConfigValue &value, size_t depth)
+    bool parseContainer(ConfigValue &value, size_t depth, SourceEntry *entry)
     {
+        const auto child = [entry] { return entry ? &entry->children.emplace_back() : nullptr; };
         if (m_scanner.take('[')) {
             value.type = Type::Array;
-            return parseList(']', [&] { return parseElement(value.children.emplace_back(), depth); });
+            return parseList(']', [&] { return parseElement(value.children.emplace_back(), depth, child()); });
         }
         ObjectBuilder object;
-        if (!m_scanner.take('{') || !parseList('}', [&] { return parseMember(object, depth); }))
+        if (!m_scanner.take('{') || !parseList('}', [&] { return parseMember(object, depth, child()); }))
             return false;
         value = std::move(object).finish();
         return true;
@@ -102,27 +119,33 @@ private:
     /// Returns 0 for strict JSON, whose callers need no lines.
     size_t currentLine() { return m_isFile ? m_lines.lineAt(m_text, m_scanner.position()) : 0; }
 
-    bool parseElement(ConfigValue &element, size_t depth)
+    bool parseElement(ConfigValue &element, size_t depth, SourceEntry *entry)
     {
+        if (entry)
+            entry->begin = entry->keyEnd = m_scanner.position();
         const size_t line = currentLine();
-        const bool isValid = parseValue(element, depth);
+        const bool isValid = parseValue(element, depth, entry);
         element.line = line;
         return isValid;
     }
 
-    bool parseMember(ObjectBuilder &object, size_t depth)
+    bool parseMember(ObjectBuilder &object, size_t depth, SourceEntry *entry)
     {
         const size_t begin = m_scanner.position();
         const size_t line = currentLine();
         std::string key;
-        if (!parseString(key) || !skipSpace())
+        if (!parseString(key))
+            return false;
+        if (entry)
+            *entry = {.key = key, .begin = begin, .keyEnd = m_scanner.position()};
+        if (!skipSpace())
             return false;
         if (!m_limits.allowsRepeatedKeys && object.contains(key))
             return fail("this key occurs twice", begin);
         if (!m_scanner.take(':'))
             return fail("a colon is missing");
         ConfigValue value;
-        if (!skipSpace() || !parseValue(value, depth))
+        if (!skipSpace() || !parseValue(value, depth, entry))
             return false;
         value.line = line;
         object.set(std::move(key), std::move(value));
@@ -145,14 +168,14 @@ private:
 
 } // namespace
 
-ParsedConfig parseJsonFile(std::string_view text, const ParseLimits &limits)
+ParsedConfig parseJsonFile(std::string_view text, const ParseLimits &limits, SourceEntry *outline)
 {
-    return JsonValueParser(text, limits, true).parse();
+    return JsonValueParser(text, limits, true).parse(outline);
 }
 
 ParsedConfig parseStrictJson(std::string_view text, const ParseLimits &limits)
 {
-    return JsonValueParser(text, limits, false).parse();
+    return JsonValueParser(text, limits, false).parse(nullptr);
 }
 
 } // namespace nesoi

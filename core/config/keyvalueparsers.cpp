@@ -32,6 +32,9 @@ public:
     }
 
     [[nodiscard]] size_t position() const { return m_position; }
+    [[nodiscard]] std::string_view text() const { return m_text; }
+    [[nodiscard]] std::string_view since(size_t begin) const { return m_text.substr(begin, m_position - begin); }
+    [[nodiscard]] size_t entryBegin() const { return m_entryBegin; } ///< Where the last skipToEntry() has stopped.
     [[nodiscard]] size_t entryLine() const { return m_entryLine; } ///< Of the last skipToEntry(), from 1.
     [[nodiscard]] bool isAtEnd() const { return m_position == m_text.size(); }
     [[nodiscard]] bool isAtLineEnd() const { return isAtEnd() || peek() == '\n'; }
@@ -65,6 +68,7 @@ public:
     {
         for (takeWhile(" \t\f\r\n"); takeOneOf(commentMarks); takeWhile(" \t\f\r\n"))
             takeRestOfLine();
+        m_entryBegin = m_position;
         m_entryLine = m_lines.lineAt(m_text, m_position);
         return !isAtEnd();
     }
@@ -85,8 +89,46 @@ private:
     std::string_view m_text;
     size_t m_position = 0;
     LineCounter m_lines;
+    size_t m_entryBegin = 0;
     size_t m_entryLine = 0;
 };
+
+/// Collects the entries of a file or section in its values, and in its outline if there is one.
+struct EntryCollector {
+    ObjectBuilder *object;
+    SourceEntry *outline;
+
+    /// key, written: parts of the text. The second is the value with its quotes, or an empty one at its place.
+    void add(const TextCursor &cursor, std::string name, std::string_view key, std::string_view written,
+             ConfigValue value) const
+    {
+        if (outline) {
+            const auto placeOf
+                = [&cursor](std::string_view part) { return size_t(part.data() - cursor.text().data()); };
+            const size_t begin = placeOf(written);
+            const auto form
+                = value.type == ConfigValue::Type::Null ? SourceEntry::Form::NoValue : SourceEntry::Form::Scalar;
+            outline->end = begin + written.size();
+            outline->children.push_back(
+                {form, false, name, cursor.entryBegin(), placeOf(key) + key.size(), begin, begin, outline->end});
+            value.spelling = written;
+        }
+        object->set(std::move(name), withLine(std::move(value), cursor.entryLine()));
+    }
+};
+
+EntryCollector collectFile(ObjectBuilder &object, SourceEntry *outline)
+{
+    if (outline)
+        outline->form = SourceEntry::Form::Block;
+    return {&object, outline};
+}
+
+/// Returns a value as it is written. An empty one stands after the blanks of its line, but before a comment's.
+std::string_view placedValue(std::string_view value, std::string_view restOfLine)
+{
+    return !value.empty() ? value : restOfLine.substr(trimBlanks(restOfLine).empty() ? restOfLine.size() : 0, 0);
+}
 
 /// Returns a value without blanks around it, and without a comment: one of the marks after a blank.
 std::string_view withoutComment(std::string_view value, std::string_view marks)
@@ -169,12 +211,16 @@ bool appendQuoted(std::string &value, TextCursor &cursor)
     return false;
 }
 
-ParsedConfig parseEnvValue(TextCursor &cursor)
+/// written: gets the value with its quotes.
+ParsedConfig parseEnvValue(TextCursor &cursor, std::string_view &written)
 {
     TextCursor begin = cursor;
     begin.takeWhile(" \t");
-    if (!isOneOf(begin.peek(), "\"'"))
-        return ConfigValue::string(std::string(withoutComment(cursor.takeRestOfLine(), "#")));
+    if (!isOneOf(begin.peek(), "\"'")) {
+        const std::string_view rest = cursor.takeRestOfLine();
+        written = placedValue(withoutComment(rest, "#"), rest);
+        return ConfigValue::string(std::string(written));
+    }
     std::string value;
     for (cursor = begin; !cursor.isAtLineEnd() && !isOneOf(cursor.peek(), " \t#");) { // A shell joins such parts.
         if (!isOneOf(cursor.peek(), "\"'"))
@@ -182,6 +228,7 @@ ParsedConfig parseEnvValue(TextCursor &cursor)
         else if (!appendQuoted(value, cursor))
             return begin.error("this value has no closing quote");
     }
+    written = cursor.since(begin.position());
     cursor.takeWhile(" \t");
     if (!cursor.isAtLineEnd() && cursor.peek() != '#')
         return cursor.error("only a comment may follow a value in quotes");
@@ -205,16 +252,23 @@ size_t findIniSeparator(std::string_view line)
     return separator == npos ? line.find(':') : separator;
 }
 
-std::string_view parseIniValue(std::string_view written)
+/// Returns a value in quotes with its quotes, or nothing if it is no such value.
+std::optional<std::string_view> quotedIniValue(std::string_view written)
 {
     const std::string_view value = trimBlanks(written);
     if (value.starts_with('"') || value.starts_with('\'')) {
         const size_t closing = value.find(value.front(), 1);
         if (closing != npos && withoutComment(value.substr(closing + 1), ";#").empty())
-            return value.substr(1, closing - 1);
+            return value.substr(0, closing + 1);
     }
+    return std::nullopt;
+}
+
+std::string_view plainIniValue(std::string_view written)
+{
+    const std::string_view value = trimBlanks(written);
     const bool isColour = value.starts_with('#') && !value.starts_with("# "); // Such as #fff.
-    return withoutComment(isColour ? value : written, ";#");
+    return placedValue(withoutComment(isColour ? value : written, ";#"), written);
 }
 
 /// Returns the number of blanks before the entry at the cursor.
@@ -224,7 +278,7 @@ size_t indentationAt(std::string_view text, const TextCursor &cursor)
 }
 
 /// Parses a key and its value, with the more deeply indented lines that continue it.
-std::optional<SyntaxError> parseIniEntry(ObjectBuilder &section, std::string_view text, TextCursor &cursor)
+std::optional<SyntaxError> parseIniEntry(const EntryCollector &section, std::string_view text, TextCursor &cursor)
 {
     const TextCursor begin = cursor;
     const std::string_view line = cursor.takeRestOfLine();
@@ -232,10 +286,13 @@ std::optional<SyntaxError> parseIniEntry(ObjectBuilder &section, std::string_vie
     if (separator == 0 && line.front() == '=')
         return begin.error("the key is missing");
     if (separator == 0 || separator == npos) {
-        section.set(std::string(withoutComment(line, ";#")), withLine({}, begin.entryLine()));
+        const std::string_view key = withoutComment(line, ";#");
+        section.add(begin, std::string(key), key, key.substr(key.size()), {});
         return std::nullopt;
     }
-    std::string value(parseIniValue(line.substr(separator + 1)));
+    const auto quoted = quotedIniValue(line.substr(separator + 1));
+    std::string_view written = quoted ? *quoted : plainIniValue(line.substr(separator + 1));
+    std::string value(quoted ? written.substr(1, written.size() - 2) : written);
     const bool isList = trimBlanks(line.substr(separator + 1)).empty();
     const size_t indentation = indentationAt(text, begin);
     for (TextCursor next = cursor; next.skipToEntry(";#") && indentationAt(text, next) > indentation; cursor = next) {
@@ -243,37 +300,42 @@ std::optional<SyntaxError> parseIniEntry(ObjectBuilder &section, std::string_vie
         if (!isList && (more.find('=') != npos || more.starts_with('[')))
             break;
         value.append(value.empty() ? "" : "\n").append(more);
+        written = {written.data(), more.data() + more.size()};
     }
-    section.set(std::string(trimBlanks(line.substr(0, separator))),
-                withLine(ConfigValue::string(std::move(value)), begin.entryLine()));
+    const std::string_view key = trimBlanks(line.substr(0, separator));
+    section.add(begin, std::string(key), key, written, ConfigValue::string(std::move(value)));
     return std::nullopt;
 }
 
 } // namespace
 
-ParsedConfig parsePropertiesFile(std::string_view text, const ParseLimits &)
+ParsedConfig parsePropertiesFile(std::string_view text, const ParseLimits &, SourceEntry *outline)
 {
     ObjectBuilder object;
+    const EntryCollector file = collectFile(object, outline);
     for (TextCursor cursor(text); cursor.skipToEntry("#!");) {
         if (const size_t begin = cursor.position(); joinLines(cursor).position() != begin)
             continue; // The line has only a backslash.
         auto key = parsePropertyText(cursor, "=: \t\f");
         if (!key)
             return key.error();
+        const std::string_view writtenKey = cursor.since(cursor.entryBegin());
         cursor.takeWhile(propertyBlanks);
         joinLines(cursor).takeOneOf("=:");
         cursor.takeWhile(propertyBlanks);
+        const size_t valueBegin = cursor.position();
         auto value = parsePropertyText(cursor, "");
         if (!value)
             return value.error();
-        object.set(*std::move(key), withLine(ConfigValue::string(*std::move(value)), cursor.entryLine()));
+        file.add(cursor, *std::move(key), writtenKey, cursor.since(valueBegin), ConfigValue::string(*std::move(value)));
     }
     return std::move(object).finish();
 }
 
-ParsedConfig parseEnvFile(std::string_view text, const ParseLimits &)
+ParsedConfig parseEnvFile(std::string_view text, const ParseLimits &, SourceEntry *outline)
 {
     ObjectBuilder object;
+    const EntryCollector file = collectFile(object, outline);
     for (TextCursor cursor(text); cursor.skipToEntry("#;");) {
         std::string_view name = parseEnvName(cursor);
         const bool isExport = name == "export" && cursor.peek() != '=';
@@ -281,29 +343,30 @@ ParsedConfig parseEnvFile(std::string_view text, const ParseLimits &)
             name = parseEnvName(cursor);
         if (name.empty())
             return cursor.error("the name of a variable is missing");
+        std::string_view written = name.substr(name.size());
         if (cursor.takeOneOf("=")) {
-            auto value = parseEnvValue(cursor);
+            auto value = parseEnvValue(cursor, written);
             if (!value)
                 return value;
-            object.set(std::string(name), withLine(*std::move(value), cursor.entryLine()));
+            file.add(cursor, std::string(name), name, written, *std::move(value));
         } else if (!cursor.isAtLineEnd() && cursor.peek() != '#') {
             return cursor.error("an = is missing after the name");
         } else if (!isExport || !object.contains(std::string(name))) { // In a shell, "export NAME" keeps the value.
-            object.set(std::string(name), withLine({}, cursor.entryLine()));
+            file.add(cursor, std::string(name), name, written, {});
         }
     }
     return std::move(object).finish();
 }
 
-ParsedConfig parseIniFile(std::string_view text, const ParseLimits &)
+ParsedConfig parseIniFile(std::string_view text, const ParseLimits &, SourceEntry *outline)
 {
     ObjectBuilder root;
     std::map<std::string, ObjectBuilder> sections;
     std::map<std::string, size_t> sectionLines;
-    ObjectBuilder *section = &root;
+    EntryCollector section = collectFile(root, outline);
     for (TextCursor cursor(text); cursor.skipToEntry(";#");) {
         if (!cursor.takeOneOf("[")) {
-            if (auto error = parseIniEntry(*section, text, cursor))
+            if (auto error = parseIniEntry(section, text, cursor))
                 return *std::move(error);
             continue;
         }
@@ -313,7 +376,12 @@ ParsedConfig parseIniFile(std::string_view text, const ParseLimits &)
             return cursor.error("the line of a section must end with ]");
         const std::string name(trimBlanks(head.substr(0, head.size() - 1)));
         root.set(name, {}); // Reserves its place.
-        section = &sections[name];
+        section.object = &sections[name];
+        if (outline) {
+            const auto end = size_t(head.data() + head.size() - text.data());
+            section.outline = &outline->children.emplace_back(
+                SourceEntry{SourceEntry::Form::Block, false, name, cursor.entryBegin(), end, end, end, end});
+        }
         sectionLines.emplace(name, cursor.entryLine());
     }
     for (auto &[name, members] : sections)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "config/format.h"
+#include "config/outline.h"
 
 // The parsers behind parseConfig(), and what they share. docs/reference/formats.md describes the dialects.
 
@@ -12,12 +13,21 @@ namespace nesoi
 
 using ParsedConfig = Result<ConfigValue, SyntaxError>;
 
-[[nodiscard]] ParsedConfig parseJsonFile(std::string_view text, const ParseLimits &limits);
-[[nodiscard]] ParsedConfig parseYamlFile(std::string_view text, const ParseLimits &limits);
-[[nodiscard]] ParsedConfig parseTomlFile(std::string_view text, const ParseLimits &limits);
-[[nodiscard]] ParsedConfig parsePropertiesFile(std::string_view text, const ParseLimits &limits);
-[[nodiscard]] ParsedConfig parseEnvFile(std::string_view text, const ParseLimits &limits);
-[[nodiscard]] ParsedConfig parseIniFile(std::string_view text, const ParseLimits &limits);
+// With an outline, they fill it and keep the spelling of the values.
+[[nodiscard]] ParsedConfig parseJsonFile(std::string_view text, const ParseLimits &limits, SourceEntry *outline);
+[[nodiscard]] ParsedConfig parseYamlFile(std::string_view text, const ParseLimits &limits, SourceEntry *outline);
+[[nodiscard]] ParsedConfig parseTomlFile(std::string_view text, const ParseLimits &limits, SourceEntry *outline);
+[[nodiscard]] ParsedConfig parsePropertiesFile(std::string_view text, const ParseLimits &limits, SourceEntry *outline);
+[[nodiscard]] ParsedConfig parseEnvFile(std::string_view text, const ParseLimits &limits, SourceEntry *outline);
+[[nodiscard]] ParsedConfig parseIniFile(std::string_view text, const ParseLimits &limits, SourceEntry *outline);
+
+/// Returns the outline of a valid TOML file, and gives its values their spelling.
+[[nodiscard]] SourceEntry outlineOfToml(std::string_view text, ConfigValue &values);
+/// Returns the place after the string of TOML that begins at this quote.
+[[nodiscard]] std::size_t endOfTomlString(std::string_view text, std::size_t begin);
+
+/// Returns the first place from this one that is neither white space nor in a comment that begins with #.
+[[nodiscard]] std::size_t skipSpaceAndComments(std::string_view text, std::size_t place);
 
 /// Finds the lines of ascending places in a text, in linear time for all of them. LF, CRLF and CR end a line.
 class LineCounter

@@ -38,18 +38,6 @@ namespace
 
 using Type = ConfigValue::Type;
 
-/// Returns the place after the string that begins at this quote.
-size_t endOfTomlString(std::string_view text, size_t begin)
-{
-    const char quote = text[begin];
-    const bool isMultiline = text.substr(begin, 3) == std::string(3, quote);
-    const std::string_view delimiter = text.substr(begin, isMultiline ? 3 : 1);
-    size_t i = begin + delimiter.size();
-    while (i < text.size() && !text.substr(i).starts_with(delimiter))
-        i += text[i] == '\\' && quote == '"' ? 2 : 1;
-    return std::min(isMultiline ? text.find_first_not_of(quote, i) : i + 1, text.size());
-}
-
 /// Refuses dotted keys for which toml++ has no limit. Deep ones would exhaust the stack, and many take quadratic time.
 std::optional<SyntaxError> checkKeyLimits(std::string_view text, const ParseLimits &limits)
 {
@@ -152,13 +140,17 @@ private:
 
 } // namespace
 
-ParsedConfig parseTomlFile(std::string_view text, const ParseLimits &limits)
+ParsedConfig parseTomlFile(std::string_view text, const ParseLimits &limits, SourceEntry *outline)
 {
     if (auto error = checkKeyLimits(text, limits))
         return *std::move(error);
     const toml::parse_result parsed = toml::parse(text);
-    if (parsed)
-        return TomlConverter(text, limits).convert(parsed.table(), 0);
+    if (parsed) {
+        auto values = TomlConverter(text, limits).convert(parsed.table(), 0);
+        if (values && outline)
+            *outline = outlineOfToml(text, *values);
+        return values;
+    }
     const toml::source_position place = parsed.error().source().begin;
     // toml++ may cut a long description in the middle of a character.
     return SyntaxError{place.line, place.column, toUtf8(toUtf32(parsed.error().description()))};

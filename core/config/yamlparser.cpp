@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "config/encoding.h"
 #include "config/parsers.h"
+#include "config/yamloutline.h"
 #include "config/yamlsource.h"
 
 #include <algorithm>
@@ -58,8 +60,10 @@ struct YamlNode {
     std::string text{};
     std::vector<const YamlNode *> children{}; ///< Of a mapping: keys and values in turn. Keys are scalars.
     size_t line = 0; ///< Where it begins, from 1.
+    std::string spelling{};
     // With all aliases expanded:
     size_t bytes = 2; ///< About its size as compact JSON.
+    size_t spellingBytes = 0;
     size_t nodes = 1;
     size_t height = 0; ///< Levels of collections.
     bool isOpen = false; ///< Its end was not parsed yet.
@@ -75,6 +79,7 @@ struct YamlNode {
     {
         children.push_back(child);
         bytes += child->bytes;
+        spellingBytes += child->spellingBytes;
         nodes += child->nodes;
         height = std::max(height, child->height + 1);
     }
@@ -96,7 +101,7 @@ void mergeInto(ObjectBuilder &object, const YamlNode &source)
     }
 }
 
-ConfigValue expand(const YamlNode &node)
+ConfigValue expandValue(const YamlNode &node)
 {
     if (node.kind == YamlNode::Kind::Plain)
         return resolvePlainScalar(node.text);
@@ -119,29 +124,39 @@ ConfigValue expand(const YamlNode &node)
     return std::move(object).finish();
 }
 
+ConfigValue expand(const YamlNode &node)
+{
+    ConfigValue value = expandValue(node);
+    value.spelling = node.spelling;
+    return value;
+}
+
 /// Builds the graph from the events of libyaml. Each parse…() begins at the first event of its node and ends at the
 /// last one. After an error, functions return false or null.
 class YamlComposer
 {
 public:
     YamlComposer(std::string_view text, const ParseLimits &limits)
-        : m_source(text, limits)
+        : m_text(text)
+        , m_source(text, limits)
         , m_reader(m_source.adapted())
         , m_limits(limits)
     {
     }
     ~YamlComposer() { yaml_event_delete(&m_event); }
 
-    ParsedConfig parse()
+    ParsedConfig parse(SourceEntry *outline)
     {
         YamlNode documents{YamlNode::Kind::Sequence};
         while (advanceBefore(YAML_STREAM_END_EVENT)) {
             m_anchors.clear();
             if (m_event.type != YAML_DOCUMENT_START_EVENT || !advanceBefore(YAML_DOCUMENT_END_EVENT))
                 continue;
-            if (const YamlNode *root = parseNode(0))
+            if (const YamlNode *root = parseNode(0, outline ? &outline->children.emplace_back() : nullptr))
                 documents.add(root);
         }
+        if (outline)
+            finishYamlOutline(*outline, m_text);
         if (!m_error && documents.children.size() > 1 && documents.height > m_limits.maxDepth)
             fail(tooDeepCause(m_limits));
         if (m_error)
@@ -161,8 +176,24 @@ private:
         return !m_error && m_event.type != end;
     }
 
-    const YamlNode *parseNode(size_t depth)
+    /// Returns the place of a mark in the text. libyaml counts characters.
+    size_t placeOf(const yaml_mark_t &mark)
     {
+        for (; m_characters < mark.index && m_bytes < m_text.size(); ++m_characters) {
+            while (++m_bytes < m_text.size() && isUtf8Continuation(m_text[m_bytes])) { }
+        }
+        for (; m_characters > mark.index; --m_characters) {
+            while (isUtf8Continuation(m_text[--m_bytes])) { }
+        }
+        return m_bytes;
+    }
+
+    /// entry: gets the outline of the node, or is null.
+    const YamlNode *parseNode(size_t depth, SourceEntry *entry)
+    {
+        std::string spelling;
+        if (entry)
+            spelling = beginYamlEntry(*entry, m_event, m_text, placeOf(m_event.start_mark), placeOf(m_event.end_mark));
         if (m_event.type == YAML_ALIAS_EVENT)
             return parseAlias(depth);
         // The events of all nodes begin with these two members.
@@ -174,10 +205,12 @@ private:
             return nullptr;
         YamlNode &node = m_nodes.emplace_back();
         node.line = m_event.start_mark.line + 1;
+        node.spelling = std::move(spelling);
+        node.spellingBytes = node.spelling.size();
         if (anchor)
             m_anchors[m_source.anchor(m_event, anchor)] = &node;
         if (m_event.type != YAML_SCALAR_EVENT)
-            return depth < m_limits.maxDepth ? parseCollection(node, depth + 1) : fail(tooDeepCause(m_limits));
+            return depth < m_limits.maxDepth ? parseCollection(node, depth + 1, entry) : fail(tooDeepCause(m_limits));
         node.kind = isAlwaysString(tag, m_event.data.scalar.style) ? YamlNode::Kind::String : YamlNode::Kind::Plain;
         node.text = m_source.scalar(m_event);
         node.bytes += node.text.size();
@@ -194,10 +227,11 @@ private:
             return fail("this alias is inside of its own anchor");
         if (depth + node->height > m_limits.maxDepth)
             return fail(tooDeepCause(m_limits));
-        return charge(node->nodes, node->bytes) ? node : nullptr;
+        // A spelling can be far longer than its value. Escapes alone make it at most ten times as long.
+        return charge(node->nodes, std::max(node->bytes, node->spellingBytes / 16)) ? node : nullptr;
     }
 
-    const YamlNode *parseCollection(YamlNode &node, size_t depth)
+    const YamlNode *parseCollection(YamlNode &node, size_t depth, SourceEntry *entry)
     {
         node.kind = m_event.type == YAML_MAPPING_START_EVENT ? YamlNode::Kind::Mapping : YamlNode::Kind::Sequence;
         node.height = 1;
@@ -206,9 +240,15 @@ private:
         while (advanceBefore(node.isMapping() ? YAML_MAPPING_END_EVENT : YAML_SEQUENCE_END_EVENT)) {
             const yaml_mark_t begin = m_event.start_mark;
             const bool isKey = node.isMapping() && node.children.size() % 2 == 0;
-            const YamlNode *child = isKey ? parseKey(depth) : parseNode(depth);
+            SourceEntry part;
+            const YamlNode *child
+                = isKey ? parseKey(depth, entry ? &part : nullptr) : parseNode(depth, entry ? &part : nullptr);
             if (!child)
                 return nullptr;
+            if (entry && isKey)
+                entry->children.push_back({.key = child->text, .begin = part.tagBegin, .keyEnd = part.end});
+            else if (entry)
+                addYamlValue(*entry, std::move(part), m_text);
             if (isKey && !child->isMergeKey() && !keys.insert(child->text).second)
                 return fail("this key occurs twice", begin);
             if (node.isMapping() && !isKey && node.children.back()->isMergeKey() && !child->canBeMerged())
@@ -216,13 +256,15 @@ private:
             node.add(child);
         }
         node.isOpen = false;
+        if (entry && !m_error && entry->form == SourceEntry::Form::Flow)
+            entry->end = placeOf(m_event.end_mark);
         return m_error ? nullptr : &node;
     }
 
     /// Parses a key. A collection becomes its JSON text.
-    const YamlNode *parseKey(size_t depth)
+    const YamlNode *parseKey(size_t depth, SourceEntry *entry)
     {
-        const YamlNode *key = parseNode(depth);
+        const YamlNode *key = parseNode(depth, entry);
         if (!key || key->height == 0)
             return key;
         YamlNode &string = m_nodes.emplace_back(YamlNode{YamlNode::Kind::String, printCompact(expand(*key))});
@@ -249,6 +291,9 @@ private:
         return nullptr;
     }
 
+    std::string_view m_text;
+    size_t m_characters = 0; ///< The last mark of placeOf(),
+    size_t m_bytes = 0; ///< and its result.
     YamlSource m_source;
     YamlReader m_reader;
     ParseLimits m_limits;
@@ -262,7 +307,7 @@ private:
 
 } // namespace
 
-ParsedConfig parseYamlFile(std::string_view text, const ParseLimits &limits)
+ParsedConfig parseYamlFile(std::string_view text, const ParseLimits &limits, SourceEntry *outline)
 {
     size_t directives = 0;
     for (size_t i = text.find("%TAG"); i != std::string_view::npos; i = text.find("%TAG", i + 1)) {
@@ -270,7 +315,7 @@ ParsedConfig parseYamlFile(std::string_view text, const ParseLimits &limits)
         if (isDirective && ++directives > maxTagDirectives)
             return SyntaxError::at(text, i, "there are too many %TAG directives");
     }
-    return YamlComposer(text, limits).parse();
+    return YamlComposer(text, limits).parse(outline);
 }
 
 } // namespace nesoi
