@@ -113,6 +113,25 @@ bool hasAlias(const SourceEntry &entry)
     return entry.form == SourceEntry::Form::Alias || std::ranges::any_of(entry.children, hasAlias);
 }
 
+/// Returns the most bytes that a new line may repeat from an entry: its indentation, and in TOML its key or header.
+size_t widestLead(const ConfigFile &file, const SourceEntry &entry)
+{
+    const size_t begin = std::string_view(file.text).substr(0, entry.begin).find_last_not_of(" \t\f-?:") + 1;
+    size_t widest = (file.format == ConfigFormat::Toml && !entry.children.empty() ? entry.keyEnd : entry.begin) - begin;
+    for (const SourceEntry &child : entry.children)
+        widest = std::max(widest, widestLead(file, child));
+    return widest;
+}
+
+/// Returns how much indentation it could take to write a value. Its input does not bound this: it is a product.
+size_t mostIndentation(const ConfigValue &value, size_t lead)
+{
+    size_t bytes = lead * (1 + size_t(std::ranges::count(value.text, '\n')));
+    for (const ConfigValue &child : value.children)
+        bytes += mostIndentation(child, lead + 8);
+    return bytes;
+}
+
 Result<EditedFile, EditError> rewriteFile(const ConfigFile &file, const ParsedSource &source, const ConfigValue &wanted,
                                           const ParseLimits &limits, bool allowsBlockScalars)
 {
@@ -175,6 +194,9 @@ Result<EditedFile, EditError> editSource(const ConfigFile &file, ParsedSource so
     }
     if (isAsWanted(source.values, wanted))
         return EditedFile{file, std::move(source)};
+    if (mostIndentation(wanted, widestLead(file, source.outline)) > 2 * maxFileDocumentBytes + 16 * file.text.size())
+        return EditError{.detail
+                         = "The file has too many values for the depth of its indentation. Store it as a whole."};
     auto edited = rewriteFile(file, source, wanted, limits, true);
     return edited || file.format != ConfigFormat::Yaml ? std::move(edited)
                                                        : rewriteFile(file, source, wanted, limits, false);

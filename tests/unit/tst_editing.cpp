@@ -50,6 +50,7 @@ private slots:
     void mergesFiles();
     void refusesAPatchWithProfiles();
     void keepsLatin1();
+    void doesNotMultiplyIndentation();
 };
 
 void TestEditing::changesOnlyTheValues_data()
@@ -182,6 +183,13 @@ void TestEditing::keepsLatin1()
     QCOMPARE(QByteArray::fromStdString(yaml->file.bytes()), "a: \xDF\nb: \"\\u20AC\"\n");
     const auto env = patched({ConfigFormat::Env, Encoding::Latin1, "A=ß\n"}, R"({"B":"€"})");
     QVERIFY(!env && env.error().cause == EditError::Cause::Unencodable);
+}
+
+void TestEditing::doesNotMultiplyIndentation()
+{
+    const QByteArray patch = R"({"b":[)" + QByteArray("0,").repeated(50'000) + "0]}";
+    const auto edited = patched(fileOf("yaml", QByteArray(100'000, ' ') + "a: 1\n"), patch);
+    QVERIFY(!edited && QByteArray::fromStdString(edited.error().detail).contains("indentation"));
 }
 
 QTEST_GUILESS_MAIN(TestEditing)
