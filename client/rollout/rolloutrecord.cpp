@@ -5,6 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "config/names.h"
+#include "config/rolloutturns.h"
 
 #include <algorithm>
 #include <cmath>
@@ -82,7 +83,7 @@ std::optional<RolloutRecord> RolloutRecord::parse(std::string_view text)
     state.unproven = parseHostPaths(memberOf(json, "unproven"));
     state.oldClients = parseHostPaths(memberOf(json, "old_clients"));
     state.reached = findReachedHosts(state, json.find("reached"));
-    state.hasTurns = json.find("max_unavailable") != nullptr;
+    state.hasTurns = turnLimitOf(json).has_value();
     state.returnsNow = memberOf(json, "now").text == "true";
     state.baseTag = memberOf(json, "base_tag").text;
     state.bake = memberOf(json, "bake").text;

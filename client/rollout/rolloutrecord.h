@@ -34,7 +34,7 @@ struct RolloutRecord {
     std::set<std::string> reached; ///< The hosts that have had their turn. It is exact only after the end.
     std::vector<std::string> unproven; ///< The hosts that cannot show that they have loaded the candidate
     std::vector<std::string> oldClients; ///< Compat(0.2.0): These hosts change with their whole step.
-    bool hasTurns = false; ///< Compat(0.2.0): False if such a node was in the cluster at the start.
+    bool hasTurns = false; ///< Compat(0.2.0): See turnLimitOf().
     bool returnsNow = false; ///< It was aborted without batches.
     std::string baseTag; ///< The ETag of the application that the candidate replaces
     HostCause failure; ///< Empty unless it was taken back

@@ -155,12 +155,9 @@ std::optional<CandidateRule::Seat> CandidateRule::seatIn(const ConfigValue &roll
         return std::nullopt;
     const auto isThisHost = [this](const ConfigValue &entry) { return entry.at("host").text == m_host; };
     seat.isSkipped = std::ranges::any_of(rollout.at("skipped").children, isThisHost);
-    // Compat(0.2.0): The rollout has no limit while such a node is a member, and this host may have run that release.
-    // If such a node has begun the step as the leader, it has left `turns_step` behind.
-    const std::optional<InstanceShare> limit = InstanceShare::parse(rollout.at("max_unavailable").text);
-    const bool hasOldLeader = rollout.find("turns_step") && rollout.at("turns_step").text != rollout.at("step").text;
-    seat.takesTurns = limit && !hasOldLeader
-        && std::ranges::count(rollout.at("old_clients").children, m_host, &ConfigValue::text) == 0;
+    const std::optional<InstanceShare> limit = turnLimitOf(rollout);
+    // Compat(0.2.0): This host may have run that release at the start.
+    seat.takesTurns = limit && std::ranges::count(rollout.at("old_clients").children, m_host, &ConfigValue::text) == 0;
     seat.batchSize = limit.value_or(InstanceShare()).batchOf(serviceSize);
     return seat;
 }

@@ -45,6 +45,19 @@ std::size_t InstanceShare::batchOf(std::size_t instances) const
     return std::max<std::size_t>(of(instances), 1);
 }
 
+// Compat(0.2.0): A rollout has no limit if such a node was a member at its start. If such a node begins a step as the
+// leader, it gives no turns, and leaves `turns_step` behind.
+std::optional<InstanceShare> turnLimitOf(std::string_view maxUnavailable, std::string_view step,
+                                         std::string_view turnsStep)
+{
+    return turnsStep.empty() || turnsStep == step ? InstanceShare::parse(maxUnavailable) : std::nullopt;
+}
+
+std::optional<InstanceShare> turnLimitOf(const ConfigValue &rollout)
+{
+    return turnLimitOf(rollout.at("max_unavailable").text, rollout.at("step").text, rollout.at("turns_step").text);
+}
+
 RolloutTurns RolloutTurns::parse(const ConfigValue &record)
 {
     const auto phase = std::ranges::find(turnPhaseNames, record.at("phase").text) - turnPhaseNames.begin();

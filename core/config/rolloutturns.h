@@ -31,6 +31,12 @@ struct InstanceShare {
     [[nodiscard]] std::size_t batchOf(std::size_t instances) const;
 };
 
+/// Returns how many hosts of a service a rollout changes together, or nothing if the rollout has no turns. The
+/// arguments are the texts of the fields with these names, and are empty if a field is missing.
+[[nodiscard]] std::optional<InstanceShare> turnLimitOf(std::string_view maxUnavailable, std::string_view step,
+                                                       std::string_view turnsStep);
+[[nodiscard]] std::optional<InstanceShare> turnLimitOf(const ConfigValue &rollout);
+
 /// The record /app/NAME/rollout/turns: which instances may change their version (docs/internals/rollouts.md).
 struct RolloutTurns {
     enum class Phase : std::uint8_t {

@@ -107,9 +107,6 @@ std::vector<QByteArray> pathsIn(const CanonicalObject &object, QByteArrayView ke
 
 void parsePace(const CanonicalObject &object, Rollout &rollout)
 {
-    // Compat(0.2.0): Such a leader begins a step without changing `turns_step`, and gives no turns.
-    if (const JsonMember *step = object.find("turns_step"); !step || step->text.toInt() == rollout.step)
-        rollout.maxUnavailable = InstanceShare::parse(asStd(stringIn(object, "max_unavailable")));
     if (rollout.maxUnavailable)
         rollout.tolerate = InstanceShare::parse(asStd(stringIn(object, "tolerate"))).value_or(InstanceShare());
     const ConfigValue tolerated = valueIn(object, "tolerated");
@@ -121,7 +118,7 @@ void parsePace(const CanonicalObject &object, Rollout &rollout)
     rollout.returnsNow = valueIn(object, "now").text == "true";
 }
 
-/// Reads all but the candidate. Returns whether it is valid.
+/// Reads all but the candidate and `max_unavailable`. Returns whether it is valid.
 bool parseProgress(const CanonicalObject &object, Rollout &rollout)
 {
     const auto startedAt = momentIn(object, "version");
@@ -198,6 +195,12 @@ std::optional<RecordVersion> rolloutBaseOf(QByteArrayView text)
     return parseRecordTag(topLevelMember(text, "base_tag").toByteArray().replace("\\\"", ""));
 }
 
+std::optional<InstanceShare> rolloutTurnLimitOf(QByteArrayView text)
+{
+    const QByteArray limit = topLevelMember(text, "max_unavailable").toByteArray().replace('"', "");
+    return turnLimitOf(asStd(limit), asStd(topLevelMember(text, "step")), asStd(topLevelMember(text, "turns_step")));
+}
+
 std::optional<Rollout> Rollout::parse(const Record &record)
 {
     const std::optional<RolloutState> knownState = rolloutStateOf(record.body());
@@ -211,6 +214,7 @@ std::optional<Rollout> Rollout::parse(const Record &record)
     if (!document)
         return std::nullopt;
     Rollout rollout{.candidate = *std::move(document), .state = *knownState};
+    rollout.maxUnavailable = rolloutTurnLimitOf(record.body());
     if (!parseProgress(*object, rollout))
         return std::nullopt;
     for (const QByteArrayView member : rolloutMembers)

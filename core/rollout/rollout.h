@@ -19,6 +19,8 @@ namespace nesoi
 [[nodiscard]] QByteArrayView rolloutStateName(RolloutState state); ///< Such as "taken-back".
 /// Returns Rollout::base in the text of a rollout without parsing all of it, or nothing if it is unknown.
 [[nodiscard]] std::optional<RecordVersion> rolloutBaseOf(QByteArrayView text);
+/// Likewise, returns Rollout::maxUnavailable.
+[[nodiscard]] std::optional<InstanceShare> rolloutTurnLimitOf(QByteArrayView text);
 
 /// A host that a rollout does not wait for, or the host that has ended it.
 struct RolloutHost {
@@ -50,7 +52,7 @@ struct Rollout {
     std::vector<RolloutHost> skipped{};
     qint64 bake = 0;
     std::optional<qint64> timeout{};
-    /// Of each service. Compat(0.2.0): Nothing if such a node was a member at the start. Then no host takes turns.
+    /// Of each service. Compat(0.2.0): Nothing if the rollout has no turns; see turnLimitOf().
     std::optional<InstanceShare> maxUnavailable{};
     InstanceShare tolerate{}; ///< How many hosts may fail after the first step.
     std::vector<RolloutHost> tolerated{};

@@ -33,10 +33,9 @@ bool isRolloutSettled(const Record &rollout, const RecordPointer &application, c
     const std::optional<RecordVersion> base = rolloutBaseOf(rollout.body());
     if (!base || application->version() > *base)
         return true;
-    const auto has = [&rollout](const char *key) { return !topLevelMember(rollout.body(), key).isNull(); };
+    const bool returnsInTurns = rolloutTurnLimitOf(rollout.body()) && topLevelMember(rollout.body(), "now").isNull();
     const QByteArray version = topLevelMember(rollout.body(), "version").toByteArray().replace('"', "");
-    return state != RolloutState::Promoted
-        && (!has("max_unavailable") || has("now") || turns.hasReturned(asStd(version)));
+    return state != RolloutState::Promoted && (!returnsInTurns || turns.hasReturned(asStd(version)));
 }
 
 /// Returns the write of the application. Each leader that repeats it gives it the same time, so later writes win.
