@@ -38,19 +38,20 @@ std::vector<std::string> parseHostPaths(const ConfigValue &array)
     return hosts;
 }
 
-/// turns: the field `reached`, which counts through all steps. Without it, all hosts of the begun steps were reached.
+/// turns: the field `reached`, or null.
 std::set<std::string> findReachedHosts(const RolloutRecord &state, const ConfigValue *turns)
 {
     const std::set<std::string> oldClients(state.oldClients.begin(), state.oldClients.end());
-    const std::size_t begun = state.hostsInSteps(state.step);
-    const std::size_t given = turns ? std::strtoul(turns->text.c_str(), nullptr, 10) : begun;
+    RolloutReach reach{.step = state.step};
+    if (turns)
+        reach.turns = std::strtoul(turns->text.c_str(), nullptr, 10);
     std::set<std::string> reached{state.failure.host};
     for (const RolloutRecord::HostCause &tolerated : state.tolerated)
         reached.insert(tolerated.host);
     std::size_t index = 0;
-    for (const std::vector<std::string> &hosts : state.steps) {
-        for (const std::string &host : hosts) {
-            if (index++ < (oldClients.contains(host) ? begun : given))
+    for (std::size_t step = 1; step <= state.steps.size(); ++step) {
+        for (const std::string &host : state.steps[step - 1]) {
+            if (reach.includes(index++, step, !oldClients.contains(host)))
                 reached.insert(host);
         }
     }

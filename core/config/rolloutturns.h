@@ -37,6 +37,18 @@ struct InstanceShare {
                                                        std::string_view turnsStep);
 [[nodiscard]] std::optional<InstanceShare> turnLimitOf(const ConfigValue &rollout);
 
+/// Says which hosts a rollout had reached when it ended.
+struct RolloutReach {
+    std::size_t step = 0; ///< The last step that has begun
+    std::optional<std::size_t> turns{}; ///< The field `reached`
+
+    /// index: counts through all steps, from 0. A host that takes no turns is reached with its whole step.
+    [[nodiscard]] bool includes(std::size_t index, std::size_t stepOfHost, bool takesTurns) const
+    {
+        return takesTurns && turns ? index < *turns : stepOfHost <= step;
+    }
+};
+
 /// The record /app/NAME/rollout/turns: which instances may change their version (docs/internals/rollouts.md).
 struct RolloutTurns {
     enum class Phase : std::uint8_t {

@@ -18,11 +18,10 @@ ReturnWatch::ReturnWatch(const Rollout &rollout, qint64 now)
     , m_maxUnavailable(rollout.maxUnavailable.value_or(InstanceShare()))
     , m_quietUntil(now + TurnBudget::settleTime)
 {
+    const RolloutReach reach{size_t(rollout.step), rollout.reached};
     for (WatchedHost &host : WatchedHost::allOf(rollout)) {
-        const bool wasReached
-            = host.takesTurns && rollout.reached ? m_hosts.size() < *rollout.reached : host.step <= rollout.step;
-        const bool isSkipped = host.isSkipped;
-        m_hosts.push_back({std::move(host), wasReached && !isSkipped});
+        const bool wasReached = !host.isSkipped && reach.includes(m_hosts.size(), size_t(host.step), host.takesTurns);
+        m_hosts.push_back({std::move(host), wasReached});
     }
 }
 

@@ -62,6 +62,17 @@ private Q_SLOTS:
         QVERIFY(warnings.endsWith(u"Upgrade nesoi on d.\n"));
         QVERIFY(!warnings.contains(u"the old rules"));
     }
+
+    void hostsAreReachedAtTheirTurnOrElseWithTheirStep()
+    {
+        using Hosts = std::set<std::string>;
+        const std::string turns = R"("max_unavailable": "1", "reached": 2,)";
+        QCOMPARE(inSecondStep("aborted", turns).reached, (Hosts{"/srv/shop/a", "/srv/shop/b"}));
+        QCOMPARE(inSecondStep("aborted", turns + R"("old_clients": ["/srv/shop/d", "/srv/shop/e"],)").reached,
+                 (Hosts{"/srv/shop/a", "/srv/shop/b", "/srv/shop/d"}));
+        QCOMPARE(inSecondStep("aborted", "").reached,
+                 (Hosts{"/srv/shop/a", "/srv/shop/b", "/srv/shop/c", "/srv/shop/d"}));
+    }
 };
 
 QTEST_APPLESS_MAIN(RolloutReportTest)
