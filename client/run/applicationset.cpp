@@ -165,6 +165,11 @@ SharedOffer ApplicationSet::triedCandidate() const
     return watch != m_watches.end() ? watch->rule().current() : nullptr;
 }
 
+bool ApplicationSet::isUnhealthyWithCandidate() const
+{
+    return triedCandidate() && !std::ranges::all_of(m_watches, &ApplicationWatch::isHealthy);
+}
+
 SharedOffer ApplicationSet::versionOnProbation() const
 {
     for (const ApplicationWatch &watch : m_watches) {

@@ -46,6 +46,8 @@ public:
     [[nodiscard]] bool hasChanged() const;
     /// Returns a candidate that the program tries, or null.
     [[nodiscard]] SharedOffer triedCandidate() const;
+    /// Returns whether the program has a candidate, and its last health check has not succeeded.
+    [[nodiscard]] bool isUnhealthyWithCandidate() const;
     /// Returns a version that --fallback watches, or null.
     [[nodiscard]] SharedOffer versionOnProbation() const;
 

@@ -273,9 +273,7 @@ std::optional<Error> ApplicationWatch::write(bool isStart)
     const SharedOffer &chosen = m_rule.chosen();
     if (chosen->source == Offer::Source::File && (!m_rule.current() || m_rule.current() == chosen))
         return std::nullopt;
-    // A stream is read once, so it is not written for a program that is about to be stopped.
-    const bool waitsForStart = m_file.isStream() && m_options.onChange == RunOptions::OnChange::Restart;
-    const bool isNeeded = isStart || (m_rule.hasChanged() && !waitsForStart);
+    const bool isNeeded = m_file.needsWrite(isStart, m_rule.hasChanged(), m_options.onChange);
     if (chosen->isCandidate())
         return m_file.writeCandidate(chosen->configuration.bytes, m_rule.good()->configuration, isNeeded);
     return m_file.write(chosen->configuration, isNeeded, chosen->position);

@@ -58,6 +58,7 @@ public:
     [[nodiscard]] const std::string &path() const { return m_path; }
     [[nodiscard]] DeliveredFile &file() { return m_file; }
     [[nodiscard]] bool isAvailable() const { return m_rule.chosen() != nullptr; }
+    [[nodiscard]] bool isHealthy() const { return m_isHealthy; }
     /// Returns whether the first request has got a response or has failed.
     [[nodiscard]] bool hasAsked() const { return m_hasAsked; }
     /// Returns FallbackRule::watched().

@@ -17,6 +17,13 @@ DeliveredFile::DeliveredFile(EventLoop &loop, std::string path)
 {
 }
 
+bool DeliveredFile::needsWrite(bool isStart, bool hasChanged, RunOptions::OnChange onChange) const
+{
+    // A stream is read once, so it is not written for a program that is about to be stopped.
+    const bool waitsForStart = isStream() && onChange == RunOptions::OnChange::Restart;
+    return isStart || (hasChanged && !waitsForStart);
+}
+
 std::optional<Error> DeliveredFile::write(const Configuration &content, bool isNeeded, const std::string &position)
 {
     if (m_path.empty() || (m_placement && !isNeeded))

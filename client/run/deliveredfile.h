@@ -6,6 +6,7 @@
 #include "base/configuration.h"
 #include "net/offline.h"
 #include "run/filewriter.h"
+#include "run/run.h"
 
 #include <optional>
 #include <string>
@@ -23,6 +24,8 @@ public:
     /// path: empty if there is no file. Then all functions succeed without any effect.
     DeliveredFile(EventLoop &loop, std::string path);
 
+    /// Returns `isNeeded` for the writes. isStart: the program starts next. hasChanged: it lacks the new bytes.
+    [[nodiscard]] bool needsWrite(bool isStart, bool hasChanged, RunOptions::OnChange onChange) const;
     /// Writes a version that is no candidate. isNeeded: false if the program has these bytes. position: optional; see
     /// recordPosition().
     std::optional<Error> write(const Configuration &content, bool isNeeded, const std::string &position = {});

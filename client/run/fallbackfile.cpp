@@ -3,6 +3,7 @@
 
 #include "run/fallbackfile.h"
 #include "base/output.h"
+#include "run/registration.h"
 
 #include <filesystem>
 #include <utility>
@@ -75,9 +76,7 @@ void FallbackFile::write(const FallbackRule::State &state)
                         {"current", jsonString(state.current->document)},
                         {"earlier", jsonArray(earlier)}};
     if (state.refusal)
-        members["refused"] = jsonObject({{"cause", jsonString(state.refusal->cause)},
-                                         {"detail", jsonString(state.refusal->detail)},
-                                         {"version", jsonString(state.refusal->version)}});
+        members["refused"] = refusalEntry(*state.refusal);
     if (m_file.write(printCompact(jsonObject(members))))
         return;
     m_file.remove(); // An outdated state could bring a refused version back.

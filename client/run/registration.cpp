@@ -92,10 +92,15 @@ ConfigValue refusalsAttribute(const Refusals &refusals)
 {
     JsonMembers members;
     for (const auto &[path, refusal] : refusals)
-        members[path] = jsonObject({{"cause", jsonString(refusal.cause)},
-                                    {"detail", jsonString(refusal.detail)},
-                                    {"version", jsonString(refusal.version)}});
+        members[path] = refusalEntry(refusal);
     return jsonObject(members);
+}
+
+ConfigValue refusalEntry(const RefusedVersion &refusal)
+{
+    return jsonObject({{"cause", jsonString(refusal.cause)},
+                       {"detail", jsonString(refusal.detail)},
+                       {"version", jsonString(refusal.version)}});
 }
 
 std::string withAddress(const std::string &endpoint, const std::string &address)

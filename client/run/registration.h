@@ -52,6 +52,8 @@ ConfigValue parseAttributeValue(const std::string &text);
 /// Return the attributes `using` and `refused`.
 ConfigValue versionsAttribute(const Versions &versions);
 ConfigValue refusalsAttribute(const Refusals &refusals);
+/// Returns one entry of the attribute `refused`.
+ConfigValue refusalEntry(const RefusedVersion &refusal);
 
 /// Registers the program as a host of a service while its check succeeds.
 ///

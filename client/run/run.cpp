@@ -87,7 +87,6 @@ private:
     Timer m_drain;
     RestartRule m_restartRule;
     bool m_isTerminating = false; ///< SIGTERM has come.
-    bool m_isHealthy = false; ///< The last health check of this run of the program has succeeded.
     bool m_hasPendingChange = false; ///< A configuration was applied, and --on-change has not happened yet.
     int m_programExitCode = 0;
     std::optional<int> m_exitCode;
@@ -285,10 +284,8 @@ void Supervisor::restartProgram()
 /// Returns an upper limit for the time until the next check.
 Clock::duration Supervisor::processCheck(bool isHealthy)
 {
-    if (m_restartRule.blamesConfiguration()) { // A program that is exiting may fail its checks.
-        m_isHealthy = isHealthy;
+    if (m_restartRule.blamesConfiguration()) // A program that is exiting may fail its checks.
         m_applications.setHealthy(isHealthy);
-    }
     if (!m_changeSignal.isPending())
         noteCandidate(); // A probation may have ended.
     const Clock::duration interval = m_trialRule->processCheck(isHealthy, Clock::now());
@@ -334,7 +331,7 @@ void Supervisor::noteStop()
 {
     if (!m_reporter)
         return;
-    if (m_restartRule.isRunning() && !m_isHealthy && m_applications.triedCandidate())
+    if (m_restartRule.isRunning() && m_applications.isUnhealthyWithCandidate())
         m_applications.refuseTriedCandidates({"check", "It was stopped while its health check was failing."});
     m_reporter->noteStop();
 }
@@ -370,7 +367,6 @@ void Supervisor::startProgram()
         return;
     }
     m_restartRule.programStarted();
-    m_isHealthy = false;
     m_hasPendingChange = false;
     m_changeSignal.forgetLast();
     m_roleSignal.forgetLast();

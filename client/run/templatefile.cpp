@@ -106,9 +106,7 @@ void TemplateFile::useLastFile()
 std::optional<Error> TemplateFile::apply(bool isStart)
 {
     const auto asText = [](const std::string &bytes) { return Configuration{bytes, ConfigFormat::Text}; };
-    // A stream is read once, so it is not written for a program that is about to be stopped.
-    const bool waitsForStart = m_file.isStream() && m_options.onChange == RunOptions::OnChange::Restart;
-    const bool isNeeded = isStart || (hasChanged() && !waitsForStart);
+    const bool isNeeded = m_file.needsWrite(isStart, hasChanged(), m_options.onChange);
     std::optional<Error> problem;
     if (m_chosen->goodBytes)
         problem = m_file.writeCandidate(m_chosen->bytes, asText(*m_chosen->goodBytes), isNeeded);
