@@ -199,10 +199,15 @@ void ApplicationWatch::setHealthy(bool isHealthy)
 
 bool ApplicationWatch::fallBack(const RefusedVersion &failure)
 {
-    if (!m_fallback || !m_fallback->fallBack(failure, Clock::now()))
+    if (!m_fallback)
         return false;
     const FallbackRule::State &state = m_fallback->state();
-    log(m_path + " (version " + state.refusal->version + ") is refused: " + failure.detail
+    const SharedOffer failed = state.current;
+    if (!m_fallback->fallBack(failure, Clock::now()))
+        return false;
+    // After two quick changes, the version to which the program has returned can fail, too. The refusal stays.
+    const char *verdict = failed->version() == state.refusal->version ? ") is refused: " : ") fails, too: ";
+    log(m_path + " (version " + failed->version() + verdict + failure.detail
         + " The program gets the last good version.");
     m_rule.fallBack(state.current, *state.refusal);
     if (!state.current->document.empty())

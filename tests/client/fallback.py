@@ -148,7 +148,7 @@ class Fallback(FragileTest):
         self.assertEqual((client.exit_code(), self.loaded()), (128 + signal.SIGKILL, [1, 2]))
 
     def test_after_two_quick_changes_it_goes_back_one_by_one(self):
-        self.run_fragile(f"{FILE} {PATIENT} {RESTARTED}")
+        client = self.run_fragile(f"{FILE} {PATIENT} {RESTARTED}")
         second = self.store(2)
         self.await_using(second)
         bad = self.store("crash")
@@ -157,6 +157,8 @@ class Fallback(FragileTest):
         self.crash()
         self.await_using(self.base)
         self.await_refusal(bad, "exit")
+        self.assertEqual(client.output().count(f"(version {bad}) is refused"), 1)
+        self.assertIn(f"(version {second}) fails, too: The program exited with exit code 137.", client.output())
 
     def test_a_failure_of_one_application_does_not_bring_back_what_another_has_refused(self):
         self.node.put("/app/db", {"config": 1})
