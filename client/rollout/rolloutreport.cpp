@@ -24,6 +24,7 @@ std::string describeFailure(const RolloutRecord::HostCause &failure)
         {"exit", "its program has exited since the change"},
         {"check", "its health check has been failing since the change"},
         {"write", "it cannot write the new file"},
+        {"template", "its template cannot be rendered with the change"},
         {"expired", "it has expired since the change"},
     };
     const auto found = phrases.find(failure.cause);

@@ -63,6 +63,13 @@ private Q_SLOTS:
         QVERIFY(!warnings.contains(u"the old rules"));
     }
 
+    void aStepLineContinuesWithTheCauseOfTheFailure()
+    {
+        const RolloutRecord record = inSecondStep(
+            "taken-back", R"("failure": {"host": "/srv/shop/b", "cause": "template", "detail": "The template…"},)");
+        QVERIFY(RolloutReport(record).stepLine(2).ends_with("b: its template cannot be rendered with the change."));
+    }
+
     void hostsAreReachedAtTheirTurnOrElseWithTheirStep()
     {
         using Hosts = std::set<std::string>;
