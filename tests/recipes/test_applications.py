@@ -78,7 +78,7 @@ class Applications(SituationTest):
         nodes = self.start_cluster()
         self.environment["NESOI_NODE"] = ",".join(node.url for node in nodes)
         text = recipe("guides/run.md", "In a container", replace={"/run/": "./"})
-        lines = dict(line.split(" ", 1) for line in text.splitlines())
+        lines = dict(line.split(" ", 1) for line in text.replace("\\\n", "").splitlines())
         command = shlex.join(json.loads(lines["ENTRYPOINT"]) + json.loads(lines["CMD"]))
         server = self.folder / "bin/shop-server"
         server.write_text("#!/bin/sh\ncat shop.json; exec sleep 3600\n")
