@@ -19,6 +19,9 @@ namespace
 constexpr qint64 checkIntervalUs = 1'000'000;
 constexpr qint64 minHorizonPollUs = 1000;
 constexpr qint64 maxHorizonPollUs = 100'000;
+/// A host dies by the steady clock, but the data file has the cluster's time. That is rounded, and it is corrected
+/// while the host ages. So the noted time of a death can be this much before the end of the host's ttl.
+constexpr qint64 notedTimeErrorUs = 100'000;
 constexpr size_t reapAtOnce = 1000;
 
 bool concernsHost(const Change &change)
@@ -102,7 +105,8 @@ qint64 Liveness::renewedAt(const Record &host) const
     if (strict >= m_upSince)
         return strict;
     const std::optional<qint64> ttl = lifetimeOf(host.body()).ttl;
-    const bool wasAlive = !ttl || writtenAt + *ttl >= m_notedTime; // At the time when the cluster went down.
+    // At the time when the cluster went down, or this node was cut off.
+    const bool wasAlive = !ttl || writtenAt + *ttl >= m_notedTime + notedTimeErrorUs;
     return wasAlive ? m_upSince : strict;
 }
 

@@ -78,7 +78,7 @@ public:
                     .isHealthy = [this] { return isHealthy.load(); },
                     .write = [this](WriteRequest &&request) { std::ignore = writer->submit(std::move(request)); },
                     .noteTime = [this] { writer->noteTime(); }},
-                   writer->notedTime())
+                   writer->savedRoster().expiredUntil(writer->notedTime()))
         , feed(liveness, {&listener})
         , expiry(feed, liveness)
     {
@@ -386,6 +386,40 @@ private Q_SLOTS:
         QCOMPARE(again.liveness.watched(), 2);
         again.putHost("dead", "\"ttl\": 10");
         QCOMPARE(again.listener.told(), "revived dead"_ba);
+    }
+
+    void aDeadHostStaysDeadIfTheClockWasCorrectedDuringItsTtl()
+    {
+        {
+            Node node(m_log);
+            node.mergeHost("dead", "\"ttl\": 10", wallTime);
+            QTRY_COMPARE(node.listener.told(), "created dead"_ba);
+            wallTime -= second / 20;
+            node.pass(10 * second);
+            QTRY_COMPARE(node.listener.told(), "created dead, expired dead"_ba);
+        }
+        wallTime += hour;
+        QVERIFY(!Node(m_log).isAlive("dead"));
+    }
+
+    void aHostThatDiedJustBeforeACutStaysDead()
+    {
+        {
+            Node node(m_log);
+            node.mergeHost("dead", "\"ttl\": 10", wallTime);
+            QTRY_COMPARE(node.listener.told(), "created dead"_ba);
+            node.mergeHost("held", "\"ttl\": 10.2", wallTime);
+            QTRY_COMPARE(node.listener.told(), "created dead, created held"_ba);
+            node.pass(10 * second);
+            QTRY_COMPARE(node.listener.told(), "created dead, created held, expired dead"_ba);
+            node.writer->saveRoster({.heldSince = wallTime - 999}); // Gossip rounds down to milliseconds.
+            setTime(wallTime + 60 * second);
+            node.put("/app/dm");
+        }
+        wallTime += hour;
+        const Node again(m_log);
+        QVERIFY(!again.isAlive("dead"));
+        QVERIFY(again.isAlive("held"));
     }
 
     void noHostDiesWhileTheClusterIsDown()
