@@ -10,7 +10,7 @@ from contents import SLOW_ROLLOUT, await_rollout, instance, start_rollout
 from data_files import go_back
 from node import Node
 from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json
+from releases import Build, ReleaseTest, for_each_release, get_json, run
 
 ROLLOUT = "/app/shop/rollout"
 TURNS = f"{ROLLOUT}/turns"
@@ -50,6 +50,8 @@ class Turns(ReleaseTest):
             cluster.await_equality()
             start_rollout(new, "shop")
             self.assertEqual(await_rollout(old, "shop", "running").keys() & {"max_unavailable", "old_clients"}, set())
+            shown = run(*self.client_command(self.present, new, "rollout", "/app/shop", "--no-wait"))
+            self.assertIn("the rollout uses the old rules", shown.stderr)
 
     @for_each_release(lambda release: release.level == 1)
     def test_the_release_opens_a_data_file_with_turns_and_reports_and_keeps_them(self, release: Build):
