@@ -4,6 +4,7 @@
 #include "base/output.h"
 
 #include "config/encoding.h"
+#include "config/warnings.h"
 
 #include <unistd.h>
 
@@ -96,6 +97,13 @@ void log(std::string_view message)
 {
     const std::string line = "nesoi: " + printable(message) + '\n';
     std::fputs(line.c_str(), stderr);
+}
+
+void logWarnings(std::string_view header, const std::string &subject)
+{
+    const std::string beginning = "Warning: " + subject + (subject.empty() ? "" : ": ");
+    for (const std::string &message : splitWarnings(header))
+        log(beginning + message);
 }
 
 std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed)

@@ -27,6 +27,9 @@ void printLines(const std::vector<std::string> &lines);
 /// Prints a message on the standard error output.
 void log(std::string_view message);
 
+/// Prints each message in the header Nesoi-Warning. subject: what they are about, if that is not obvious.
+void logWarnings(std::string_view header, const std::string &subject = {});
+
 /// Returns a list such as "web1, web2 and 3 more".
 std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed = 10);
 

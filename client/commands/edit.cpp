@@ -318,6 +318,7 @@ int EditCommand::store(const std::string &text)
     }
     if (response.status / 100 != 2)
         return fail(response);
+    logWarnings(response.warning);
     printBody(m_common.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
     if (m_options.isSchema)
         return confirmCopies(response, m_common.nodes) ? Success : Failure;

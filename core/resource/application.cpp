@@ -4,8 +4,10 @@
 #include "resource/application.h"
 
 #include "config/jsonsyntax.h"
+#include "config/warnings.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace nesoi
 {
@@ -30,25 +32,26 @@ Problem documentTooLarge()
             "it with format=text."};
 }
 
-Result<ConfigValue, Problem> parseValues(const ConfigFile &file, const DocumentLimits &limits)
+Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &limits)
 {
     if (file.text.size() > maxFileDocumentBytes)
         return documentTooLarge();
-    auto values = parseConfig(file.format, file.text,
+    auto source = parseSource(file.format, file.text,
                               {.maxDepth = size_t(limits.maxDepth - 1), // The document is one level.
                                .maxAliasBytes = std::min(size_t(limits.maxFileBytes), maxFileDocumentBytes)});
-    if (values)
-        return *std::move(values);
+    if (source)
+        return ParsedFile{std::move(file), *std::move(source)};
     // Compat(0.2.0): The console matches ". Or name another format:".
     return Problem{400, "bad-syntax",
                    "Correct the " + toByteArray(formatName(file.format)) + " file at "
-                       + toByteArray(values.error().message()) + ". Or name another format: "
+                       + toByteArray(source.error().message()) + ". Or name another format: "
                        + toByteArray(formatNames()) + ". format=text stores any file without parsing it."};
 }
 
-Result<FileMembers, Problem> makeFileMembers(const ConfigFile &file, const ConfigValue &values,
-                                             const DocumentLimits &limits)
+Result<FileMembers, Problem> makeFileMembers(ParsedFile &&parsed, const DocumentLimits &limits)
 {
+    const ConfigFile &file = parsed.file;
+    const ConfigValue &values = parsed.source.values;
     const std::string json
         = R"({"config":)" + printCompact(values) + R"(,"config_file":)" + printCompact(file.toMember(values)) + '}';
     if (json.size() > maxFileDocumentBytes)
@@ -57,7 +60,8 @@ Result<FileMembers, Problem> makeFileMembers(const ConfigFile &file, const Confi
     auto object = parseCanonicalObject(QByteArrayView(json), limits.maxDepth, KeyOrder::Application);
     if (!object)
         return object.error();
-    return FileMembers{file.format, std::move(object->members[0]), std::move(object->members[1])};
+    return FileMembers{file.format, std::move(object->members[0]), std::move(object->members[1]),
+                       std::make_shared<const ParsedFile>(std::move(parsed))};
 }
 
 Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObject &&object, const FileMembers &members)
@@ -74,6 +78,7 @@ Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObjec
     Document document = printDocument(path, std::move(object));
     if (size_t(document.text.size()) > maxFileDocumentBytes)
         return documentTooLarge();
+    document.parsedFile = members.parsed;
     return document;
 }
 
@@ -93,15 +98,15 @@ Result<FileMembers, Problem> parseMarkedFile(const ConfigValue &member, const Js
                        "A file may have at most " + QByteArray::number(limits.maxFileBytes)
                            + " bytes: send less, or raise --max-body.",
                        "/config_file/text"};
-    const auto values = parseValues(*file, limits);
-    if (!values)
-        return Problem{values.error().status, values.error().type, values.error().detail, "/config_file/text"};
-    if (config && !haveSameValues(*values, *parseStrictJson(asStd(config->text))))
+    auto parsed = parseFile(*file, limits);
+    if (!parsed)
+        return Problem{parsed.error().status, parsed.error().type, parsed.error().detail, "/config_file/text"};
+    if (config && !haveSameValues(parsed->source.values, *parseStrictJson(asStd(config->text))))
         return Problem{400, "file-mismatch",
                        "`config` differs from the values in `config_file`. To keep the file, change its `text` and "
                        "leave out `config`, or use `nesoi edit`. To discard the file, leave out `config_file`.",
                        "/config"};
-    return makeFileMembers(*file, *values, limits);
+    return makeFileMembers(*std::move(parsed), limits);
 }
 
 /// Returns the size of a document as compact JSON, without what Nesoi adds, and without a file and its values.
@@ -164,11 +169,10 @@ Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayV
 Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayView bytes, const DocumentLimits &limits)
 {
     DecodedText decoded = decodeText(asStd(bytes));
-    const ConfigFile file{format, decoded.encoding, std::move(decoded.text)};
-    const auto values = parseValues(file, limits);
-    if (!values)
-        return values.error();
-    return makeFileMembers(file, *values, limits);
+    auto parsed = parseFile({format, decoded.encoding, std::move(decoded.text)}, limits);
+    if (!parsed)
+        return parsed.error();
+    return makeFileMembers(*std::move(parsed), limits);
 }
 
 Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArrayView currentText,
@@ -184,6 +188,20 @@ Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArray
                              "rename that field first."};
     object->set({"name", JsonMember::Type::String, jsonString(path.name())});
     return printWithFile(path, *std::move(object), members);
+}
+
+std::vector<std::string> takeWarnings(Document &application, QByteArrayView schemaText)
+{
+    const std::shared_ptr<const ParsedFile> parsed = std::exchange(application.parsedFile, nullptr);
+    if (!parsed)
+        return {};
+    std::vector<ConfigValue> schemas;
+    if (auto schema = parseConfig(ConfigFormat::Json, asStd(schemaText)))
+        schemas.push_back(*std::move(schema));
+    std::vector<std::string> messages;
+    for (const FileWarning &warning : findWarnings(parsed->file, parsed->source, schemas))
+        messages.push_back(warning.message());
+    return messages;
 }
 
 std::optional<EffectiveFile> storedFile(QByteArrayView text)

@@ -4,7 +4,12 @@
 #pragma once
 
 #include "config/configfile.h"
+#include "config/outline.h"
 #include "resource/document.h"
+
+#include <memory>
+#include <string>
+#include <vector>
 
 // Applications and their configuration files (docs/reference/formats.md).
 
@@ -14,11 +19,17 @@ namespace nesoi
 /// Checks `config`, any JSON, or a `config_file`, or both if they agree. `config` gets the values of the file.
 KindTraits::Parse parseApplication;
 
+struct ParsedFile {
+    ConfigFile file;
+    ParsedSource source;
+};
+
 /// The members `config` and `config_file` of a file that was parsed and checked.
 struct FileMembers {
     ConfigFormat format = ConfigFormat::Json;
     JsonMember config;
     JsonMember file;
+    std::shared_ptr<const ParsedFile> parsed{}; ///< Becomes Document::parsedFile. It is large, so keep it briefly.
 };
 
 /// Parses the bytes of a file.
@@ -28,6 +39,11 @@ struct FileMembers {
 /// Returns an application with another file. Its other members stay. currentText: empty if it does not exist.
 [[nodiscard]] Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArrayView currentText,
                                                           const FileMembers &members);
+
+/// Returns the warnings for a client that writes an application, and frees its Document::parsedFile.
+///
+/// schemaText: of the schema that the application has after the write; empty if there is none.
+[[nodiscard]] std::vector<std::string> takeWarnings(Document &application, QByteArrayView schemaText);
 
 /// Returns the effectiveFile() of a stored application.
 [[nodiscard]] std::optional<EffectiveFile> storedFile(QByteArrayView text);

@@ -13,10 +13,13 @@
 
 #include <functional>
 #include <limits>
+#include <memory>
 #include <optional>
 
 namespace nesoi
 {
+
+struct ParsedFile;
 
 /// A validated and canonically printed resource. Its `updated_at` is set when it is written.
 struct Document {
@@ -27,6 +30,7 @@ struct Document {
     qsizetype updatedAtOffset = -1; ///< Position of the placeholder in text; −1 for a hook, which has no updated_at.
     QByteArray newSecret{}; ///< Of a Token: its secret if this creates it. The text contains only the hash.
     quint64 ticks = 0; ///< If not 0, the time of its record, unless the replaced one is as late. See Rollout.
+    std::shared_ptr<const ParsedFile> parsedFile{}; ///< Of an application, if one was parsed. See takeWarnings().
 
     /// Sets updated_at to a time of exactly 26 bytes ("YYYY-MM-DD HH:MM:SS.ffffff").
     void stamp(QByteArrayView updatedAt);

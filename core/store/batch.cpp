@@ -251,7 +251,11 @@ WriteOutcome Batch::check(WriteRequest &request) const
         return {.token = request.token, .problem = storageFull(), .replaced = before};
     const bool keepsSecret = live && !(live->traits().hasIssuedSecret && isRevokedToken(live->body()));
     QByteArray newSecret = keepsSecret ? QByteArray() : request.document.newSecret;
-    return {.token = request.token, .created = !live, .newSecret = std::move(newSecret), .replaced = before};
+    return {.token = request.token,
+            .created = !live,
+            .newSecret = std::move(newSecret),
+            .replaced = before,
+            .warning = request.warning};
 }
 
 std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordPointer &live) const

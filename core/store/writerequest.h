@@ -58,6 +58,7 @@ struct WriteRequest {
     int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
     bool isHeartbeat = false;
     DecidedBy decidedBy = DecidedBy::None; ///< For the outcome of Batch::decide().
+    QByteArray warning{}; ///< For the outcome, if the write succeeds.
 };
 
 /// The outcome of a write.
@@ -70,6 +71,7 @@ struct WriteOutcome {
     RecordPointer replaced{}; ///< The record or tombstone that the write has found; null if there was none.
     DecidedBy decidedBy = DecidedBy::None;
     int copies = 0; ///< How many disks have the write or a later one; 0: the client has not asked.
+    QByteArray warning{}; ///< The header Nesoi-Warning; usually empty.
 };
 
 /// Receives the outcomes of writes, once per batch. It is called on the Writer's thread or on the thread of another

@@ -1,10 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "config/warnings.h"
 #include "fuzzing.h"
 #include "resource/application.h"
 
 #include <nlohmann/json.hpp>
+
+#include <algorithm>
 
 using namespace nesoi;
 
@@ -25,8 +28,12 @@ void fuzzFile(QByteArrayView input)
         return;
     }
     const ResourcePath path = *ResourcePath::parse("/app/shop");
-    const auto document = replaceConfigFile(path, {}, *members);
+    auto document = replaceConfigFile(path, {}, *members);
     require(document.ok(), "a valid file makes a document");
+    const std::string header = joinWarnings(takeWarnings(*document, R"({"properties":{"a":{"properties":{"b":{}}}}})"));
+    require(header.size() <= maxWarningHeaderBytes
+                && std::ranges::all_of(header, [](char c) { return c >= ' ' && c <= '~'; }),
+            "the warnings fit into a header");
     const auto stored = storedFile(document->text);
     require(stored && stored->file.bytes() == asStd(input), "the file comes back byte for byte");
     const auto again = parseDocument(path, document->text, limits);

@@ -189,6 +189,12 @@ class OpenNode(ApiTest):
         self.send(200, "PUT", "/app/shop", APPLICATION | {"config_file": "mine"})
         self.send(409, "PUT", "/app/shop/config", b"{}")
 
+    def test_file_with_a_warning(self) -> None:
+        for status, method, path in [(201, "PUT", "config"), (200, "PUT", "config"), (200, "POST", "check")]:
+            self.assertIn("Nesoi-Warning", self.send(status, method, f"/app/shop/{path}?format=yaml", b"a: 010").fields)
+        write = {"method": "PUT", "path": "/app/shop", "body": self.send(200, "GET", "/app/shop").body.decode()}
+        self.assertIn("warning", self.send(200, "POST", "/batch", {"requests": [write]}).json()["responses"][0])
+
     def test_file_that_disagrees_with_config(self) -> None:
         document = {"name": "shop", "config_file": {"nesoi_file": 1, "format": "yaml", "text": "a: 1\n"}}
         document = self.send(201, "PUT", "/app/shop", document).json() | {"config": {"a": 2}}

@@ -60,13 +60,15 @@ std::optional<Response> putFile(const ApiCall &call)
 {
     const ResourcePath &path = *call.resource;
     const RecordPointer current = call.node.store.find(path);
-    const auto members = parseFileBody(call, current);
+    auto members = parseFileBody(call, current);
     if (!members)
         return Response::of(members.error());
+    auto document = replaceConfigFile(path, current ? current->body() : QByteArrayView(), *members);
+    members->parsed.reset();
     const auto derive = [path, file = *members](const RecordPointer &base) {
         return replaceConfigFile(path, base ? base->body() : QByteArrayView(), file);
     };
-    auto write = prepareWrite(call, WriteRequest::Operation::Put, derive(current));
+    auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
     if (write)
         write->derivation = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{current, derive});
     return submitWrite(call.node, std::move(write), call.request.isAlone);

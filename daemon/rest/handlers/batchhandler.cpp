@@ -4,6 +4,7 @@
 #include "rest/handlers/batchhandler.h"
 
 #include "config/format.h"
+#include "config/warnings.h"
 #include "http/httpworker.h"
 #include "resource/canonicaljson.h"
 #include "rest/access/accesscontrol.h"
@@ -41,8 +42,15 @@ struct BatchResponses {
     Reply reply;
     QByteArrayList texts{};
     size_t missing = 0;
+    std::vector<std::string> warnings{}; ///< Of all writes, with their paths.
 
-    [[nodiscard]] Response print() const { return {.body = "{\"responses\": [\n" + texts.join(",\n") + "\n]}\n"}; }
+    [[nodiscard]] Response print() const
+    {
+        Response response{.body = "{\"responses\": [\n" + texts.join(",\n") + "\n]}\n"};
+        if (!warnings.empty())
+            response.addField("Nesoi-Warning", toByteArray(joinWarnings(warnings)));
+        return response;
+    }
 };
 
 Problem badBatch(const QByteArray &detail, const QByteArray &pointer)
@@ -147,11 +155,21 @@ std::optional<Problem> checkBatchEntry(const BatchEntry &entry, const TokenPoint
     return missing ? std::optional(forbidden(*access, *missing)) : std::nullopt;
 }
 
-Result<WriteRequest, Problem> prepareBatchWrite(const ApiCall &call, const BatchEntry &entry)
+/// Returns the text of the schema that a batch gives an application. Returns an empty text if the stored one stays.
+QByteArrayView newSchemaOf(const ResourcePath &path, const std::vector<BatchEntry> &entries)
+{
+    for (const BatchEntry &entry : entries) {
+        if (entry.path.kind() == ResourceKind::Schema && entry.path.subject() == path && entry.method != "GET")
+            return entry.method == "PUT" ? QByteArrayView(entry.body) : QByteArrayView("true");
+    }
+    return {};
+}
+
+Result<WriteRequest, Problem> prepareBatchWrite(const ApiCall &call, const BatchEntry &entry, QByteArrayView newSchema)
 {
     using enum WriteRequest::Operation;
     auto write = entry.method == "PUT"
-        ? prepareWrite(call, Put, parseBody(call.node, entry.path, entry.body, documentLimits(call.node)))
+        ? prepareWrite(call, Put, parseBody(call.node, entry.path, entry.body, documentLimits(call.node)), newSchema)
         : prepareWrite(call, Delete, Document{.path = entry.path, .text = {}});
     if (write)
         write->precondition = entry.conditions;
@@ -168,6 +186,8 @@ QByteArray printBatchResponse(const Response &response)
             text += R"(, "decided_by": )" + jsonString(value);
         else if (name == "Nesoi-Copies")
             text += R"(, "copies": )" + value;
+        else if (name == "Nesoi-Warning")
+            text += R"(, "warning": )" + jsonString(value);
     }
     if (response.hasBody())
         text += R"(, "body": )" + jsonString(response.body);
@@ -206,6 +226,8 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
     for (const BatchEntry &entry : *entries) {
         const auto done = [responses, index = responses->texts.size()](const WriteOutcome &outcome) {
             responses->texts[index] = printBatchResponse(responseTo(outcome));
+            for (const std::string &warning : splitWarnings(asStd(outcome.warning)))
+                responses->warnings.push_back(std::string(asStd(outcome.record->pathText())) + ": " + warning);
             if (--responses->missing == 0)
                 responses->reply.send(responses->print());
         };
@@ -215,7 +237,7 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
         } else if (entry.method == "GET") {
             text = printBatchResponse(getRecord(m_node.store, {.path = entry.path, .conditions = entry.conditions}));
             textBytes += text.size();
-        } else if (auto write = prepareBatchWrite(call, entry)) {
+        } else if (auto write = prepareBatchWrite(call, entry, newSchemaOf(entry.path, *entries))) {
             textBytes += write->document.text.size();
             writes.emplace(entry.path, Write{*std::move(write), done});
         } else {

@@ -26,6 +26,7 @@ namespace
 struct ProposedChange {
     Document document; ///< The response shows it, and conditions are about it.
     SchemaCheck check;
+    QByteArray newSchema{}; ///< The text of a schema that comes with an application.
 };
 
 Result<Document, Problem> parseProposedApplication(const ApiCall &call)
@@ -71,11 +72,11 @@ Result<ProposedChange, Problem> parseProposedPair(const ApiCall &call)
     if (!application)
         return application.error();
     if (schemaMember->type == JsonMember::Type::Null)
-        return ProposedChange{*application, {application->path, application->text}};
+        return ProposedChange{*application, {application->path, application->text}, "true"};
     const auto schema = parseProposedSchema(call, schemaMember->text);
     if (!schema)
         return schema.error();
-    return ProposedChange{*application, SchemaCheck::ofPair(*schema, *application)};
+    return ProposedChange{*application, SchemaCheck::ofPair(*schema, *application), schema->text};
 }
 
 Result<ProposedChange, Problem> parseProposedChange(const ApiCall &call)
@@ -102,24 +103,28 @@ std::optional<Problem> checkProposedConditions(const ApiCall &call, const Resour
     return preconditionFailed(path, RefusedRequest::Check);
 }
 
-Response responseToCheck(const Document &document, const std::optional<Problem> &problem)
+Response responseToCheck(const Document &document, const QByteArray &warning, const std::optional<Problem> &problem)
 {
     if (problem)
         return Response::refusal(*problem);
     if (document.path.kind() == ResourceKind::Schema)
         return {.body = document.text};
-    return {.body = withoutUpdatedAt(document.text)};
+    Response response{.body = withoutUpdatedAt(document.text)};
+    if (!warning.isEmpty())
+        response.addField("Nesoi-Warning", warning);
+    return response;
 }
 
 } // namespace
 
 std::optional<Response> postCheck(const ApiCall &call)
 {
-    const auto change = parseProposedChange(call);
+    auto change = parseProposedChange(call);
     if (const auto problem = change ? checkProposedConditions(call, change->document.path) : change.error())
         return Response::refusal(*problem);
-    const auto respond = [document = change->document](const std::optional<Problem> &problem) {
-        return responseToCheck(document, problem);
+    const QByteArray warning = takeWarningHeader(call.node.store, change->document, change->newSchema);
+    const auto respond = [document = change->document, warning](const std::optional<Problem> &problem) {
+        return responseToCheck(document, warning, problem);
     };
     SchemaChecker &checker = *call.node.schemaChecker;
     if (const auto problem = checker.run(change->check, SchemaChecker::Effort::Quick);

@@ -73,6 +73,7 @@ private:
     [[nodiscard]] std::optional<Problem> writeChecked(Document &&document);
     [[nodiscard]] Result<Document, Problem> parse(const QByteArray &key, QByteArrayView text);
     [[nodiscard]] std::optional<Problem> write(Document &&document);
+    [[nodiscard]] bool hasWarnings(Document &application) const;
     [[nodiscard]] bool isStored(const Document &document) const;
 
     const NodeContext &m_node;
@@ -82,6 +83,7 @@ private:
     bool m_changesCheckedApplication = false; ///< One that has a stored schema.
     SomePaths m_mismatches; // Compat(0.1.0): Applications whose `config` disagrees with their file.
     SomePaths m_unsigned;
+    SomePaths m_ambiguous; ///< Applications whose files have warnings.
 };
 
 /// Returns a Problem of a resource as one of the whole file.
@@ -136,6 +138,9 @@ std::optional<Problem> Import::readResources(const Spool &file)
         m_pass.warn("`config` and `config_file` disagree in " + m_mismatches.toText()
                     + ", so programs get `config` instead of the file. To import a changed file, edit `text` and "
                       "remove `config`.");
+    if (!m_ambiguous.isEmpty())
+        m_pass.warn("Programs may read the files of " + m_ambiguous.toText()
+                    + " differently than Nesoi does. To see the lines, store them again with nesoi put.");
     if (!m_unsigned.isEmpty())
         m_pass.warn(
             "An export has no secrets, so notifications of " + m_unsigned.toText()
@@ -240,6 +245,8 @@ std::optional<Problem> Import::write(Document &&document)
     // Compat(0.1.0): These nodes did not check files.
     if (path.kind() == ResourceKind::Application && hasFileMismatch(document.text))
         m_mismatches.add(path.text());
+    if (path.kind() == ResourceKind::Application && hasWarnings(document))
+        m_ambiguous.add(path.text());
     if (auto problem = m_pass.list(path.text(), m_node.store.holds(path) ? "replaced" : "created"))
         return problem;
     if (path.kind() == ResourceKind::Schema) {
@@ -254,6 +261,19 @@ std::optional<Problem> Import::write(Document &&document)
             return writeChecked(std::move(document));
     }
     return m_pass.write({.document = std::move(document)});
+}
+
+bool Import::hasWarnings(Document &application) const
+{
+    // An import parses a file only if the document lacks its values.
+    auto stored = !application.parsedFile && application.text.contains("nesoi_file") ? storedFile(application.text)
+                                                                                     : std::nullopt;
+    if (stored && stored->source == EffectiveFile::Source::File) {
+        if (auto source = parseSource(stored->file.format, stored->file.text))
+            application.parsedFile
+                = std::make_shared<const ParsedFile>(ParsedFile{std::move(stored->file), *std::move(source)});
+    }
+    return !takeWarningHeader(m_node.store, application).isEmpty();
 }
 
 bool Import::isStored(const Document &document) const

@@ -136,7 +136,10 @@ Response previewRollout(const WriteRequest &write, qint64 now)
     if (!document)
         return Response::of(document.error());
     document->stamp(HybridTime::fromMicroseconds(now).toUpdatedAt());
-    return {.body = document->text};
+    Response response{.body = document->text};
+    if (!write.warning.isEmpty())
+        response.addField("Nesoi-Warning", write.warning);
+    return response;
 }
 
 std::optional<Response> endRollout(const ApiCall &call, const QByteArrayList &parameters,
@@ -161,13 +164,15 @@ std::optional<Response> postRollout(const ApiCall &call)
     const auto isDryRun = call.target.flag("dry_run");
     if (!caller || !isDryRun)
         return Response::of(caller ? isDryRun.error() : caller.error());
-    const auto start = parseRolloutStart(call);
+    auto start = parseRolloutStart(call);
     if (!start)
         return Response::of(start.error());
+    const QByteArray warning = takeWarningHeader(call.node.store, start->candidate);
     const auto isAlive = [&liveness = call.node.liveness](const ResourcePath &host) { return liveness.isAlive(host); };
     auto write = startRollout(call.node.store, isAlive, *start, *caller);
     if (!write)
         return Response::of(write.error());
+    write->warning = warning;
     return *isDryRun ? previewRollout(*write, caller->now) : submitRollout(call, *std::move(write), 201);
 }
 

@@ -3,8 +3,10 @@
 
 #include "rest/writes/httpwrite.h"
 
+#include "config/warnings.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "resource/application.h"
 #include "rest/read.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/writeentrance.h"
@@ -41,6 +43,8 @@ Response resultOf(const WriteOutcome &outcome)
                       .entityTag = entityTag(record)};
     if (outcome.created)
         response.addField("Location", record.path().text());
+    if (!outcome.warning.isEmpty())
+        response.addField("Nesoi-Warning", outcome.warning);
     return response;
 }
 
@@ -62,8 +66,17 @@ Result<QByteArray, Problem> parseRecordFields(const Request &request)
                        + QByteArray::number(maxReasonSize) + " bytes long."};
 }
 
+QByteArray takeWarningHeader(const Store &store, Document &document, QByteArrayView newSchema)
+{
+    if (document.path.kind() != ResourceKind::Application)
+        return {};
+    const RecordPointer stored
+        = newSchema.isEmpty() ? store.find(document.path.part(ResourceKind::Schema)) : RecordPointer();
+    return toByteArray(joinWarnings(takeWarnings(document, stored ? stored->body() : newSchema)));
+}
+
 Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
-                                           Result<Document, Problem> &&document)
+                                           Result<Document, Problem> &&document, QByteArrayView newSchema)
 {
     if (!document)
         return document.error();
@@ -86,6 +99,7 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
                        .token = call.request.token,
                        .client = call.client(),
                        .fields = *std::move(fields)};
+    write.warning = takeWarningHeader(call.node.store, write.document, newSchema);
     write.isHeartbeat = isHeartbeat(write, call.node.store);
     const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat);
     if (!copies)

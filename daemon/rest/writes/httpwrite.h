@@ -17,9 +17,14 @@ namespace nesoi
 [[nodiscard]] std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath &path);
 /// Returns Record::fields() for the writes of a request: its Nesoi-Reason.
 [[nodiscard]] Result<QByteArray, Problem> parseRecordFields(const Request &request);
-/// Returns the write of a document with the conditions, the reason and the copies of the request.
+/// Returns the header Nesoi-Warning for a write of any document, or an empty text. It frees Document::parsedFile.
+/// newSchema: the text of a schema that is written with the document, and replaces the stored one.
+[[nodiscard]] QByteArray takeWarningHeader(const Store &store, Document &document, QByteArrayView newSchema = {});
+/// Returns the write of a document with its warnings, and with the conditions, the reason and the copies of the
+/// request.
 [[nodiscard]] Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
-                                                         Result<Document, Problem> &&document);
+                                                         Result<Document, Problem> &&document,
+                                                         QByteArrayView newSchema = {});
 /// Passes a write to the WriteEntrance. Returns nothing if WorkerContext::writes responds. isAlone: Request::isAlone.
 [[nodiscard]] std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest, Problem> &&write,
                                                   bool isAlone);
