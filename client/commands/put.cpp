@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/apipath.h"
+#include "base/newfile.h"
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
@@ -43,14 +44,6 @@ bool isApplicationDocument(std::string_view body, const std::string &name)
         && (json.find("config") != nullptr || hasFileMarker(memberOf(json, "config_file")));
 }
 
-/// Returns whether an application exists and its `config` has members or elements.
-bool hasValues(EventLoop &loop, Nodes &nodes, const std::string &name)
-{
-    HttpRequest request;
-    request.url = "/app/" + name;
-    return !memberOf(parseResponse(sendAndWait(loop, nodes, std::move(request)).body), "config").children.empty();
-}
-
 /// format: that of a configuration file. If there is none, the name of the file or else the node decides.
 int putFile(CommonOptions &common, const std::string &path, const std::string &file, std::optional<ConfigFormat> format)
 {
@@ -60,11 +53,21 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
         log(body.error().text);
         return WrongUsage;
     }
-    bool losesValues = false;
-    if (isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format")) {
-        format = formatOfFileName(file);
-        losesValues = format == ConfigFormat::Text && hasValues(requester.loop(), common.nodes, nameInPath(path));
+    const bool lacksFormat = isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format");
+    ConfigValue current;
+    if ((lacksFormat && hasUnknownExtension(file)) || (isConfigPath(path) && isEmptyInput(file, *body))) {
+        const std::optional<std::string> document
+            = requester.send(commandRequest("GET", "/app/" + nameInPath(path)), true);
+        if (!document)
+            return requester.exitCode();
+        current = requester.status() == 200 ? parseResponse(*document) : ConfigValue();
     }
+    if (const std::optional<Error> problem = checkEmptyInput(file, *body, current)) {
+        log(problem->text);
+        return Failure;
+    }
+    if (lacksFormat)
+        format = formatOfNewFile(file, *body, current);
     const std::string target = format ? withParameter(path, "format=" + std::string(formatName(*format))) : path;
     AffectedInstances affected(common.nodes, {path});
     const std::optional<std::string> text = requester.write("PUT", target, *body);
@@ -75,12 +78,7 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
                 + "/config " + (isNamelessFile(file) ? "--format FORMAT" : file));
         return requester.exitCode();
     }
-    if (losesValues)
-        log("Warning: because of its name, " + file
-            + " was stored as plain text, so `config` has lost its keys. To keep them, use --format.");
-    if (body->empty() && isNamelessFile(file) && isConfigPath(path))
-        log("Warning: the input was empty. The earlier file is in /app/" + nameInPath(path)
-            + "/config/history/previous.");
+    logWarnings(describeLostKeys(file, *body, current));
     if (requester.status() != 201)
         affected.logChange(path);
     if (isConfigPath(path)) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
@@ -112,7 +110,7 @@ Command makePutCommand(CommonOptions &common)
                      "Such as /app/shop for a JSON document, or\n/app/shop/config for a configuration file",
                      resourcePatterns()),
         {"[FILE]", &options->file, "The new text. Default: the standard input", {Completion::Kind::Files}},
-        formatOption(options->format, "by the name of FILE; for the standard\ninput, the current format"),
+        formatOption(options->format, "by the extension of FILE, or else\nthe current format"),
         reasonOption(common),
         copiesOption(common),
     };

@@ -6,6 +6,7 @@
 #include "base/differences.h"
 #include "base/document.h"
 #include "base/exitcode.h"
+#include "base/newfile.h"
 #include "base/output.h"
 #include "config/configfile.h"
 #include "net/affectedinstances.h"
@@ -86,6 +87,7 @@ RolloutResult RolloutStarter::run()
         m_follower.warn(*plan);
 
     const HttpResponse response = sendStart(false);
+    logWarnings(response.warning);
     std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
     const bool isUnclear = response.isRepeated || response.status == 500 || m_follower.interruption() != 0;
     if (!state && isUnclear)
@@ -220,8 +222,7 @@ RolloutResult RolloutStarter::storeUntested()
     log("Warning: no instance of " + m_path + " could try the change, so it was stored without a rollout.");
     printBody(m_options.printsJson ? response.body : "The change is stored untested.\n");
     affected.logChange(m_path);
-    if (!response.warning.empty())
-        log("Warning: " + response.warning);
+    logWarnings(response.warning);
     return {confirmCopies(response, m_nodes) ? Success : Failure};
 }
 
@@ -270,9 +271,14 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     if (current.status != 200)
         return reportRefusal(current, options.printsJson);
     const ConfigValue before = parseResponse(current.body);
-    if (!format)
-        format = isNamelessFile(file) ? effectiveFile(before).value_or(EffectiveFile()).storedFormat
-                                      : formatOfFileName(file);
+    if (const std::optional<Error> problem = checkEmptyInput(file, *bytes, before)) {
+        log(problem->text);
+        return Failure;
+    }
+    if (!format) {
+        format = formatOfNewFile(file, *bytes, before);
+        logWarnings(describeLostKeys(file, *bytes, before));
+    }
     return rollOutChange(nodes, before, {application, *std::move(bytes), *format, current.etag}, file, options)
         .exitCode;
 }

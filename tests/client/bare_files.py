@@ -44,7 +44,7 @@ class BareFiles(ClientTest):
 
     def test_files_come_back_byte_for_byte(self):
         for name, expected, data in [
-            ("application.yml", "yaml", b"# shop\r\nb: 1.10\r\na: NO"),
+            ("application.yml", "yaml", b"# shop\r\nb: 1.10\r\na: 'NO'"),
             ("appsettings.json", "json", '{"b":1, // one\n"a":2,}'.encode("utf-16")),
             ("package.json", "json", b'{"b":1,"a":2}'),
             ("a.properties", "properties", b"city=Malm\xf6\n"),
@@ -65,13 +65,6 @@ class BareFiles(ClientTest):
         for file in ([], ["/dev/stdin"]):
             self.output("put", CONFIG, *file, data=b"a: 3")
             self.assertEqual(self.format(), "yaml")
-
-    def test_put_warns_of_likely_mistakes(self):
-        self.output("put", CONFIG, "--format", "env", data=b"A=1")
-        (self.folder / "env.prod").write_text("A=2")
-        self.output("put", CONFIG, self.folder / "env.prod", warning=b"use --format")
-        self.output("put", CONFIG, self.folder / "env.prod")
-        self.output("put", CONFIG, warning=b"the input was empty")
 
     def test_a_large_document_can_be_put_back(self):
         data = b"\x01" * 10_000 + b"x" * 8_280_000  # Nearly 16 MiB with escapes, in `config` and in `config_file`

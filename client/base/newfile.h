@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+#include "config/format.h"
+#include "config/value.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+// Keeps a slip, such as a file named web.env.new or a pipe that has failed, from destroying a configuration.
+// In all functions, `current` is the document of the application, or a JSON null if it does not exist.
+
+namespace nesoi
+{
+
+/// Returns whether a file has a name, but no extension that names a format.
+[[nodiscard]] bool hasUnknownExtension(const std::string &file);
+
+/// Returns the format of a file for which the user has named none. A nameless file keeps the application's format. So
+/// does a file with an unknown extension if it is valid in that format.
+[[nodiscard]] ConfigFormat formatOfNewFile(const std::string &file, std::string_view bytes, const ConfigValue &current);
+
+/// Returns a warning if an unknown extension makes a configuration with keys or elements one without any. Otherwise
+/// returns an empty text.
+[[nodiscard]] std::string describeLostKeys(const std::string &file, std::string_view bytes, const ConfigValue &current);
+
+/// Returns whether a nameless file has only white space.
+[[nodiscard]] bool isEmptyInput(const std::string &file, std::string_view bytes);
+
+/// Returns a refusal if an empty input would replace a configuration that has content.
+[[nodiscard]] std::optional<Error> checkEmptyInput(const std::string &file, std::string_view bytes,
+                                                   const ConfigValue &current);
+
+} // namespace nesoi
