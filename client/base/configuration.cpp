@@ -4,6 +4,9 @@
 #include "base/configuration.h"
 
 #include "config/names.h"
+#include "config/outline.h"
+
+#include <algorithm>
 
 namespace nesoi
 {
@@ -58,9 +61,9 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
                                 .values = *values,
                                 .storedFormat = effective->storedFormat};
     // Compat(0.1.0): Such a node or client may have sorted `config`, and changed the spelling of its numbers.
-    if (auto parsed = parseConfig(configuration.format, effective->file.text);
-        parsed && haveSameValues(*parsed, *values))
-        configuration.values = *std::move(parsed);
+    if (auto parsed = parseSource(configuration.format, effective->file.text);
+        parsed && haveSameValues(parsed->values, *values))
+        configuration.values = std::move(parsed->values);
     if (const ConfigValue *version = document->find("updated_at"))
         configuration.version = version->text;
     // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
@@ -68,6 +71,30 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
         configuration.warning = "`config` and `config_file` disagree, so `config` is used. Store the file again.";
     applyPatches(configuration, patchesFor(instance, *document));
     return configuration;
+}
+
+std::string variableValue(const ConfigValue &scalar)
+{
+    std::string_view written = scalar.spelling;
+    written.remove_prefix(written.find_last_of(" \t\r\n") + 1); // A tag of YAML
+    if (scalar.type != ConfigValue::Type::Number || written.find_first_of("xob") != std::string_view::npos)
+        return scalar.text;
+    const std::size_t sign = written.starts_with('+') || written.starts_with('-') ? 1 : 0;
+    std::size_t end = sign;
+    while (end + 1 < written.size() && written[end] == '0' && written[end + 1] >= '0' && written[end + 1] <= '9')
+        ++end;
+    if (end == 0)
+        return scalar.text;
+    return std::string(written.substr(0, end)) + scalar.text.substr(scalar.text.starts_with('-') ? 1 : 0);
+}
+
+bool areSameForPrograms(const ConfigValue &a, const ConfigValue &b)
+{
+    return a.type == b.type && a.text == b.text
+        && (a.type != ConfigValue::Type::Number || variableValue(a) == variableValue(b))
+        && std::ranges::equal(a.children, b.children, [&a](const ConfigValue &x, const ConfigValue &y) {
+               return (a.type != ConfigValue::Type::Object || x.key == y.key) && areSameForPrograms(x, y);
+           });
 }
 
 } // namespace nesoi

@@ -23,7 +23,7 @@ struct Instance {
 struct Configuration {
     std::string bytes{}; ///< The file
     ConfigFormat format = ConfigFormat::Json;
-    ConfigValue values{};
+    ConfigValue values{}; ///< With their spelling
     ConfigFormat storedFormat = format; ///< EffectiveFile::storedFormat, which decides the names of variables
     std::string version{}; ///< `updated_at` of the document; empty if it is unknown
     std::string warning{}; ///< Sentences for the user; usually empty
@@ -32,5 +32,12 @@ struct Configuration {
 /// Returns the configuration of an application for one instance. This is the application's file, unless the patches
 /// (RFC 7396) in the member `for` change it for the labels or the host. documentText: the response of a node.
 Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText);
+
+/// Returns a string, number or boolean for a variable. A decimal number keeps the `+` and the leading zeros that its
+/// file has.
+[[nodiscard]] std::string variableValue(const ConfigValue &scalar);
+
+/// Returns whether two values are the same for variables and templates, including the order of their keys.
+[[nodiscard]] bool areSameForPrograms(const ConfigValue &a, const ConfigValue &b);
 
 } // namespace nesoi

@@ -3,6 +3,7 @@
 
 #include "net/offline.h"
 #include "base/regularfile.h"
+#include "config/outline.h"
 
 #include <sys/stat.h>
 #include <sys/xattr.h>
@@ -214,10 +215,10 @@ std::optional<Configuration> readLastFile(const std::string &file)
         return std::nullopt;
     const std::string text = decodeText(*bytes).text;
     const ConfigFormat format = recorded ? *recorded : guessFormat(file, text);
-    Result<ConfigValue, SyntaxError> values = parseConfig(format, text);
-    if (!values)
+    Result<ParsedSource, SyntaxError> source = parseSource(format, text);
+    if (!source)
         return std::nullopt;
-    Configuration configuration{.bytes = *bytes, .format = format, .values = *std::move(values)};
+    Configuration configuration{.bytes = *bytes, .format = format, .values = std::move(source->values)};
     if (!recorded && format != ConfigFormat::Json)
         configuration.warning = "The format of " + file + " is guessed: " + std::string(formatName(format)) + '.';
     return configuration;

@@ -169,7 +169,7 @@ bool VersionRule::differ(const Offer &a, const Offer &b) const
         return true;
     return m_options.usesValues
         && (a.configuration.storedFormat != b.configuration.storedFormat
-            || printCompact(a.configuration.values) != printCompact(b.configuration.values));
+            || !areSameForPrograms(a.configuration.values, b.configuration.values));
 }
 
 bool VersionRule::isTrying() const

@@ -188,6 +188,7 @@ std::vector<std::string> ApplicationSet::variables() const
         if (isDelivered(watch))
             environment.add(watch.path(), watch.rule().current()->configuration);
     }
+    environment.logOmissions(m_options.command);
     return environment.variablesFor(m_options.command);
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/configuration.h"
 
+#include <cstddef>
 #include <map>
 #include <string>
 #include <vector>
@@ -22,21 +23,38 @@ public:
     /// application: its path, for messages.
     void add(const std::string &application, const Configuration &configuration);
 
-    /// Returns the variables: "SHOP_CURRENCY=EUR". Leaves out and logs those that Linux cannot pass to this command.
+    /// Returns the variables: "SHOP_CURRENCY=EUR". Leaves out those that Linux cannot pass to this command.
     [[nodiscard]] std::vector<std::string> variablesFor(const std::vector<std::string> &command) const;
+    /// Logs the keys that variablesFor() leaves out, and the values that name other variables.
+    void logOmissions(const std::vector<std::string> &command) const;
 
 private:
     struct Variable {
         std::string text; ///< "NAME=VALUE"
         std::string key; ///< "database.port"
         std::string application;
+        /// Compat(0.2.0): It is nested in JSON. That release does not pass it, so it replaces no other variable.
+        bool yields = false;
+    };
+
+    /// The first few keys that are left out.
+    struct Omissions {
+        std::vector<std::string> messages;
+        std::size_t count = 0;
+
+        void add(const Variable &variable, const std::string &cause);
     };
 
     void addMembers(const std::string &application, ConfigFormat format, const ConfigValue &object,
                     const std::string &path);
+    void addVariable(const std::string &name, Variable variable);
+    std::vector<std::string> selectVariables(const std::vector<std::string> &command, Omissions &omissions) const;
 
     std::string m_prefix;
     std::map<std::string, Variable> m_variables; ///< By name
+    Omissions m_omissions;
+    std::vector<std::string> m_withoutKeys; ///< Applications
+    std::vector<std::string> m_unexpanded; ///< Keys whose values have a ${NAME}
 };
 
 } // namespace nesoi

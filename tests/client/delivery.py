@@ -146,7 +146,7 @@ class Delivery(RunTest):
         self.node.put(SHOP, {"config": {"db": "base", "max-items": 1, "max_items": 2, "nested": {"a": 1}}})
         self.node.put("/app/prod", {"config": {"db": "prod"}})
         self.environment["S_DB"] = "inherited"
-        self.assertEqual(self.variables("--app shop --app prod"), ["S_DB=prod", "S_MAX_ITEMS=2"])
+        self.assertEqual(self.variables("--app shop --app prod"), ["S_DB=prod", "S_MAX_ITEMS=2", "S_NESTED_A=1"])
 
     def test_the_prefix_can_be_empty(self):
         put_file(self.node, b"PORT=80\nlower=x", "env")
