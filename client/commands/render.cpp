@@ -47,7 +47,7 @@ int printRendered(Nodes nodes, const std::string &file, const Instance &instance
         }
         if (!configuration->warning.empty())
             log("/app/" + name + ": " + configuration->warning);
-        values["app/" + name] = std::move(configuration->values);
+        values["app/" + name] = templateValueOf(*configuration);
     }
     const Result<std::string, Error> bytes = renderTemplate(*source, values);
     if (!bytes) {

@@ -124,7 +124,7 @@ std::optional<Error> checkTemplates(RunArguments &arguments)
         files.push_back(resolve(output->file));
     for (const RunOptions::Rendering &rendering : run.renderings)
         files.push_back(resolve(rendering.source.path));
-    const auto isOwnService = [&](const auto &list) { return list.second.service == arguments.registration.service; };
+    const std::string &service = arguments.registration.service;
     for (const auto &[source, output] : run.renderings) {
         const std::filesystem::path file = resolve(output.file);
         const auto isSameFile = [&](const std::filesystem::path &other) {
@@ -133,7 +133,7 @@ std::optional<Error> checkTemplates(RunArguments &arguments)
         };
         if (!file.empty() && std::ranges::count_if(files, isSameFile) > 1)
             return Error{"--template cannot write " + output.file + ": it is a template, or is written twice."};
-        if (run.onChange == RunOptions::OnChange::Restart && std::ranges::any_of(source.selections, isOwnService))
+        if (run.onChange == RunOptions::OnChange::Restart && !service.empty() && source.usesService(service))
             return Error{source.path
                          + " lists the service of --srv, so each restart would cause the next one. Use a signal for "
                            "--on-change."};

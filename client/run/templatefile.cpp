@@ -53,7 +53,7 @@ Result<std::string, Error> TemplateFile::render(const Offers &offers, const Temp
 {
     TemplateValues values = hosts;
     for (const auto &[name, offer] : ownOf(offers))
-        values["app/" + name] = offer->configuration.values;
+        values["app/" + name] = templateValueOf(offer->configuration);
     return renderTemplate(m_rendering.source, values);
 }
 

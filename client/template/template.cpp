@@ -77,6 +77,11 @@ void linkSections(std::vector<TemplateToken> &tokens)
     }
 }
 
+bool isMemberOfService(std::string_view name)
+{
+    return name == "name" || name == "service" || name == "first" || name == "last" || name == "index";
+}
+
 /// Turns the tree of the library into tokens, and collects the services and applications.
 ///
 /// It checks all names that do not depend on data. So a mistake does not wait until a service gets its first host.
@@ -98,6 +103,7 @@ private:
         bool hasHost = false;
         bool hasEndpoint = false;
         bool hasConfiguration = false;
+        ServiceList *services = nullptr; ///< The innermost list
     };
 
     std::optional<Error> addChildren(const MustacheComponent &parent, const Scope &scope);
@@ -155,7 +161,8 @@ std::optional<Error> TemplateParser::addTag(const MustacheComponent &component, 
 {
     using enum TemplateToken::Type;
     using kainjow::mustache::tag_type;
-    const std::string &name = component.tag.name;
+    // In a configuration, `srv` may be a key.
+    const std::string name = component.tag.name == "srv" && !scope.hasConfiguration ? "srv/*" : component.tag.name;
     const std::size_t line = lineAt(component.position);
     if (component.tag.type == tag_type::partial)
         return m_result.problemAt(line, "Partials are not supported. Use a --template for each file.");
@@ -181,7 +188,20 @@ std::optional<Error> TemplateParser::addTag(const MustacheComponent &component, 
 Result<TemplateParser::Scope, Error> TemplateParser::checkName(const std::string &name, Scope scope)
 {
     const bool isInSection = std::exchange(scope.hasValue, true);
-    if (name.starts_with("srv/")) {
+    const std::size_t ofHosts = name.find_first_of(":?");
+    if (name.starts_with("srv/") && name.ends_with('*') && ofHosts == std::string::npos) {
+        const std::string prefix = name.substr(4, name.size() - 5);
+        if (!prefix.empty() && !isName(prefix))
+            return Error{"Lists of services are named srv or srv/PREFIX*, such as srv/web-*."};
+        scope.services = &m_result.serviceLists.try_emplace(name, ServiceList{prefix}).first->second;
+    } else if (scope.services && name.substr(0, ofHosts) == "hosts") {
+        const Result<HostSelection, Error> selection = HostSelection::parse(name);
+        if (!selection)
+            return selection.error();
+        scope.services->selections.emplace(name, *selection).first->second.service.clear();
+        scope.hasHost = true;
+        scope.hasEndpoint |= !selection->endpoint.empty();
+    } else if (name.starts_with("srv/")) {
         const Result<HostSelection, Error> selection = HostSelection::parse(name.substr(4));
         if (!selection)
             return selection.error();
@@ -196,11 +216,14 @@ Result<TemplateParser::Scope, Error> TemplateParser::checkName(const std::string
         scope.hasConfiguration = true;
     } else if (scope.hasHost && isMemberOfHost(name, scope)) {
         scope.hasEndpoint |= name.starts_with("endpoints.");
-    } else if (!scope.hasConfiguration && (name != "." || !isInSection)) {
+    } else if (!scope.hasConfiguration && (name != "." || !isInSection)
+               && !(scope.services && isMemberOfService(name))) {
+        if (scope.services && !scope.hasHost)
+            return Error{"A service has name, service, hosts, hosts:ENDPOINT, first, last and index."};
         return Error{scope.hasHost ? "A host has name, master, labels, attributes.KEY, endpoints.NAME, first, last "
                                      "and index. In srv/SERVICE:ENDPOINT, it also has address, port, ip, scheme and "
                                      "path."
-                                   : "Begin with srv/SERVICE or app/NAME."};
+                                   : "Begin with srv, srv/SERVICE or app/NAME."};
     }
     return scope;
 }
@@ -233,6 +256,13 @@ std::size_t TemplateParser::lineAt(std::size_t position) const
 Error Template::problemAt(std::size_t line, const std::string &text) const
 {
     return {path + ':' + std::to_string(line) + ": " + text};
+}
+
+bool Template::usesService(const std::string &service) const
+{
+    return std::ranges::any_of(selections, [&](const auto &entry) { return entry.second.service == service; })
+        || std::ranges::any_of(serviceLists,
+                               [&](const auto &entry) { return service.starts_with(entry.second.prefix); });
 }
 
 Result<Template, Error> loadTemplate(const std::string &path)

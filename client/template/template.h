@@ -16,6 +16,13 @@
 namespace nesoi
 {
 
+/// A list of services that a template names, such as "srv/web-*".
+struct ServiceList {
+    std::string prefix{}; ///< Of their names; may be empty
+    /// What the template uses of each service, by names such as "hosts:http". They have no `service`.
+    std::map<std::string, HostSelection> selections{};
+};
+
 /// A Mustache template whose syntax and names are checked.
 ///
 /// The library only parses it. Its renderer prints nothing for a wrong name, knows no line numbers and no limits, and
@@ -34,8 +41,11 @@ struct Template {
     Encoding encoding = Encoding::Utf8;
     std::vector<Token> tokens{}; ///< After loading, there is no Blank, LineEnd or Comment.
     std::map<std::string, HostSelection> selections{}; ///< By their names in the template
+    std::map<std::string, ServiceList> serviceLists{}; ///< By their names in the template
     std::set<std::string> applications{};
 
+    /// Returns whether the result depends on this service.
+    [[nodiscard]] bool usesService(const std::string &service) const;
     /// Returns a problem that begins with the file and the line.
     [[nodiscard]] Error problemAt(std::size_t line, const std::string &text) const;
 };

@@ -3,6 +3,8 @@
 
 #include "template/templaterenderer.h"
 
+#include <strings.h>
+
 #include <algorithm>
 #include <optional>
 #include <string_view>
@@ -28,6 +30,14 @@ bool showsSection(const ConfigValue *value)
     if (value->type == ConfigValue::Type::Boolean)
         return value->text == "true";
     return value->type == ConfigValue::Type::Object || !value->text.empty();
+}
+
+/// Makes booleans of the strings `false`, in any case. They are still printed as they were written.
+void markFalseStrings(ConfigValue &value)
+{
+    if (value.text.size() == 5 && strcasecmp(value.text.c_str(), "false") == 0)
+        value.type = ConfigValue::Type::Boolean;
+    std::ranges::for_each(value.children, markFalseStrings);
 }
 
 std::string adviceForMissingValue(const std::string &name)
@@ -199,6 +209,15 @@ std::string TemplateRenderer::hostPhrase() const
 }
 
 } // namespace
+
+ConfigValue templateValueOf(const Configuration &configuration)
+{
+    ConfigValue value = configuration.values;
+    const ConfigFormat format = configuration.format;
+    if (format == ConfigFormat::Properties || format == ConfigFormat::Env || format == ConfigFormat::Ini)
+        markFalseStrings(value);
+    return value;
+}
 
 Result<std::string, Error> renderTemplate(const Template &source, const TemplateValues &values)
 {

@@ -4,6 +4,7 @@
 #include "template/templatesource.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "config/names.h"
 
 #include <algorithm>
 #include <chrono>
@@ -19,13 +20,8 @@ namespace nesoi
 namespace
 {
 
-std::set<std::string> sourcePathsOf(const Template &source)
-{
-    std::set<std::string> paths;
-    for (const auto &[name, selection] : source.selections)
-        paths.insert("/srv/" + selection.service);
-    return paths;
-}
+constexpr const char *servicesPath = "/srv";
+constexpr std::size_t maxListedServices = 500; ///< Each needs a connection, and a process usually has 1024 files.
 
 } // namespace
 
@@ -53,7 +49,8 @@ void TemplateSource::start(std::optional<CacheEntry> cache, bool continues)
 void TemplateSource::startWatch(const std::string &position)
 {
     m_watch.emplace(
-        m_loop, m_nodes, m_path + "?alive=true", [this](const HttpResponse &response) { receive(response); },
+        m_loop, m_nodes, m_path == servicesPath ? m_path : m_path + "?alive=true",
+        [this](const HttpResponse &response) { receive(response); },
         [this] { fail(Failure, "The nodes that respond have an older version."); });
     m_watch->setMaxResponse(maxBodyBytes);
     m_watch->start(position);
@@ -61,7 +58,9 @@ void TemplateSource::startWatch(const std::string &position)
 
 void TemplateSource::receive(const HttpResponse &response)
 {
-    if (response.status == 200)
+    if (response.status == 200 && m_path == servicesPath)
+        receiveServices(response.body);
+    else if (response.status == 200)
         receiveHosts(response.body);
     else
         fail(failureOfSource(response), problemOf(response));
@@ -76,6 +75,21 @@ void TemplateSource::receiveHosts(const std::string &body)
     }
     m_receivedHosts = *std::move(hosts);
     checkRights();
+}
+
+void TemplateSource::receiveServices(const std::string &body)
+{
+    const ConfigValue services = parseResponse(body);
+    std::vector<std::string> names;
+    for (const ConfigValue &service : services.children) {
+        if (isName(service.key) && service.find("hosts") != nullptr)
+            names.push_back(service.key);
+    }
+    std::ranges::sort(names);
+    if (services.type == ConfigValue::Type::Object && names.size() == services.children.size())
+        accept(jsonArray(names));
+    else
+        fail(Failure, "The response is not a list of services. Check --node.");
 }
 
 /// Asks for a host that need not exist. A node silently leaves out the hosts that a token may not read.
@@ -141,28 +155,96 @@ TemplateSources::TemplateSources(EventLoop &loop, Nodes &nodes, std::function<vo
 
 void TemplateSources::follow(const Template &source, const std::string &output)
 {
-    std::error_code error;
-    const std::string file = std::filesystem::absolute(output, error);
-    for (const std::string &path : sourcePathsOf(source)) {
-        const auto [entry, isNew] = m_sources.try_emplace(path, m_loop, m_nodes, path, m_changed);
-        if (!isNew)
-            continue;
-        // Without the last file, an older state is better than none.
-        entry->second.start(output.empty() ? std::nullopt : std::optional(CacheEntry("template", {path, "to " + file})),
-                            !output.empty() && readLastFile(output));
+    m_templates.emplace_back(&source, output);
+    updateSources();
+}
+
+/// Follows exactly the paths that the templates need.
+void TemplateSources::updateSources()
+{
+    const auto servicesChanged = [this] {
+        updateSources();
+        m_changed();
+    };
+    std::set<std::string> needed;
+    for (const auto &[source, output] : m_templates) {
+        std::error_code error;
+        const std::string file = std::filesystem::absolute(output, error);
+        for (const auto &[name, list] : source->serviceLists) {
+            const std::string problem = "A template can list the hosts of at most " + std::to_string(maxListedServices)
+                + " services, so it is not rendered. Select fewer, as in srv/web-*.";
+            if (!hasTooMany(list))
+                m_warnings.erase(name);
+            else if (problem != std::exchange(m_warnings[name], problem))
+                log(std::string(name).append(": ").append(problem));
+        }
+        for (const std::string &path : pathsOf(*source)) {
+            needed.insert(path);
+            const bool isList = path == servicesPath;
+            const auto [entry, isNew]
+                = m_sources.try_emplace(path, m_loop, m_nodes, path, isList ? servicesChanged : m_changed);
+            if (!isNew)
+                continue;
+            // Without the last file, an older state is better than none.
+            const bool isCached = !output.empty() && !isList;
+            entry->second.start(isCached ? std::optional(CacheEntry("template", {path, "to " + file})) : std::nullopt,
+                                isCached && readLastFile(output));
+        }
     }
+    std::erase_if(m_sources, [&needed](const auto &entry) { return !needed.contains(entry.first); });
+}
+
+std::vector<std::string> TemplateSources::servicesIn(const ServiceList &list) const
+{
+    std::vector<std::string> names;
+    const auto all = m_sources.find(servicesPath);
+    if (all == m_sources.end() || !all->second.value())
+        return names;
+    for (const ConfigValue &name : all->second.value()->children) {
+        if (name.text.starts_with(list.prefix))
+            names.push_back(name.text);
+    }
+    return names;
+}
+
+std::set<std::string> TemplateSources::pathsOf(const Template &source) const
+{
+    std::set<std::string> paths;
+    for (const auto &[name, selection] : source.selections)
+        paths.insert("/srv/" + selection.service);
+    for (const auto &[name, list] : source.serviceLists) {
+        paths.insert(servicesPath);
+        if (list.selections.empty() || hasTooMany(list))
+            continue;
+        for (const std::string &service : servicesIn(list))
+            paths.insert("/srv/" + service);
+    }
+    return paths;
+}
+
+bool TemplateSources::hasTooMany(const ServiceList &list) const
+{
+    return !list.selections.empty() && servicesIn(list).size() > maxListedServices;
 }
 
 bool TemplateSources::hasValuesFor(const Template &source) const
 {
-    return std::ranges::all_of(sourcePathsOf(source),
-                               [this](const std::string &path) { return m_sources.at(path).value().has_value(); });
+    return failureOf(source) == Success && std::ranges::all_of(pathsOf(source), [this](const std::string &path) {
+               const TemplateSource &one = m_sources.at(path);
+               return one.value() || one.isForbidden();
+           });
 }
 
 ExitCode TemplateSources::failureOf(const Template &source) const
 {
-    for (const std::string &path : sourcePathsOf(source)) {
-        if (const TemplateSource &one = m_sources.at(path); !one.value() && one.failure() != Success)
+    if (std::ranges::any_of(source.serviceLists, [this](const auto &entry) { return hasTooMany(entry.second); }))
+        return Failure;
+    for (const std::string &path : pathsOf(source)) {
+        const TemplateSource &one = m_sources.at(path);
+        const auto namesIt = [&path](const auto &entry) { return path == "/srv/" + entry.second.service; };
+        // A list leaves out a forbidden service. Otherwise any new service could stop the updates of all others.
+        const bool isLeftOut = one.isForbidden() && std::ranges::none_of(source.selections, namesIt);
+        if (!one.value() && one.failure() != Success && !isLeftOut)
             return one.failure();
     }
     return Success;
@@ -171,19 +253,39 @@ ExitCode TemplateSources::failureOf(const Template &source) const
 TemplateValues TemplateSources::hostsFor(const Template &source)
 {
     TemplateValues values;
-    for (const auto &[name, selection] : source.selections) {
-        const ConfigValue &hosts = *m_sources.at("/srv/" + selection.service).value();
-        SelectedHosts selected = selectHosts(hosts, selection);
-        std::string warning = std::move(selected.warning);
-        if (hosts.children.empty())
-            warning = "The list is empty: no host is in service.";
-        else if (selected.hosts.children.empty() && warning.empty())
-            warning = "The list is empty: no host that is in service matches the filter.";
-        if (warning != std::exchange(m_warnings[name], warning) && !warning.empty())
-            log(std::string(name).append(": ").append(warning));
-        values[name] = std::move(selected.hosts);
+    for (const auto &[name, selection] : source.selections)
+        values[name] = select(name, selection, true);
+    for (const auto &[listName, list] : source.serviceLists) {
+        ConfigValue &services = values[listName] = {ConfigValue::Type::Array};
+        for (const std::string &name : servicesIn(list)) {
+            if (!list.selections.empty() && m_sources.at("/srv/" + name).isForbidden())
+                continue;
+            ConfigValue &service = services.children.emplace_back(ConfigValue{ConfigValue::Type::Object});
+            service.set("name", ConfigValue::string(name));
+            service.set("service", ConfigValue::string(name));
+            for (auto [key, selection] : list.selections) {
+                selection.service = name;
+                service.set(key, select(std::string(key).append(" of ").append(name), selection, false));
+            }
+        }
     }
     return values;
+}
+
+/// Returns the selected hosts, and logs those that are left out. name: of the selection, for the log.
+ConfigValue TemplateSources::select(const std::string &name, const HostSelection &selection, bool warnsIfEmpty)
+{
+    const ConfigValue &hosts = *m_sources.at("/srv/" + selection.service).value();
+    SelectedHosts selected = selectHosts(hosts, selection);
+    if (warnsIfEmpty && hosts.children.empty())
+        selected.warning = "The list is empty: no host is in service.";
+    else if (warnsIfEmpty && selected.hosts.children.empty() && selected.warning.empty())
+        selected.warning = "The list is empty: no host that is in service matches the filter.";
+    if (selected.warning.empty())
+        m_warnings.erase(name);
+    else if (selected.warning != std::exchange(m_warnings[name], selected.warning))
+        log(name + ": " + selected.warning);
+    return std::move(selected.hosts);
 }
 
 } // namespace nesoi

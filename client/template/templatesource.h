@@ -12,7 +12,10 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -20,25 +23,29 @@ namespace nesoi
 /// Returns the exit code for a response without the value that a template needs.
 ExitCode failureOfSource(const HttpResponse &response);
 
-/// Follows the live hosts of a service for templates. After a failure, it keeps the last value.
+/// Follows the live hosts of a service, or the names of all services, for templates. After a failure, it keeps the last
+/// value.
 class TemplateSource
 {
 public:
-    /// path: "/srv/NAME". changed: called for a new value, and for a problem without a value.
+    /// path: "/srv/NAME" or "/srv". changed: called for a new value, and for a problem without a value.
     TemplateSource(EventLoop &loop, Nodes &nodes, std::string path, std::function<void()> changed);
 
     /// cache: keeps the position for the next start; optional. continues: accepts nothing older than that position.
     void start(std::optional<CacheEntry> cache, bool continues);
 
-    /// Returns the hosts of a HostReader.
+    /// Returns the hosts of a HostReader, or an array with the sorted names of the services.
     [[nodiscard]] const std::optional<ConfigValue> &value() const { return m_value; }
     /// Returns Success, or how the last request has failed. The reason is logged.
     [[nodiscard]] ExitCode failure() const { return m_failure; }
+    /// Returns whether there is no value because the token may read only some of the hosts.
+    [[nodiscard]] bool isForbidden() const { return !m_value && m_lackedRights; }
 
 private:
     void startWatch(const std::string &position);
     void receive(const HttpResponse &response);
     void receiveHosts(const std::string &body);
+    void receiveServices(const std::string &body);
     void checkRights();
     void processRights(const HttpResponse &response, const ConfigValue &hosts);
     void accept(ConfigValue value);
@@ -66,19 +73,27 @@ class TemplateSources
 public:
     TemplateSources(EventLoop &loop, Nodes &nodes, std::function<void()> changed);
 
-    /// Follows the services of this template. output: the file that it is rendered to; may be empty.
+    /// Follows the services of this template. It must outlive this object. output: the file that it is rendered to; may
+    /// be empty.
     void follow(const Template &source, const std::string &output);
 
     [[nodiscard]] bool hasValuesFor(const Template &source) const;
     /// Returns Success, or why a value of this template is missing.
     [[nodiscard]] ExitCode failureOf(const Template &source) const;
-    /// Returns the lists of hosts of a template. Needs hasValuesFor(). Logs the hosts that are left out.
+    /// Returns the lists of hosts and services of a template. Needs hasValuesFor(). Logs the hosts that are left out.
     [[nodiscard]] TemplateValues hostsFor(const Template &source);
 
 private:
+    void updateSources();
+    [[nodiscard]] std::vector<std::string> servicesIn(const ServiceList &list) const;
+    [[nodiscard]] bool hasTooMany(const ServiceList &list) const;
+    [[nodiscard]] std::set<std::string> pathsOf(const Template &source) const;
+    ConfigValue select(const std::string &name, const HostSelection &selection, bool warnsIfEmpty);
+
     EventLoop &m_loop;
     Nodes &m_nodes;
     std::function<void()> m_changed;
+    std::vector<std::pair<const Template *, std::string>> m_templates; ///< With their outputs
     std::map<std::string, TemplateSource> m_sources; ///< By their paths
     std::map<std::string, std::string> m_warnings; ///< The last one for each list of hosts
 };

@@ -14,10 +14,12 @@ foreach(case
     ConsulImport
     DirectWrites
     Editing
+    FileWarnings
     FishCompletion
     Members
     NodeChoice
     Offers
+    OtherReaders
     OtherRollouts
     Rendering
     Restoring
@@ -25,6 +27,7 @@ foreach(case
     RolloutBatches
     RolloutFailures
     Setting
+    Slips
     StaleMarks
     StaleNodes
     Transfers
