@@ -41,7 +41,7 @@ class TestEditing : public QObject
 {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void changesOnlyTheValues_data();
     void changesOnlyTheValues();
     void refusesWithAReason_data();

@@ -69,7 +69,7 @@ class TestRandomEdits : public QObject
 {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void changeNothingElse_data();
     void changeNothingElse();
 };
