@@ -70,6 +70,21 @@ std::string_view takePrefix(std::string_view &text, std::string_view characters,
     return prefix;
 }
 
+/// Names a no-break space in the line of an error or the one before it, because the user cannot see it.
+SyntaxError withNoBreakSpace(SyntaxError error, std::string_view text)
+{
+    constexpr std::string_view space = "\u00A0";
+    LineCounter lines;
+    for (size_t place = text.find(space); place != std::string_view::npos; place = text.find(space, place + 1)) {
+        if (const size_t line = lines.lineAt(text, place); line == error.line || line + 1 == error.line) {
+            error.cause
+                += "; line " + std::to_string(line) + " has a no-break space (U+00A0), which only looks like a space";
+            break;
+        }
+    }
+    return error;
+}
+
 ParsedConfig parseInFormat(ConfigFormat format, std::string_view text, const ParseLimits &limits, SourceEntry *outline)
 {
     if (format != ConfigFormat::Text) {
@@ -79,7 +94,8 @@ ParsedConfig parseInFormat(ConfigFormat format, std::string_view text, const Par
         if (const size_t nul = text.find('\0'); nul != std::string_view::npos)
             return SyntaxError::at(text, nul, "this is a NUL character; save the file as UTF-8, UTF-16 or Latin-1");
     }
-    return rowOf(format).parse(text, limits, outline);
+    ParsedConfig values = rowOf(format).parse(text, limits, outline);
+    return values ? std::move(values) : ParsedConfig(withNoBreakSpace(values.error(), text));
 }
 
 } // namespace

@@ -242,6 +242,55 @@ std::string_view parseEnvName(TextCursor &cursor)
     return name;
 }
 
+/// Returns whether a value begins with a backtick that its line does not close.
+bool isAtBacktickLines(TextCursor cursor)
+{
+    cursor.takeWhile(" \t");
+    return cursor.takeOneOf("`") && cursor.takeRestOfLine().find('`') == npos;
+}
+
+/// Parses a value with several lines in backticks, as the dotenv of Node.js allows.
+ParsedConfig parseBacktickLines(TextCursor &cursor, std::string_view &written)
+{
+    cursor.takeWhile(" \t");
+    const TextCursor begin = cursor;
+    std::string value;
+    if (!appendQuoted(value, cursor))
+        return begin.error("this value has no closing backtick");
+    written = cursor.since(begin.position());
+    cursor.takeWhile(" \t");
+    if (!cursor.isAtLineEnd() && cursor.peek() != '#')
+        return cursor.error("only a comment may follow a value in backticks");
+    return ConfigValue::string(std::move(value));
+}
+
+ParsedConfig parseEnvEntries(std::string_view text, SourceEntry *outline, bool allowsBackticks)
+{
+    ObjectBuilder object;
+    const EntryCollector file = collectFile(object, outline);
+    for (TextCursor cursor(text); cursor.skipToEntry("#;");) {
+        std::string_view name = parseEnvName(cursor);
+        const bool isExport = name == "export" && cursor.peek() != '=';
+        if (isExport)
+            name = parseEnvName(cursor);
+        if (name.empty())
+            return cursor.error("the name of a variable is missing");
+        std::string_view written = name.substr(name.size());
+        if (cursor.takeOneOf("=")) {
+            auto value = allowsBackticks && isAtBacktickLines(cursor) ? parseBacktickLines(cursor, written)
+                                                                      : parseEnvValue(cursor, written);
+            if (!value)
+                return value;
+            file.add(cursor, std::string(name), name, written, *std::move(value));
+        } else if (!cursor.isAtLineEnd() && cursor.peek() != '#') {
+            return cursor.error("an = is missing after the name");
+        } else if (!isExport || !object.contains(std::string(name))) { // In a shell, "export NAME" keeps the value.
+            file.add(cursor, std::string(name), name, written, {});
+        }
+    }
+    return std::move(object).finish();
+}
+
 // ---- ini
 
 /// Returns the place of the = or : after the key; npos if there is none. Keys may contain colons, and values both.
@@ -334,28 +383,15 @@ ParsedConfig parsePropertiesFile(std::string_view text, const ParseLimits &, Sou
 
 ParsedConfig parseEnvFile(std::string_view text, const ParseLimits &, SourceEntry *outline)
 {
-    ObjectBuilder object;
-    const EntryCollector file = collectFile(object, outline);
-    for (TextCursor cursor(text); cursor.skipToEntry("#;");) {
-        std::string_view name = parseEnvName(cursor);
-        const bool isExport = name == "export" && cursor.peek() != '=';
-        if (isExport)
-            name = parseEnvName(cursor);
-        if (name.empty())
-            return cursor.error("the name of a variable is missing");
-        std::string_view written = name.substr(name.size());
-        if (cursor.takeOneOf("=")) {
-            auto value = parseEnvValue(cursor, written);
-            if (!value)
-                return value;
-            file.add(cursor, std::string(name), name, written, *std::move(value));
-        } else if (!cursor.isAtLineEnd() && cursor.peek() != '#') {
-            return cursor.error("an = is missing after the name");
-        } else if (!isExport || !object.contains(std::string(name))) { // In a shell, "export NAME" keeps the value.
-            file.add(cursor, std::string(name), name, written, {});
-        }
-    }
-    return std::move(object).finish();
+    ParsedConfig values = parseEnvEntries(text, outline, false);
+    if (values || text.find('`') == npos)
+        return values;
+    // Compat(0.2.0): Backticks are quotes only in files that this release refuses, so stored files keep their values.
+    if (outline)
+        *outline = {};
+    ParsedConfig withBackticks = parseEnvEntries(text, outline, true);
+    return withBackticks || withBackticks.error().line > values.error().line ? std::move(withBackticks)
+                                                                             : std::move(values);
 }
 
 ParsedConfig parseIniFile(std::string_view text, const ParseLimits &, SourceEntry *outline)

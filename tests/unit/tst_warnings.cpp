@@ -61,6 +61,8 @@ private Q_SLOTS:
     void disagreementsAreNamed_data();
     void disagreementsAreNamed();
     void dottedKeysCountOnlyIfTheSchemaHasTheirPath();
+    void backticksQuoteLinesOnlyIfTheFileIsOtherwiseInvalid();
+    void anErrorNamesANoBreakSpace();
     void noSecretIsQuoted();
     void theNumberOfWarningsIsLimited();
     void theHeaderIsShortAndPlain();
@@ -139,6 +141,25 @@ void TestWarnings::dottedKeysCountOnlyIfTheSchemaHasTheirPath()
     QCOMPARE(summaryOf(warningsOf("json", "{\n\"pool.max\": 1}", schema)), "2 dotted pool.max");
     QCOMPARE(summaryOf(warningsOf("toml", "pool.max = 1\n", schema)), "");
     QCOMPARE(summaryOf(warningsOf("yaml", "pool.max: 1\n")), "");
+}
+
+void TestWarnings::backticksQuoteLinesOnlyIfTheFileIsOtherwiseInvalid()
+{
+    const auto valuesOf = [](std::string_view text) {
+        const auto source = parseSource(ConfigFormat::Env, text);
+        return toByteArray(source ? printCompact(source->values) : source.error().message());
+    };
+    QCOMPARE(valuesOf("A=`a\r\nb \"c\"` # d\nB=`e`\n"), "{\"A\":\"a\\nb \\\"c\\\"\",\"B\":\"`e`\"}");
+    QCOMPARE(valuesOf("A=`a\nB=b`\n"), "{\"A\":\"`a\",\"B\":\"b`\"}");
+    QCOMPARE(valuesOf("A=`a\nb c`\nd e\n"), "line 3, column 3: an = is missing after the name");
+    QCOMPARE(summaryOf(warningsOf("env", "A=`a #b\nc d`\n")), "");
+}
+
+void TestWarnings::anErrorNamesANoBreakSpace()
+{
+    for (const char *text : {"a: 1\nb:\u00A02\nc: 3\n", "\nb:\u00A02\nc: 3\n"})
+        QVERIFY(
+            toByteArray(parseConfig(ConfigFormat::Yaml, text).error().cause).contains("line 2 has a no-break space"));
 }
 
 void TestWarnings::noSecretIsQuoted()
