@@ -288,8 +288,9 @@ std::vector<std::string> linesOfText(std::string_view text)
 
 std::string keyOfMember(std::string key, const std::string &name, bool masksSecrets)
 {
-    const bool isPlain = !name.empty() && std::ranges::none_of(name, [&key](unsigned char c) {
-        return c <= ' ' || c == '"' || c == '[' || c == ':' || c == '\\' || (c == '.' && !key.empty());
+    const bool hasEmptyPart = ('.' + name + '.').find("..") != std::string::npos;
+    const bool isPlain = !hasEmptyPart && std::ranges::none_of(name, [&key](unsigned char c) {
+        return c <= ' ' || c == '"' || c == '[' || c == ':' || c == '=' || c == '\\' || (c == '.' && !key.empty());
     });
     const std::string shown = masksSecrets ? maskSecretsInText(name) : name;
     key += key.empty() ? "" : ".";
