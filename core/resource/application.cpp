@@ -36,9 +36,7 @@ Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &lim
 {
     if (file.text.size() > maxFileDocumentBytes)
         return documentTooLarge();
-    auto source = parseSource(file.format, file.text,
-                              {.maxDepth = size_t(limits.maxDepth - 1), // The document is one level.
-                               .maxAliasBytes = std::min(size_t(limits.maxFileBytes), maxFileDocumentBytes)});
+    auto source = parseSource(file.format, file.text, fileParseLimits(limits));
     if (source)
         return ParsedFile{std::move(file), *std::move(source)};
     // Compat(0.2.0): The console matches ". Or name another format:".
@@ -46,22 +44,6 @@ Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &lim
                    "Correct the " + toByteArray(formatName(file.format)) + " file at "
                        + toByteArray(source.error().message()) + ". Or name another format: "
                        + toByteArray(formatNames()) + ". format=text stores any file without parsing it."};
-}
-
-Result<FileMembers, Problem> makeFileMembers(ParsedFile &&parsed, const DocumentLimits &limits)
-{
-    const ConfigFile &file = parsed.file;
-    const ConfigValue &values = parsed.source.values;
-    const std::string json
-        = R"({"config":)" + printCompact(values) + R"(,"config_file":)" + printCompact(file.toMember(values)) + '}';
-    if (json.size() > maxFileDocumentBytes)
-        return documentTooLarge();
-    // The reader of all documents makes sure that this one can be sent back.
-    auto object = parseCanonicalObject(QByteArrayView(json), limits.maxDepth, KeyOrder::Application);
-    if (!object)
-        return object.error();
-    return FileMembers{file.format, std::move(object->members[0]), std::move(object->members[1]),
-                       std::make_shared<const ParsedFile>(std::move(parsed))};
 }
 
 Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObject &&object, const FileMembers &members)
@@ -93,11 +75,8 @@ Result<FileMembers, Problem> parseMarkedFile(const ConfigValue &member, const Js
                        .detail = toByteArray(file.error().detail),
                        .pointer = "/config_file",
                        .subtype = file.error().isUnencodable ? "unencodable" : ""};
-    if (std::ssize(file->bytes()) > limits.maxFileBytes)
-        return Problem{413, "body-too-large",
-                       "A file may have at most " + QByteArray::number(limits.maxFileBytes)
-                           + " bytes: send less, or raise --max-body.",
-                       "/config_file/text"};
+    if (auto problem = checkFileSize(*file, limits, "/config_file/text"))
+        return *std::move(problem);
     auto parsed = parseFile(*file, limits);
     if (!parsed)
         return Problem{parsed.error().status, parsed.error().type, parsed.error().detail, "/config_file/text"};
@@ -164,6 +143,38 @@ Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayV
     if (!members)
         return members.error();
     return printWithFile(path, *std::move(object), *members);
+}
+
+ParseLimits fileParseLimits(const DocumentLimits &limits)
+{
+    return {.maxDepth = size_t(limits.maxDepth - 1), // The document is one level.
+            .maxAliasBytes = std::min(size_t(limits.maxFileBytes), maxFileDocumentBytes)};
+}
+
+std::optional<Problem> checkFileSize(const ConfigFile &file, const DocumentLimits &limits, const char *pointer)
+{
+    if (std::ssize(file.bytes()) > limits.maxFileBytes)
+        return Problem{413, "body-too-large",
+                       "A file may have at most " + QByteArray::number(limits.maxFileBytes)
+                           + " bytes: send less, or raise --max-body.",
+                       pointer};
+    return std::nullopt;
+}
+
+Result<FileMembers, Problem> makeFileMembers(ParsedFile &&parsed, const DocumentLimits &limits)
+{
+    const ConfigFile &file = parsed.file;
+    const ConfigValue &values = parsed.source.values;
+    const std::string json
+        = R"({"config":)" + printCompact(values) + R"(,"config_file":)" + printCompact(file.toMember(values)) + '}';
+    if (json.size() > maxFileDocumentBytes)
+        return documentTooLarge();
+    // The reader of all documents makes sure that this one can be sent back.
+    auto object = parseCanonicalObject(QByteArrayView(json), limits.maxDepth, KeyOrder::Application);
+    if (!object)
+        return object.error();
+    return FileMembers{file.format, std::move(object->members[0]), std::move(object->members[1]),
+                       std::make_shared<const ParsedFile>(std::move(parsed))};
 }
 
 Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayView bytes, const DocumentLimits &limits)

@@ -32,6 +32,13 @@ struct FileMembers {
     std::shared_ptr<const ParsedFile> parsed{}; ///< Becomes Document::parsedFile. It is large, so keep it briefly.
 };
 
+[[nodiscard]] ParseLimits fileParseLimits(const DocumentLimits &limits);
+/// Refuses a file that is larger than a request may be. pointer: as in Problem.
+[[nodiscard]] std::optional<Problem> checkFileSize(const ConfigFile &file, const DocumentLimits &limits,
+                                                   const char *pointer);
+/// Returns the members of a file that was parsed with fileParseLimits().
+[[nodiscard]] Result<FileMembers, Problem> makeFileMembers(ParsedFile &&parsed, const DocumentLimits &limits);
+
 /// Parses the bytes of a file.
 [[nodiscard]] Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayView bytes,
                                                             const DocumentLimits &limits);

@@ -4,10 +4,11 @@
 #include "resource/mergepatch.h"
 
 #include "config/configfile.h"
+#include "config/editing.h"
+#include "resource/application.h"
 
 #include <string>
-#include <string_view>
-#include <vector>
+#include <utility>
 
 namespace nesoi
 {
@@ -21,13 +22,49 @@ bool hasMarkedFile(const ResourcePath &path, const ConfigValue &document)
     return path.kind() == ResourceKind::Application && file && hasFileMarker(*file);
 }
 
-Problem configIsFile(const ResourcePath &path)
+Problem configIsFile(const ResourcePath &path, const QByteArray &reason)
 {
-    return {409, "config-is-file",
-            "The configuration of " + path.text()
-                + " is a file, and a patch would lose its comments and layout: edit the file with `nesoi edit "
-                + path.text() + "`, or send it to " + path.text() + "/config with PUT.",
-            "/config"};
+    return {409, "config-is-file", "The configuration of " + path.text() + " is a file. " + reason, "/config"};
+}
+
+/// Writes the member `config` of a patch into the file of an application, and applies its other members.
+Result<Document, Problem> patchFile(const ResourcePath &path, ConfigValue document, ConfigValue changes,
+                                    const DocumentLimits &limits)
+{
+    const ConfigValue &patch = changes.at("config");
+    if (patch.type == ConfigValue::Type::Null)
+        return configIsFile(path, "A patch cannot remove it.");
+    const auto file = ConfigFile::fromMember(document.at("config_file"));
+    // Compat(0.1.0): These nodes can store a `config` that disagrees with the file. Programs get that `config`.
+    const auto mismatch = [&path] {
+        return configIsFile(path,
+                            "But it disagrees with `config`: store it again, with `nesoi edit " + path.text() + "`.");
+    };
+    if (!file)
+        return mismatch();
+    bool agrees = true;
+    const auto change = [&](ConfigValue &values) {
+        agrees = haveSameValues(values, document.at("config"));
+        applyMergePatch(values, patch);
+    };
+    auto edited = editFile(*file, change, fileParseLimits(limits));
+    if (!agrees)
+        return mismatch();
+    if (!edited)
+        return configIsFile(path, toByteArray(edited.error().detail));
+    if (auto problem = checkFileSize(edited->file, limits, "/config"))
+        return *std::move(problem);
+    const auto members = makeFileMembers({std::move(edited->file), std::move(edited->source)}, limits);
+    if (!members)
+        return members.error();
+
+    // The other members are checked without the file, which would otherwise be parsed once more.
+    changes.set("config", {ConfigValue::Type::Number, "0"});
+    changes.set("config_file", {});
+    applyMergePatch(document, changes);
+    document.remove("updated_at");
+    const auto others = parseDocument(path, QByteArrayView(printCompact(document)), limits);
+    return others ? replaceConfigFile(path, others->text, *members) : others.error();
 }
 
 } // namespace
@@ -41,17 +78,17 @@ std::optional<Problem> checkMergePatch(QByteArrayView patch, const DocumentLimit
 Result<Document, Problem> patchDocument(const ResourcePath &path, QByteArrayView storedText, QByteArrayView patch,
                                         const DocumentLimits &limits)
 {
-    const auto changes = parseStrictJson(asStd(patch));
+    auto changes = parseStrictJson(asStd(patch));
     auto document = parseStrictJson(asStd(storedText));
     if (!changes || !document)
         return Problem{409, "conflict", "The text of " + path.text() + " cannot be patched: replace it with PUT."};
+    const bool changesFile = changes->find("config_file") != nullptr;
+    if (hasMarkedFile(path, *document) && changes->find("config") && !changesFile)
+        return patchFile(path, *std::move(document), *std::move(changes), limits);
     applyMergePatch(*document, *changes);
     document->remove("updated_at");
     DocumentLimits ofResult = limits;
     if (hasMarkedFile(path, *document)) {
-        const bool changesFile = changes->find("config_file") != nullptr;
-        if (changes->find("config") && !changesFile)
-            return configIsFile(path);
         if (changesFile && !changes->find("config"))
             document->remove("config"); // It gets the values of the new file.
         // Otherwise the file is not parsed again, and stays as it is. `for` depends on its format.

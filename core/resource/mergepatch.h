@@ -15,7 +15,8 @@ namespace nesoi
 /// Returns why a text is no patch for any document.
 [[nodiscard]] std::optional<Problem> checkMergePatch(QByteArrayView patch, const DocumentLimits &limits);
 
-/// Applies a patch to a stored text, and checks the result like the body of a PUT. patch: checkMergePatch() accepts it.
+/// Applies a patch to a stored text, and checks the result like the body of a PUT. A patch of `config` is written into
+/// the application's file if it has one. patch: checkMergePatch() accepts it.
 [[nodiscard]] Result<Document, Problem> patchDocument(const ResourcePath &path, QByteArrayView storedText,
                                                       QByteArrayView patch, const DocumentLimits &limits);
 

@@ -82,11 +82,50 @@ class MergePatches(TransferTest):
 
     def test_keeps_a_file(self) -> None:
         self.send(200, self.node, "PUT", f"{SHOP}/config?format=yaml", FILE)
-        self.assertEqual(self.problem(409, {"config": {"pool": {"max": 30}}}), "config-is-file")
         self.assertEqual(self.problem(400, {"for": {"canary": {"a": 1}}}), "for-needs-json")
         for patch in {"owner": "ops"}, {"for": {}}:
             self.assertEqual(self.patch(200, patch).json()["config"], {"pool": {"max": 20}})
             self.assertEqual(self.send(200, self.node, "GET", f"{SHOP}/config").body, FILE)
+
+    def store(self, format_name: str, content: bytes) -> None:
+        self.send(200, self.node, "PUT", f"{SHOP}/config?format={format_name}", content)
+
+    def test_writes_into_a_file(self) -> None:
+        for format_name, content, patch, values in (
+            ("yaml", FILE.replace(b"0x14", b"20"), {"pool": {"max": 30}}, {"pool": {"max": 30}}),
+            ("json", '{"max" : 20, /* é */ "b": 1.50}'.encode("utf-16"), {"max": 30}, {"max": 30, "b": 1.5}),
+            ("toml", b"[pool] # p\nmax = 20\nmin = 0x1\n", {"pool": {"max": 30}}, {"pool": {"max": 30, "min": 1}}),
+            ("properties", b"# Malm\xf6\npool.max : 20\n", {"pool.max": 30}, {"pool.max": "30"}),
+            ("env", b"export MAX='20'\n", {"MAX": "30"}, {"MAX": "30"}),
+            ("ini", b"; p\n[pool]\nmax = 20\n", {"pool": {"max": 30}}, {"pool": {"max": "30"}}),
+        ):
+            self.store(format_name, content)
+            document = self.patch(200, {"config": patch, "owner": format_name}).json()
+            self.assertEqual((document["config"], document["owner"]), (values, format_name))
+            wanted = content.replace(b"2\x000", b"3\x000").replace(b"20", b"30")
+            self.assertEqual(self.send(200, self.node, "GET", f"{SHOP}/config").body, wanted)
+            self.store(format_name, wanted)
+            self.assertEqual(self.node.get(SHOP)["config_file"], document["config_file"])
+
+    def test_checks_a_changed_file_like_a_put(self) -> None:
+        self.store("yaml", b"max: 1\n")
+        self.send(201, self.node, "PUT", f"{SHOP}/schema", b'{"properties": {"max": {"maximum": 10}}}')
+        for status, patch, problem in ((422, {"config": {"max": 11}}, "schema-violation"),
+                                       (400, {"config": {"max": 2}, "name": "other"}, "name-mismatch"),
+                                       (400, {"config": {"max": 2}, "for": {"a": {}}}, "for-needs-json")):
+            self.assertEqual(self.problem(status, patch), problem)
+        self.patch(200, {"config": {"a": "x" * 600}})
+        self.patch(413, {"config": {"b": "x" * 600}})
+        self.patch(200, {"config": {"c": 1}, "notes": "x" * 600})
+        self.patch(413, {"config": {"c": 2}, "more": "x" * 600})
+
+    def test_refuses_what_a_file_cannot_have(self) -> None:
+        for format_name, patch in ("env", {"A": [1]}), ("env", None), ("text", {"A": "2"}), ("toml", {"A": [None]}):
+            self.store(format_name, b"A=1\n")
+            self.assertEqual(self.problem(409, {"config": patch}), "config-is-file")
+        self.send(200, self.node, "PUT", f"{SHOP}?restore=true",
+                  json.dumps(self.node.get(SHOP) | {"config": {"A": 2}}).encode())
+        self.assertEqual(self.problem(409, {"config": {"B": 1}}), "config-is-file")
 
     def test_replaces_or_gives_up_a_file(self) -> None:
         self.send(200, self.node, "PUT", f"{SHOP}/config?format=yaml", FILE)
