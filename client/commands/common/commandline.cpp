@@ -111,9 +111,20 @@ std::string describeSeconds(const Option &option)
         + format(option.range.max);
 }
 
+/// CLI11 would take an argument such as "[0].ports=[80,443]" for a list. So it gets a NUL, which no word can have.
+void protectBrackets(std::vector<std::string> &words)
+{
+    for (std::string &word : words) {
+        if (word.starts_with('[') && word.ends_with(']'))
+            word += '\0';
+    }
+}
+
 /// Returns what is wrong with a value, or an empty text.
 std::string convertValue(const Option &option, std::string &value)
 {
+    if (value.ends_with('\0')) // See protectBrackets().
+        value.pop_back();
     const std::string given = value;
     if (option.refusesEmptyValue && value.empty())
         return "The value is empty";
@@ -216,6 +227,7 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
     addCommands(app, m_commands);
     try {
         std::ranges::reverse(words); // CLI11 takes them from the end.
+        protectBrackets(words);
         app.parse(words);
     } catch (const CLI::Success &request) { // --help and --version
         return app.exit(request);
