@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/apipath.h"
+#include "base/differences.h"
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "commands/assignment.h"
 #include "commands/common/options.h"
 #include "config/configfile.h"
+#include "config/editing.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
@@ -49,100 +51,148 @@ std::optional<Error> checkSet(SetOptions &options)
     return std::nullopt;
 }
 
-Result<ConfigValue, Error> patchOf(const SetOptions &options, const ConfigValue &document)
+/// Returns the file of an application with the assignments written into it.
+Result<ConfigFile, Error> fileWithAssignments(const SetOptions &options, const ConfigFile &file)
 {
-    const bool isApplication = options.path.starts_with("/app/");
-    const ConfigValue &values = isApplication ? memberOf(document, "config") : document;
-    // The node refuses each patch of a file, and says what to do.
-    const bool isFile = isApplication && hasFileMarker(memberOf(document, "config_file"));
-    const ConfigValue empty{ConfigValue::Type::Object};
-    ConfigValue patch = empty;
-    for (const Assignment &assignment : options.assignments) {
-        if (std::optional<Error> problem = assignment.addTo(patch, isFile ? empty : values))
-            return *std::move(problem);
-    }
-    if (isApplication)
-        patch.set("config", std::exchange(patch, empty));
-    return patch;
+    if (file.format == ConfigFormat::Text)
+        return Error{"The file of " + options.path + " has the format text, so it has no keys. Use: nesoi edit "
+                     + options.path + (options.rollsOut ? " --rollout" : "")};
+    std::optional<Error> problem;
+    Result<EditedFile, EditError> edited = editFile(file, [&](ConfigValue &values) {
+        if (const auto paths = assignValues(values, options.assignments, file.format); !paths)
+            problem = paths.error();
+    });
+    if (problem)
+        return *std::move(problem);
+    if (!edited)
+        return Error{edited.error().detail};
+    return std::move(edited->file);
 }
 
-/// Returns whether a file is just the JSON that its values give, as after `set --rollout`. Then nothing is lost if it
-/// is printed again.
-bool hasPrintedFile(const ConfigValue &application)
-{
-    const std::optional<EffectiveFile> current = effectiveFile(application);
-    return current && current->file.format == ConfigFormat::Json
-        && current->file.bytes() == printIndented(memberOf(application, "config"));
-}
-
-/// Rolls out the JSON file that results from the assignments. Returns the exit code.
+/// Rolls out the file that results from the assignments. Returns the exit code.
 int rollOutValues(CommonOptions &common, const SetOptions &options, const ConfigValue &before, const std::string &etag)
 {
-    if (!hasPrintedFile(before)) {
-        log(options.path + " has a file, whose layout and comments nesoi set cannot keep. Use: nesoi edit "
-            + options.path + " --rollout");
+    const Result<ConfigFile, Error> file
+        = fileWithAssignments(options, effectiveFile(before).value_or(EffectiveFile()).file);
+    if (!file) {
+        log(file.error().text);
         return Failure;
     }
-    ConfigValue after = before;
-    after.remove("config_file");
-    const Result<ConfigValue, Error> patch = patchOf(options, after);
-    if (!patch) {
-        log(patch.error().text);
-        return Failure;
-    }
-    applyMergePatch(after, *patch);
     RolloutOptions rollout = options.rollout;
     rollout.printsJson = common.printsJson;
     rollout.showsSecrets = options.showsSecrets;
-    const Candidate candidate{nameInPath(options.path), printIndented(memberOf(after, "config")), ConfigFormat::Json,
-                              etag};
+    const Candidate candidate{nameInPath(options.path), file->bytes(), file->format, etag};
     return rollOutChange(common.nodes, before, candidate, "The result", rollout).exitCode;
 }
 
-/// Sends the assignments as one PATCH. Returns the exit code.
-int setValues(CommonOptions &common, const SetOptions &options)
-{
-    Nodes &nodes = common.nodes;
-    EventLoop loop;
-    const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(options.path));
-    if (current.status != 200)
-        return reportRefusal(current, common.printsJson);
-    const ConfigValue before = parseResponse(current.body);
-    if (options.rollsOut)
-        return rollOutValues(common, options, before, current.etag);
-    const Result<ConfigValue, Error> patch = patchOf(options, before);
-    if (!patch) {
-        log(patch.error().text);
-        return Failure;
-    }
+/// The request that carries out the assignments.
+struct SetRequest {
+    HttpRequest request;
+    ConfigValue after; ///< The document with only this change. The response may also have those of other clients.
+    bool fitsOneVersion = true; ///< It would undo what others have changed since the document was read.
+};
 
-    AffectedInstances affected(nodes, {options.path});
-    HttpRequest request = commandRequest("PATCH", withCopies(options.path, nodes));
-    request.contentType = "application/merge-patch+json";
-    request.body = printCompact(*patch);
-    const HttpResponse response = sendAndWait(loop, nodes, std::move(request));
-    if (response.status != 200) {
-        const bool needsRollout
-            = response.status == 409 && hasFileMarker(memberOf(before, "config_file")) && hasPrintedFile(before);
-        return reportRefusal(response, common.printsJson, needsRollout ? "Or add --rollout." : "");
-    }
-    ConfigValue after = before; // The response may also have the changes of other clients.
-    applyMergePatch(after, *patch);
+/// Sends the whole file, because a merge patch cannot name an element. Compat(0.2.0): These nodes do not patch files.
+Result<SetRequest, Error> requestForFile(const SetOptions &options, const ConfigValue &before, const ConfigFile &stored)
+{
+    const Result<ConfigFile, Error> file = fileWithAssignments(options, stored);
+    if (!file)
+        return file.error();
+    HttpRequest request
+        = commandRequest("PUT", options.path + "/config?format=" + std::string(formatName(file->format)));
+    request.contentType = "application/octet-stream"; // It names no format.
+    request.body = file->bytes();
+    Result<ConfigValue, Error> after = withConfigFile(before, request.body, file->format);
+    if (!after)
+        return after.error();
+    return SetRequest{std::move(request), *std::move(after)};
+}
+
+Result<SetRequest, Error> requestForAssignments(const SetOptions &options, const ConfigValue &before)
+{
+    const bool isApplication = namesApplication(options.path);
+    const std::optional<EffectiveFile> stored = isApplication ? effectiveFile(before) : std::nullopt;
+    if (stored && stored->source == EffectiveFile::Source::File)
+        return requestForFile(options, before, stored->file);
+    Result<AssignmentPatch, Error> change
+        = patchOfAssignments(isApplication ? memberOf(before, "config") : before, options.assignments);
+    if (!change)
+        return change.error();
+    const ConfigValue patch = isApplication ? jsonObject({{"config", change->patch}}) : change->patch;
+    SetRequest set{commandRequest("PATCH", options.path), before, change->copiesArray};
+    set.request.contentType = "application/merge-patch+json";
+    set.request.body = printCompact(patch);
+    applyMergePatch(set.after, patch);
+    return set;
+}
+
+/// Prints what a successful write has changed. Returns the exit code.
+int reportSetValues(CommonOptions &common, const SetOptions &options, const ConfigValue &before,
+                    const ConfigValue &after, const HttpResponse &response, AffectedInstances &affected)
+{
     if (common.printsJson) {
         printBody(response.body);
     } else {
-        const auto lines = ResourceChanges(nodes, options.path, options.showsSecrets).describe(before, after);
+        const auto lines = ResourceChanges(common.nodes, options.path, options.showsSecrets).describe(before, after);
         printLines(lines);
         printLines({lines.empty() ? "Nothing differs." : "replaced " + options.path});
     }
     if (printCompact(after) != printCompact(before))
         affected.logChange(options.path);
-    if (!response.warning.empty())
-        log("Warning: " + response.warning);
+    logWarnings(response.warning);
     if (options.path.starts_with("/srv/") && before.find("ttl") != nullptr)
         log("Warning: the host has a ttl. If it sends its heartbeats with PUT, as nesoi run does, the next one will "
             "undo this change.");
-    return confirmCopies(response, nodes) ? Success : Failure;
+    return confirmCopies(response, common.nodes) ? Success : Failure;
+}
+
+/// Makes a refusal a success if an earlier node has stored the change, but its response was lost.
+void acceptIfStored(HttpResponse &response, const HttpResponse &current, ConfigValue after)
+{
+    const ConfigValue stored = parseResponse(current.body);
+    after.set("updated_at", memberOf(stored, "updated_at"));
+    if (current.status == 200 && haveSameValues(stored, after)) {
+        response.status = current.status;
+        response.body = current.body;
+    }
+}
+
+/// Writes the assignments as one version. Starts again if another client came first. Returns the exit code.
+int setValues(CommonOptions &common, const SetOptions &options)
+{
+    constexpr int maxAttempts = 100; // Each attempt fails only because another write has succeeded.
+    Nodes &nodes = common.nodes;
+    EventLoop loop;
+    std::optional<AffectedInstances> affected;
+    for (int attempt = 1;; ++attempt) {
+        const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(options.path));
+        if (current.status != 200)
+            return reportRefusal(current, common.printsJson);
+        const ConfigValue before = parseResponse(current.body);
+        if (options.rollsOut)
+            return rollOutValues(common, options, before, current.etag);
+        Result<SetRequest, Error> set = requestForAssignments(options, before);
+        if (!set) {
+            log(set.error().text);
+            return Failure;
+        }
+        if (!affected)
+            affected.emplace(nodes, std::vector{options.path});
+        set->request.url = withCopies(set->request.url, nodes);
+        if (set->fitsOneVersion)
+            set->request.fields.push_back("If-Match: " + current.etag);
+        HttpResponse response = sendAndWait(loop, nodes, std::move(set->request));
+        if (response.status == 412 && response.isRepeated)
+            acceptIfStored(response, sendAndWait(loop, nodes, comparisonRequest(options.path)), set->after);
+        if (response.status == 200)
+            return reportSetValues(common, options, before, set->after, response, *affected);
+        // The write that came first may be this one, and a second removal would hit another element.
+        if (response.status == 412 && response.isRepeated)
+            return reportRefusal(response, common.printsJson,
+                                 "The change may be stored. See: nesoi history " + options.path);
+        if (response.status != 412 || attempt == maxAttempts)
+            return reportRefusal(response, common.printsJson);
+    }
 }
 
 } // namespace
@@ -156,18 +206,19 @@ Command makeSetCommand(CommonOptions &common)
     const std::vector<Option> own{
         pathArgument(options->path, "Such as /app/shop or /srv/shop/web1", {"/app/*", "/srv/*/*"}),
         {"ASSIGNMENT", &options->texts,
-         "KEY=VALUE, such as pool.max=30. VALUE is JSON or\n"
-         "text; a string stays a string. KEY:=JSON changes\n"
-         "the type, and KEY=null removes KEY. Write \\. for\n"
-         "a dot in a name"},
+         "KEY=VALUE, such as pool.max=30 or hosts[1]=c, with\n"
+         "KEY as nesoi diff prints it. VALUE is JSON or text;\n"
+         "a string stays a string. KEY:=JSON changes the type,\n"
+         "and KEY=null removes KEY"},
         reasonOption(common),
         copiesOption(common),
         showSecretsOption(options->showsSecrets),
     };
     command.options = joinOptions({own, optionalRolloutOptions(options->rollsOut, options->rollout)});
     command.examples = {
-        {"Change one value and remove another. For a stored file, use nesoi edit",
+        {"Change one value and remove another. A file keeps its comments and layout",
          "nesoi set /app/shop pool.max=30 debug=null"},
+        {"Change the second element of an array", "nesoi set /app/shop 'hosts[1]=db3'"},
         {"Try a value on a few instances first", "nesoi set /app/shop pool.max=30 --rollout"},
         {"Replace a string with a number", "nesoi set /app/shop port:=80"},
     };

@@ -250,8 +250,7 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, const Cand
     if (!options.printsJson)
         printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(current, *after));
     if (!hasFileMarker(memberOf(current, "config_file")))
-        log("A rollout distributes a file, so " + path
-            + " will have one. PATCH, and nesoi set without --rollout, cannot change a file.");
+        log("A rollout distributes a file, so " + path + " will have one.");
     return startRollout(nodes, candidate, options);
 }
 

@@ -106,12 +106,6 @@ class Setting(ChangeTest):
         self.node.put("/srv/shop/web2", {"endpoints": {}, "ttl": 3600})
         self.assertIn("heartbeat", self.expect(0, "set", "/srv/shop/web2", "weight=5").stderr)
 
-    def test_a_file_must_be_edited(self):
-        for format_name in ("yaml", "text"):
-            put_file(self.node, b"a: 1 # one\n", format_name)
-            self.assertIn("nesoi edit /app/shop", self.expect(1, "set", SHOP, "a=2").stderr)
-            self.assertEqual(self.node.request("GET", CONFIG)[1], b"a: 1 # one\n")
-
     def test_a_node_without_patch_is_named_as_old(self):
         class OldNode(Proxy):
             def do_PATCH(self):

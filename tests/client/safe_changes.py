@@ -197,7 +197,6 @@ class OtherRollouts(TurnTest):
         self.assertEqual((self.rollout()["version"], self.stored()), (version, NEW))
 
     def test_set_rolls_out_values_again_and_again(self):
-        self.assertIn("nesoi edit /app/shop --rollout", self.expect(1, "set", SHOP, "a=1", "--rollout").stderr)
         for arguments in (["/srv/shop/web1", "a=1", "--rollout"], [SHOP, "a=1", "--bake", 1],
                           [SHOP, "a=1", "--rollout", "--copies", 2]):
             self.expect(2, "set", *arguments)
@@ -206,7 +205,8 @@ class OtherRollouts(TurnTest):
         client = self.start_client(self.node, "set", SHOP, "max=2", "--rollout", "--bake", 0)
         self.promote(client)
         self.assertIn("max: 1 → 2", client.output())
-        self.assertIn("add --rollout", self.expect(1, "set", SHOP, "zip=2").stderr)
+        self.expect(0, "set", SHOP, "zip=3")
+        self.assertEqual(self.stored(), b'{\n  "zip": "3",\n  "max": 2\n}\n')
         self.node.request("DELETE", "/srv/shop/web1")
         self.expect(0, "set", SHOP, "zip=2", "--rollout", "--allow-untested")
         self.assertEqual((self.config(), self.node.get(SHOP)["owner"]), ({"zip": "2", "max": 2}, "sales"))
