@@ -8,6 +8,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "config/names.h"
+#include "config/warnings.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
@@ -38,13 +39,23 @@ void printPlanLine(const std::string &line)
     std::puts(printable(line).c_str());
 }
 
-/// Reads and checks the folder. Logs what it ignores, and all errors.
+/// Logs the errors of the files, and returns the exit code for them.
+ExitCode reportFolderErrors(const Folder &folder)
+{
+    for (const std::vector<Error> *problems : {&folder.unusable, &folder.invalid}) {
+        for (const Error &problem : *problems)
+            log(problem.text);
+    }
+    return !folder.unusable.empty() ? WrongUsage : !folder.invalid.empty() ? Failure : Success;
+}
+
+/// Reads and checks the folders. Logs what it ignores, and all errors.
 Plan planFolder(Nodes &nodes, const ApplyOptions &options)
 {
-    Folder folder = readFolder(options.folder);
+    Folder folder = readFolders(options.folders, options.prefix);
     std::string ignored;
-    for (const std::string &entry : folder.ignored)
-        ignored.append(ignored.empty() ? "" : ", ").append(entry);
+    for (const IgnoredEntry &entry : folder.ignored)
+        ignored.append(ignored.empty() ? "" : ", ").append(entry.shown);
     if (!ignored.empty())
         log("Ignored, because they are hidden, are folders, or are not configuration files: " + ignored);
 
@@ -52,18 +63,26 @@ Plan planFolder(Nodes &nodes, const ApplyOptions &options)
     const auto isBelowPrefix = [&](const auto &entry) { return entry.first.starts_with(*prefix); };
     const bool isWrongFolder = prefix && std::ranges::none_of(folder.applications, isBelowPrefix);
     if (isWrongFolder && !folder.applications.empty())
-        folder.unusable.push_back({options.folder + " has no file for /app/" + *prefix
+        folder.unusable.push_back({listOf(options.folders) + (options.folders.size() > 1 ? " have" : " has")
+                                   + " no file for /app/" + *prefix
                                    + "*, so --prune would delete all of them. If you want that, use nesoi delete."});
-    for (const std::vector<Error> *problems : {&folder.unusable, &folder.invalid}) {
-        for (const Error &problem : *problems)
-            log(problem.text);
-    }
+    const ExitCode ofFiles = reportFolderErrors(folder);
     Plan plan = isWrongFolder ? Plan() : makePlan(nodes, folder, options.plan);
-    if (!folder.unusable.empty())
-        plan.exitCode = WrongUsage;
-    else if (!folder.invalid.empty() && plan.exitCode == Success)
-        plan.exitCode = Failure;
+    if (ofFiles == WrongUsage || plan.exitCode == Success)
+        plan.exitCode = ofFiles;
     return plan;
+}
+
+/// Returns whether a plan has all applications, and no warning that --strict forbids. Otherwise logs why not.
+bool isPlanAcceptable(const Plan &plan, const ApplyOptions &options)
+{
+    std::fflush(stdout); // The reason follows the differences.
+    if (!plan.unreadable.empty())
+        log("Not compared, because the token has no read permission: " + listOf(plan.unreadable) + '.');
+    const bool breaksStrict = options.isStrict && plan.hasWarnings;
+    if (breaksStrict)
+        log("With --strict, each warning is an error. Fix the files that the warnings name.");
+    return plan.unreadable.empty() && !breaksStrict;
 }
 
 void printPlan(const Plan &plan)
@@ -78,6 +97,8 @@ void printPlan(const Plan &plan)
         if (const auto count = std::ranges::count(plan.changes, action, &PlannedChange::action); count > 0)
             summary += std::to_string(count) + " to " + verbOf(action) + ", ";
     }
+    if (!plan.unreadable.empty())
+        summary += std::to_string(plan.unreadable.size()) + " not compared, ";
     printPlanLine(summary + std::to_string(plan.unchangedFiles) + " unchanged.");
 }
 
@@ -87,6 +108,8 @@ void printChangesAsJson(const Plan &plan, std::size_t count)
     ObjectBuilder changes;
     for (std::size_t i = 0; i < count; ++i)
         changes.set(plan.changes[i].path, ConfigValue::string(verbOf(plan.changes[i].action) + 'd'));
+    for (const std::string &path : plan.unreadable)
+        changes.set(path, ConfigValue::string("forbidden"));
     printBody(printIndented(std::move(changes).finish()));
 }
 
@@ -224,8 +247,10 @@ private:
             m_isUnknown = response.isRepeated && !isUnsafe;
             return isUnsafe;
         }
-        if (!response.warning.empty())
-            log("Warning: " + change.path + ": " + response.warning);
+        for (const std::string &warning : splitWarnings(response.warning)) {
+            if (!change.knownWarnings.contains(warning))
+                log("Warning: " + change.path + ": " + warning);
+        }
         if (!confirmCopies(response, m_nodes))
             m_exitCode = Failure;
         return true;
@@ -268,13 +293,32 @@ private:
 
 } // namespace
 
-std::optional<std::string> parsePrunedPrefix(std::string_view text)
+std::optional<std::string> parseNamePrefix(std::string_view text)
 {
     if (text == "/app" || text == "/app/" || text == "/app/*")
         return "";
     text.remove_prefix(text.starts_with("/app/") ? 5 : 0);
     text.remove_suffix(text.ends_with('*') ? 1 : 0);
     return isName(text) ? std::optional<std::string>(text) : std::nullopt;
+}
+
+int printFolderFile(const ApplyOptions &options, const std::string &name)
+{
+    const Folder folder = readFolders(options.folders, options.prefix);
+    if (reportFolderErrors(folder) != Success)
+        return WrongUsage;
+    for (const auto &[application, files] : folder.applications) {
+        const std::string stem = application.substr(options.prefix.size());
+        const std::string path = "/app/" + application;
+        const bool isConfig = name == stem || name == path || name == path + "/config";
+        const bool isSchema = name == stem + ".schema" || name == path + "/schema";
+        if (const FolderFile &file = isSchema ? files.schema : files.config; (isConfig || isSchema) && file.exists()) {
+            printBody(file.bytes);
+            return Success;
+        }
+    }
+    log("There is no file for " + name + ". For shop.yaml, write --print shop.");
+    return WrongUsage;
 }
 
 int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
@@ -284,8 +328,10 @@ int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
         return plan.exitCode == NoNode ? NoNode : WrongUsage;
     if (printsJson)
         printChangesAsJson(plan, plan.changes.size());
-    else if (!plan.changes.empty())
+    else if (!plan.changes.empty() || !plan.unreadable.empty())
         printPlan(plan);
+    if (!isPlanAcceptable(plan, options))
+        return WrongUsage;
     return plan.changes.empty() ? 0 : 1;
 }
 
@@ -294,10 +340,12 @@ int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
     Plan plan = planFolder(nodes, options);
     const std::size_t comparedNode = nodes.current;
     PlanWriter writer(nodes, plan, options, printsJson);
-    if (plan.exitCode == Success && !plan.changes.empty() && !writer.checkRights())
+    if (plan.exitCode == Success && plan.unreadable.empty() && !plan.changes.empty() && !writer.checkRights())
         plan.exitCode = Failure;
     if (plan.exitCode == Success && !printsJson)
         printPlan(plan);
+    if (plan.exitCode == Success && !isPlanAcceptable(plan, options))
+        plan.exitCode = Failure;
     if (plan.exitCode != Success || std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
         log("Nothing was written.");
         return plan.exitCode != Success ? plan.exitCode : Failure;

@@ -10,18 +10,25 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace nesoi
 {
 
 struct ApplyOptions {
-    std::string folder;
+    std::vector<std::string> folders; ///< The base comes first.
+    std::string prefix; ///< Comes before the name of each application
+    bool isStrict = false; ///< A warning is an error.
     PlanOptions plan;
     std::optional<RolloutOptions> rollout; ///< Nothing: changes are written at once.
 };
 
-/// Returns the beginning of names for a value of --prune such as /app/shop-. Returns nothing if it is invalid.
-std::optional<std::string> parsePrunedPrefix(std::string_view text);
+/// Returns the beginning of names for a value of --prune or --prefix such as /app/shop-. Returns nothing if it is
+/// invalid.
+std::optional<std::string> parseNamePrefix(std::string_view text);
+
+/// Prints a file as `apply` would store it. Returns the exit code. name: such as shop, shop.schema or /app/prod-shop.
+int printFolderFile(const ApplyOptions &options, const std::string &name);
 
 /// Prints how a folder differs from the cluster. Returns 0 if it does not, 1 if it does, and more after an error.
 int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson);

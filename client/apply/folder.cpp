@@ -3,7 +3,10 @@
 
 #include "apply/folder.h"
 #include "base/differences.h"
+#include "base/output.h"
 #include "base/progress.h"
+#include "config/editing.h"
+#include "config/encoding.h"
 #include "config/names.h"
 
 #include <algorithm>
@@ -12,6 +15,7 @@
 #include <set>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 namespace nesoi
 {
@@ -83,17 +87,28 @@ std::optional<Error> findMergeConflict(std::string_view bytes)
     return Error{SyntaxError::at(bytes, bytes.find('<', begin), "resolve this merge conflict.").message()};
 }
 
-void addFolderFile(Folder &folder, const FilePath &path, ConfigFormat format, const FilePath &workingTree)
+/// Gives a file its document, unless there is a problem.
+void parseFolderFile(Folder &folder, FolderFile &file, const std::optional<Error> &problem)
+{
+    Result<ConfigValue, Error> document = problem ? *problem : withConfigFile({}, file.bytes, file.format);
+    if (document)
+        file.document = *std::move(document);
+    else
+        folder.invalid.push_back({file.path + ": " + document.error().text});
+}
+
+void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &applications, const FilePath &path,
+                   ConfigFormat format, const FilePath &workingTree)
 {
     const bool isSchema = lowerCaseName(path.stem().extension()) == ".schema";
-    const std::string name = (isSchema ? path.stem().stem() : path.stem()).string();
+    const std::string name = folder.prefix + (isSchema ? path.stem().stem() : path.stem()).string();
     const auto refuse = [&](const std::string &why) { folder.unusable.push_back({path.string() + ": " + why}); };
     if (!isName(name))
         return refuse(
             "The name of an application must consist of 1 to 128 of the characters 0-9A-Za-z._-. Rename the file.");
     if (isSchema && format != ConfigFormat::Json && format != ConfigFormat::Yaml)
-        return refuse("A schema must be JSON or YAML, such as " + name + ".schema.json.");
-    FolderFile &file = isSchema ? folder.applications[name].schema : folder.applications[name].config;
+        return refuse("A schema must be JSON or YAML, such as " + name.substr(folder.prefix.size()) + ".schema.json.");
+    FolderFile &file = isSchema ? applications[name].schema : applications[name].config;
     if (file.exists())
         return refuse(file.path + " also defines /app/" + name + (isSchema ? "/schema" : "")
                       + ". Remove or rename one of the two files.");
@@ -103,40 +118,117 @@ void addFolderFile(Folder &folder, const FilePath &path, ConfigFormat format, co
     if (!bytes)
         return folder.unusable.push_back(bytes.error());
     file.bytes = *std::move(bytes);
-    const std::optional<Error> conflict = findMergeConflict(file.bytes);
-    Result<ConfigValue, Error> document = conflict ? *conflict : withConfigFile({}, file.bytes, format);
-    if (document)
-        file.document = *std::move(document);
-    else
-        folder.invalid.push_back({file.path + ": " + document.error().text});
+    parseFolderFile(folder, file, findMergeConflict(file.bytes));
 }
 
-} // namespace
-
-Folder readFolder(const std::string &path)
+/// Returns the files of one folder. Adds its other entries and its errors to `all`.
+std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::string &path, bool isOneOfSeveral)
 {
-    Folder folder;
     std::error_code error;
     std::set<FilePath> entries;
     for (std::filesystem::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error))
         entries.insert(entry->path());
     if (error) {
-        folder.unusable.push_back({"The folder " + path + " cannot be read: " + error.message() + '.'});
-        return folder;
+        all.unusable.push_back({"The folder " + path + " cannot be read: " + error.message() + '.'});
+        return {};
     }
+    std::map<std::string, FolderApplication> applications;
     const FilePath workingTree = workingTreeOf(path);
     Progress progress;
     for (const FilePath &entry : entries) {
         progress.show("reading " + entry.string());
         const bool isFolder = std::filesystem::is_directory(entry, error);
         const std::optional<ConfigFormat> format = formatOfFolderEntry(entry.filename());
+        const std::string slash = isFolder ? "/" : "";
+        const std::string name = entry.filename().string() + slash;
         if (format && !isFolder)
-            addFolderFile(folder, entry, *format, workingTree);
+            addFolderFile(all, applications, entry, *format, workingTree);
         else
-            folder.ignored.push_back(entry.filename().string() + (isFolder ? "/" : ""));
+            all.ignored.push_back({name, isOneOfSeveral ? entry.string() + slash : name});
+    }
+    return applications;
+}
+
+/// Other pairs, such as shop.yaml and shop.env, are more likely meant for two applications.
+bool canPatchFormat(ConfigFormat base, ConfigFormat patch)
+{
+    const auto isNested = [](ConfigFormat format) {
+        return format == ConfigFormat::Json || format == ConfigFormat::Yaml || format == ConfigFormat::Toml;
+    };
+    return base == patch || (isNested(base) && isNested(patch))
+        || (patch == ConfigFormat::Json && base != ConfigFormat::Text);
+}
+
+/// Returns the bytes of a configuration with a later file written into it.
+Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile &patch)
+{
+    if (!canPatchFormat(base.format, patch.format))
+        return Error{"The files have different formats, " + std::string(formatName(base.format)) + " and "
+                     + std::string(formatName(patch.format))
+                     + ". Use one format for both, or rename one of them if it belongs to another application."};
+    // In YAML, `port:80` is a string.
+    if (!memberOf(base.document, "config").children.empty() && !memberOf(patch.document, "config").text.empty())
+        return Error{patch.path + " has a single value instead of keys, so it would replace the whole configuration."};
+    const Result<ConfigFile, EditError> merged = mergeFiles(base.decoded(), patch.decoded());
+    if (!merged)
+        return Error{merged.error().detail};
+    return merged->bytes();
+}
+
+/// Only the values of a schema are stored, so JSON and YAML can be mixed.
+std::string mergeSchemas(const FolderFile &base, const FolderFile &patch)
+{
+    ConfigValue schema = memberOf(base.document, "config");
+    applyMergePatch(schema, memberOf(patch.document, "config"));
+    return printIndented(schema);
+}
+
+/// Writes the file of a later folder into `file`. The result is invalid if one of the two is.
+void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool isSchema)
+{
+    if (!later.exists())
+        return;
+    if (!file.exists()) {
+        file = std::move(later);
+        return;
+    }
+    FolderFile merged{.path = file.path + " + " + later.path, .format = isSchema ? ConfigFormat::Json : file.format};
+    if (file.isValid() && later.isValid()) {
+        Result<std::string, Error> bytes = isSchema ? mergeSchemas(file, later) : mergeConfigs(file, later);
+        if (bytes)
+            merged.bytes = *std::move(bytes);
+        parseFolderFile(folder, merged, bytes ? std::nullopt : std::optional(bytes.error()));
+    }
+    merged.sources = std::exchange(file.sources, {});
+    if (merged.sources.empty())
+        merged.sources.push_back(std::move(file));
+    merged.sources.push_back(std::move(later));
+    file = std::move(merged);
+}
+
+} // namespace
+
+ConfigFile FolderFile::decoded() const
+{
+    DecodedText text = decodeText(bytes);
+    return {format, text.encoding, std::move(text.text)};
+}
+
+Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix)
+{
+    Folder folder;
+    folder.prefix = prefix;
+    folder.isEnvironment = paths.size() > 1 || !prefix.empty();
+    for (const std::string &path : paths) {
+        for (auto &[name, later] : readOneFolder(folder, path, paths.size() > 1)) {
+            FolderApplication &files = folder.applications[name];
+            mergeFolderFile(folder, files.config, std::move(later.config), false);
+            mergeFolderFile(folder, files.schema, std::move(later.schema), true);
+        }
     }
     if (folder.applications.empty() && folder.unusable.empty())
-        folder.unusable.push_back({path + " has no file such as shop.yaml or shop.schema.json."});
+        folder.unusable.push_back({listOf(paths) + (paths.size() > 1 ? " have" : " has")
+                                   + " no file such as shop.yaml or shop.schema.json."});
     return folder;
 }
 

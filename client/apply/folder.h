@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/document.h"
+#include "config/configfile.h"
 #include "config/format.h"
 #include "config/value.h"
 
@@ -16,13 +17,15 @@ namespace nesoi
 
 /// A configuration or a schema in a folder.
 struct FolderFile {
-    std::string path; ///< For messages; empty if there is no such file
+    std::string path; ///< For messages, such as "base/shop.yaml + prod/shop.yaml"; empty if there is no such file
     std::string bytes{};
     ConfigFormat format = ConfigFormat::Json;
     ConfigValue document{}; ///< Has `config` and `config_file`. It is null if the file is missing or invalid.
+    std::vector<FolderFile> sources{}; ///< The files from which it was merged; empty if it is a single one
 
     [[nodiscard]] bool exists() const { return !path.empty(); }
     [[nodiscard]] bool isValid() const { return document.type == ConfigValue::Type::Object; }
+    [[nodiscard]] ConfigFile decoded() const;
 };
 
 struct FolderApplication {
@@ -30,15 +33,24 @@ struct FolderApplication {
     FolderFile schema;
 };
 
-/// The files of `nesoi apply`: shop.yaml is the configuration of the application "shop", shop.schema.json its schema.
-struct Folder {
-    std::map<std::string, FolderApplication> applications; ///< By their names
-    std::vector<std::string> ignored; ///< Names of the other entries. Those of folders end with a slash.
-    std::vector<Error> unusable; ///< Files that cannot be read or have wrong names
-    std::vector<Error> invalid; ///< Files with syntax errors
+/// An entry of a folder that is neither a configuration nor a schema.
+struct IgnoredEntry {
+    std::string name; ///< That of a subfolder ends with a slash.
+    std::string shown; ///< For messages: with its folder if there are several
 };
 
-/// Reads and parses the files of a folder, but not those of its subfolders.
-Folder readFolder(const std::string &path);
+/// The files of `nesoi apply`: shop.yaml is the configuration of the application "shop", shop.schema.json its schema.
+struct Folder {
+    std::map<std::string, FolderApplication> applications; ///< By their names, which begin with the prefix
+    std::string prefix;
+    bool isEnvironment = false; ///< It has a prefix, or was merged from several folders.
+    std::vector<IgnoredEntry> ignored;
+    std::vector<Error> unusable; ///< Files that cannot be read or have wrong names
+    std::vector<Error> invalid; ///< Files with syntax errors, and those that cannot be merged
+};
+
+/// Reads and parses the files of folders, but not those of their subfolders. A file of a later folder is a merge patch
+/// on the earlier one with its name. prefix: comes before each name.
+Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix);
 
 } // namespace nesoi

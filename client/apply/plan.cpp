@@ -2,13 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "apply/plan.h"
+#include "apply/folderwarnings.h"
 #include "apply/schemabridge.h"
 #include "base/apipath.h"
 #include "base/differences.h"
+#include "base/newfile.h"
 #include "base/output.h"
 #include "base/progress.h"
 #include "config/configfile.h"
 #include "config/names.h"
+#include "config/warnings.h"
 #include "net/refusal.h"
 
 #include <algorithm>
@@ -36,7 +39,7 @@ struct StoredResource {
 /// All that is known about one name.
 struct ComparedApplication {
     std::string name;
-    const FolderApplication &files;
+    FolderApplication files;
     StoredResource stored;
     StoredResource storedSchema;
     ConfigValue document{}; ///< The application with its new file; null if it stays as it is
@@ -62,6 +65,25 @@ PlannedChange changeOf(const StoredResource &stored, const FolderFile &file)
             .file = file.path};
 }
 
+/// Returns the prefixes of other environments that begin like that of the folder, such as "prod-eu-" beside "prod-".
+/// They show in names that have no file, but end with the name of one. names: all that --prune covers.
+std::set<std::string> findOtherEnvironments(const Folder &folder, const std::set<std::string> &names)
+{
+    const auto isSeparator = [](char c) { return c == '-' || c == '.' || c == '_'; };
+    const bool needsSeparator = folder.prefix.empty() || isSeparator(folder.prefix.back());
+    std::set<std::string> prefixes;
+    for (const std::string &name : names) {
+        if (!folder.isEnvironment || folder.applications.contains(name))
+            continue;
+        for (std::size_t size = folder.prefix.size() + 1; size < name.size(); ++size) {
+            if ((!needsSeparator || isSeparator(name[size - 1]))
+                && folder.applications.contains(folder.prefix + name.substr(size)))
+                prefixes.insert(name.substr(0, size));
+        }
+    }
+    return prefixes;
+}
+
 class Planner
 {
 public:
@@ -75,6 +97,7 @@ public:
     Plan run() &&
     {
         std::set<std::string> names = m_options.prunedPrefix ? listPrunedNames() : std::set<std::string>();
+        spareOtherEnvironments(names);
         for (const auto &[name, files] : m_folder.applications)
             names.insert(name);
         std::size_t done = 0;
@@ -116,6 +139,21 @@ private:
         return names;
     }
 
+    void spareOtherEnvironments(std::set<std::string> &names)
+    {
+        for (const std::string &prefix : findOtherEnvironments(m_folder, names)) {
+            std::vector<std::string> spared;
+            for (auto name = names.lower_bound(prefix); name != names.end() && name->starts_with(prefix);) {
+                if (!m_folder.applications.contains(*name))
+                    spared.push_back("/app/" + *name);
+                name = names.erase(name);
+            }
+            if (!spared.empty())
+                log("--prune leaves " + listOf(spared) + " alone, because " + prefix
+                    + " looks like the prefix of another environment. If it is none, use nesoi delete.");
+        }
+    }
+
     void compare(const std::string &name)
     {
         static const FolderApplication none;
@@ -129,8 +167,23 @@ private:
         if (files.schema.exists() && !files.schema.isValid())
             return;
         ComparedApplication application{name, files, {"/app/" + name}, {"/app/" + name + "/schema"}};
-        if (fetch(application.stored) && fetch(application.storedSchema))
-            plan(application);
+        if (!fetch(application.stored) || !fetch(application.storedSchema))
+            return;
+        keepPresentFormat(application.files.config, application.stored.value);
+        plan(application);
+    }
+
+    /// A file such as db.conf gets the application's format if it is valid in it.
+    void keepPresentFormat(FolderFile &file, const ConfigValue &stored)
+    {
+        if (!file.exists() || !hasUnknownExtension(file.path))
+            return;
+        file.format = formatOfNewFile(file.path, file.bytes, stored);
+        file.document = *withConfigFile({}, file.bytes, file.format);
+        if (!describeLostKeys(file.path, file.bytes, stored).empty())
+            warn(file.path
+                 + " has no keys in the application's present format, so `config` becomes a plain text. To see the "
+                   "error, give the file the extension of that format.");
     }
 
     void plan(ComparedApplication &application)
@@ -145,6 +198,10 @@ private:
         const bool changesSchema = printCompact(application.schema) != printCompact(application.storedSchema.value);
         if (schema.exists() && application.schema.type == ConfigValue::Type::Null)
             return fail(schema.path + ": A schema must be an object, true or false.");
+        const FolderWarnings warnings = findFolderWarnings(config, application.schema);
+        m_knownWarnings = warnings.ofNode;
+        for (const std::string &line : warnings.lines)
+            warn(line);
         const bool changesConfig = config.exists() && !hasSameFile(application.stored.value, config);
         m_plan.unchangedFiles
             += (config.exists() && !changesConfig ? 1U : 0U) + (schema.exists() && !changesSchema ? 1U : 0U);
@@ -158,7 +215,7 @@ private:
         }
         if (changesConfig && changesSchema)
             planBoth(application);
-        else if (changesConfig && accept(config.path, checkFile(application)))
+        else if (changesConfig && acceptResult(config.path, checkFile(application)))
             m_plan.changes.push_back(configChange(application));
         else if (changesSchema)
             planSchema(application, deletes);
@@ -178,7 +235,7 @@ private:
         if (!schema.exists())
             return;
         const HttpResponse response = checkSchema(application.name, application.schema);
-        if (deletes ? acceptUnlessInvalid(schema.path, response) : accept(schema.path, response))
+        if (deletes ? acceptUnlessInvalid(schema.path, response) : acceptResult(schema.path, response))
             (deletes ? m_deletions : m_plan.changes).push_back(schemaChange(application));
     }
 
@@ -187,7 +244,7 @@ private:
     {
         const auto &[config, schema] = application.files;
         const HttpResponse both = checkBoth(application, application.schema);
-        if (!accept(hasProblemType(both, "bad-schema") ? schema.path : config.path, both))
+        if (!acceptResult(hasProblemType(both, "bad-schema") ? schema.path : config.path, both))
             return;
         // The configuration goes first if it can, so that a rollout that is taken back leaves nothing behind.
         const HttpResponse configFirst = checkFile(application);
@@ -219,29 +276,33 @@ private:
     {
         if (file.exists() || !stored.exists() || !m_options.prunedPrefix || !name.starts_with(*m_options.prunedPrefix))
             return false;
-        const auto ignored = std::ranges::find_if(m_folder.ignored, [&](const std::string &entry) {
+        const auto ignored = std::ranges::find_if(m_folder.ignored, [&](const IgnoredEntry &other) {
+            const std::string entry = m_folder.prefix + other.name;
             const std::string stem = std::filesystem::path(entry).stem().string();
             return entry == name + '/' || entry == name + suffix || (stem == name + suffix && !entry.ends_with(".md"));
         });
         if (ignored == m_folder.ignored.end())
             return true;
         m_progress.clear();
-        log(stored.path + " is not deleted, because the ignored " + *ignored + " may be meant for it.");
+        log(stored.path + " is not deleted, because the ignored " + ignored->shown + " may be meant for it.");
         return false;
     }
 
-    [[nodiscard]] PlannedChange configChange(const ComparedApplication &application) const
+    PlannedChange configChange(const ComparedApplication &application)
     {
         const FolderFile &file = application.files.config;
         PlannedChange change = changeOf(application.stored, file);
         change.body = file.bytes;
         change.format = file.format;
+        change.knownWarnings = m_knownWarnings;
         change.differences
             = describeDifferences(application.stored.value, application.document,
                                   {m_options.showsSecrets, {application.storedSchema.value, application.schema}});
         const std::optional<EffectiveFile> before = effectiveFile(application.stored.value);
-        if (file.bytes.empty() && before)
+        if (file.bytes.empty() && before) {
             change.differences.emplace_back("Warning: the file is empty.");
+            m_plan.hasWarnings = true;
+        }
         change.leavesJson = before && before->file.format == ConfigFormat::Json && file.format != ConfigFormat::Json;
         return change;
     }
@@ -252,6 +313,7 @@ private:
         if (change.action == PlannedChange::Action::Delete)
             return change;
         change.body = printCompact(application.schema);
+        change.knownWarnings = m_knownWarnings;
         change.differences
             = describeSchemaDifferences(application.storedSchema.value, application.schema, m_options.showsSecrets);
         if (change.differences.empty())
@@ -264,6 +326,13 @@ private:
         HttpResponse response = send(comparisonRequest(resource.path));
         if (hasProblemType(response, "not-found") && !isUnknownRoute(response))
             return true;
+        if (hasProblemType(response, "forbidden")) {
+            m_progress.clear();
+            log(resource.path + ':');
+            logRefusal(response);
+            m_plan.unreadable.push_back("/app/" + nameInPath(resource.path));
+            return false;
+        }
         if (!accept(resource.path, response))
             return false;
         resource.value = parseResponse(response.body);
@@ -316,6 +385,23 @@ private:
         return response.status == 200;
     }
 
+    /// Like accept(), for the check of what an application will be in the end. Logs the node's further warnings.
+    bool acceptResult(const std::string &subject, const HttpResponse &response)
+    {
+        for (const std::string &warning : splitWarnings(response.warning)) {
+            if (m_knownWarnings.insert(warning).second)
+                warn((subject + ": ").append(warning));
+        }
+        return accept(subject, response);
+    }
+
+    void warn(const std::string &line)
+    {
+        m_progress.clear();
+        log("Warning: " + line);
+        m_plan.hasWarnings = true;
+    }
+
     /// Like accept(), but also accepts that a configuration violates a schema.
     bool acceptUnlessInvalid(const std::string &subject, const HttpResponse &response)
     {
@@ -348,6 +434,7 @@ private:
     Progress m_progress;
     Plan m_plan;
     std::vector<PlannedChange> m_deletions; ///< They come last, so that a failure deletes nothing.
+    std::set<std::string> m_knownWarnings; ///< PlannedChange::knownWarnings of the present application
     bool m_isHopeless = false;
 };
 

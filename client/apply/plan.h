@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,7 @@ struct PlannedChange {
     std::string body{};
     std::optional<ConfigFormat> format{}; ///< Only a configuration has one.
     std::vector<std::string> differences{};
+    std::set<std::string> knownWarnings{}; ///< Those of a node that the plan has logged already, in its own words
     bool leavesJson = false; ///< Compat(0.1.0): The configuration was JSON, which is all that its hosts deliver.
 
     /// Only for a schema that needs bridgeSchemas(). The bridge is written before the preceding change, which is that
@@ -37,6 +39,9 @@ struct PlannedChange {
 struct Plan {
     std::vector<PlannedChange> changes; ///< In an order in which a node accepts them
     std::size_t unchangedFiles = 0;
+    std::vector<std::string>
+        unreadable; ///< Paths of the applications that are missing, since the token cannot read them
+    bool hasWarnings = false;
     ExitCode exitCode = Success; ///< Otherwise the errors were logged, and the changes are incomplete.
 };
 
@@ -45,7 +50,7 @@ struct PlanOptions {
     bool showsSecrets = false;
 };
 
-/// Compares a folder with the cluster, and lets a node check each change. Writes nothing. Logs all errors.
+/// Compares a folder with the cluster, and lets a node check each change. Writes nothing. Logs all errors and warnings.
 Plan makePlan(Nodes &nodes, const Folder &folder, const PlanOptions &options);
 
 /// Compat(0.1.0): Like sendAndWait(), but goes on to the next node if one is too old to know the path.

@@ -43,6 +43,7 @@ Command makeApplyCommand(CommonOptions &common)
     });
     command.examples = {
         {"Write the files that differ", "nesoi apply config --reason \"release 12\""},
+        {"Write a base with the values of one environment", "nesoi apply base production --prefix prod-"},
         {"Roll out each change in steps", "nesoi apply config --rollout --bake 2m"},
     };
     command.run = [options, &common] { return runApply(common, *options); };

@@ -14,8 +14,10 @@ foreach(case
     ConsulImport
     DirectWrites
     Editing
+    Environments
     FileWarnings
     FishCompletion
+    FolderWarnings
     Members
     NodeChoice
     Offers
@@ -27,6 +29,7 @@ foreach(case
     RolloutBatches
     RolloutFailures
     Setting
+    SettingFiles
     Slips
     StaleMarks
     StaleNodes

@@ -66,14 +66,27 @@ std::optional<Error> readReason(std::string &reason)
 }
 
 /// Replaces the value of --prune by the beginning of the names.
-std::optional<Error> readPrunedPrefix(std::optional<std::string> &prefix)
+std::optional<Error> readEnvironmentPrefix(std::string &prefix)
+{
+    const std::string name = parseNamePrefix(prefix).value_or("");
+    if (!prefix.empty() && name.empty())
+        return wrongValue("--prefix needs the beginning of a name, such as prod-", prefix);
+    prefix = name;
+    return std::nullopt;
+}
+
+/// environment: the value of --prefix.
+std::optional<Error> readPrunedPrefix(std::optional<std::string> &prefix, const std::string &environment)
 {
     if (!prefix)
         return std::nullopt;
     const std::string given = *prefix;
-    prefix = parsePrunedPrefix(given);
+    prefix = parseNamePrefix(given);
     if (!prefix)
         return wrongValue("--prune needs a path prefix, such as /app/shop-, or /app/ for all applications", given);
+    if (!prefix->starts_with(environment))
+        return Error{"--prune " + given + " could delete the applications of other environments. With --prefix "
+                     + environment + ", use --prune /app/" + environment + '.'};
     return std::nullopt;
 }
 
@@ -251,14 +264,21 @@ std::vector<Option> folderOptions(ApplyOptions &options)
 {
     return {
         {"FOLDER",
-         &options.folder,
-         "A folder in which shop.yaml defines /app/shop,\nand shop.schema.json defines its schema",
+         &options.folders,
+         "A folder in which shop.yaml defines /app/shop,\nand shop.schema.json defines its schema. A file in\n"
+         "a later folder is merged into the earlier one",
          {Completion::Kind::Folders}},
+        {.synopsis = "--prefix PREFIX",
+         .target = &options.prefix,
+         .help = "Comes before each name: with prod-, shop.yaml\ndefines /app/prod-shop",
+         .refusesEmptyValue = true,
+         .check = [&options] { return readEnvironmentPrefix(options.prefix); }},
         {.synopsis = "--prune PREFIX",
          .target = &options.plan.prunedPrefix,
          .help = "Also deletes applications and schemas that have\nthis prefix, such as /app/shop-, but no file",
          .completion = {Completion::Kind::Paths, {"/app/*"}},
-         .check = [&options] { return readPrunedPrefix(options.plan.prunedPrefix); }},
+         .check = [&options] { return readPrunedPrefix(options.plan.prunedPrefix, options.prefix); }},
+        {"--strict", &options.isStrict, "Fails if there is a warning about a file"},
     };
 }
 

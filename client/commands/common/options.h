@@ -45,7 +45,7 @@ Option formatOption(std::string &format, const std::string &defaultHelp, std::st
 std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &needs);
 /// Returns --rollout and rolloutOptions(), for a command that changes one application. Put them after copiesOption().
 std::vector<Option> optionalRolloutOptions(bool &rollsOut, RolloutOptions &options);
-/// Returns FOLDER and --prune.
+/// Returns FOLDER, --prefix, --prune and --strict.
 std::vector<Option> folderOptions(ApplyOptions &options);
 
 std::vector<Option> joinOptions(std::initializer_list<std::vector<Option>> groups);

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "apply/folder.h"
+#include "config/value.h"
+
+#include <set>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+struct FolderWarnings {
+    std::vector<std::string> lines; ///< Such as "base/shop.yaml: Line 3…"
+    std::set<std::string> ofNode; ///< What a node says about the merged file. `lines` covers it.
+};
+
+/// Returns the warnings about a configuration, each with the line of the file that the user has written. Only a warning
+/// that results from merging names a line of the merged file. schema: null if there is none.
+[[nodiscard]] FolderWarnings findFolderWarnings(const FolderFile &file, const ConfigValue &schema);
+
+} // namespace nesoi
