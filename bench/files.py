@@ -2,7 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Measures what a YAML file costs beside the same data as JSON, and an ordinary PUT beside another nesoid.
+"""Measures what a YAML file costs beside the same data as JSON, what setting one value costs beside storing the file,
+and an ordinary PUT beside another nesoid.
 
 Exit status: 0 if all requirements are met, 1 otherwise.
 """
@@ -25,6 +26,18 @@ from servers import BenchError, Nesoid
 SOURCE = Path(__file__).resolve().parent.parent
 WRITES = 41
 ROUNDS = 9
+EDITS = 11
+# For each format: one of the many entries of a file, and the patch that sets a value in it. NAME and 20 are replaced.
+NESTED_PATCH = '{"NAME": {"pool": {"max": 20}}}'
+ENTRIES = {
+    "json": ('  "NAME": {\n    "url": "http://NAME.example/",\n    "pool": {"max": 20, "load": 0.75}\n  },\n',
+             NESTED_PATCH),
+    "yaml": ("NAME:\n  url: http://NAME.example/ # internal\n  pool:\n    max: 20\n    load: 0.75\n", NESTED_PATCH),
+    "toml": ('[NAME]\nurl = "http://NAME.example/" # internal\npool = {max = 20, load = 0.75}\n', NESTED_PATCH),
+    "properties": ("NAME.url=http://NAME.example/\nNAME.max=20\nNAME.load=0.75\n", '{"NAME.max": "20"}'),
+    "env": ("NAME_URL=http://NAME.example/\nNAME_MAX=20\nNAME_LOAD=0.75\n", '{"NAME_MAX": "20"}'),
+    "ini": ("[NAME]\nurl = http://NAME.example/\nmax = 20\nload = 0.75\n", '{"NAME": {"max": "20"}}'),
+}
 NOISE = 0.05  # Two runs of the same program differ by about this much.
 
 
@@ -83,6 +96,35 @@ def measure_files(program: str, work: str, load: str) -> list[bool]:
         ("1 MB and 100 kB of YAML, MB", large_mb, small_mb, 12))]
 
 
+def file_and_patch(format_name: str, size: int) -> tuple[Request, Request]:
+    """Returns the write of a file of this size, and a patch of one value in its middle."""
+    entry, patch = ENTRIES[format_name]
+    names = [f"service_{number:05}" for number in range(size // len(entry.replace("NAME", "service_00000")))]
+    text = "".join(entry.replace("NAME", name) for name in names)
+    if format_name == "json":
+        text = "{\n" + text.removesuffix(",\n") + "\n}\n"
+    patch = patch.replace("20", "30").replace("NAME", names[len(names) // 2])
+    return (Request("PUT", f"/app/s{size}/config?format={format_name}", text.encode(), "application/octet-stream"),
+            Request("PATCH", f"/app/s{size}", b'{"config": %s}' % patch.encode(), "application/merge-patch+json"))
+
+
+def measure_edits(program: str, work: str, load: str) -> list[bool]:
+    results = []
+    for name in ENTRIES:
+        store, patch = file_and_patch(name, 1_000_000)
+        requests = (*file_and_patch(name, 100_000), store, patch)
+        with new_node(program, work) as node:
+            rounds = [[milliseconds(node, request) for request in requests] for _ in range(EDITS)]
+            stored = json.loads(node.ask(Request("GET", patch.path)))["config_file"]["text"].encode()
+        if sum(old != new for old, new in zip(store.body, stored)) != 1 or len(stored) != len(store.body):
+            raise BenchError(f"The patch has not changed exactly one digit of the {name} file.")
+        _, small_ms, store_ms, large_ms = (median(times) for times in zip(*rounds))
+        for what, base, limit in ("storing it", store_ms, 3), ("in 100 kB", small_ms, 12):
+            results.append(show(f"A value in 1 MB of {name}, and {what}, ms, {load}", large_ms, base, f"≤ {limit}",
+                                large_ms <= limit * base))
+    return results
+
+
 def put_rate(program: str, work: str) -> float:
     node = new_node(program, work)
     requests = Path(work, "requests")
@@ -117,6 +159,7 @@ def main() -> int:
         with tempfile.TemporaryDirectory(dir=SOURCE / "build") as work:
             with busy_cores() if load == "busy" else nullcontext():
                 results += measure_files(program, work, load)
+                results += measure_edits(program, work, load)
                 if arguments.baseline:
                     results.append(measure_put(program, str(arguments.baseline.resolve()), work, load))
     return 0 if all(results) else 1
