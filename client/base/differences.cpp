@@ -6,6 +6,7 @@
 #include "config/configfile.h"
 #include "config/difference.h"
 #include "config/encoding.h"
+#include "config/filecomparison.h"
 #include "config/secrets.h"
 
 #include <algorithm>
@@ -19,8 +20,8 @@ namespace nesoi
 namespace
 {
 
-constexpr std::size_t maxShownCharacters = 160; ///< Of one value or line
-constexpr std::size_t shownContext = 40; ///< Characters before the first difference of a shortened value
+constexpr std::size_t maxShownCharacters = 160; ///< Of one value or line, unless more of it differs
+constexpr std::size_t shownContext = 40; ///< Characters around the differences of a shortened value
 
 /// Returns whether a character controls the terminal or the direction of text, or is invisible.
 bool needsEscape(char32_t c)
@@ -29,16 +30,20 @@ bool needsEscape(char32_t c)
         || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2060 && c <= 0x2069) || c == 0xfeff;
 }
 
-/// Returns a text for the terminal. If it is too long, returns the part where it begins to differ from the other one.
+/// Returns a text for the terminal. If it is long, leaves out the beginning and the end that the other one has, too.
 std::string shownPart(std::string_view text, std::string_view other = {})
 {
     const std::u32string characters = toUtf32(text);
     const std::u32string others = toUtf32(other);
     const auto same = static_cast<std::size_t>(std::ranges::mismatch(characters, others).in1 - characters.begin());
+    const auto differencesEnd = static_cast<std::size_t>(
+        characters.rend()
+        - std::mismatch(characters.rbegin(), characters.rend(), others.rbegin(), others.rend()).first);
     const bool isLong = characters.size() > maxShownCharacters;
     const std::size_t begin = isLong && text != other && same > 2 * shownContext ? same - shownContext : 0;
+    const std::size_t end = std::max(begin + maxShownCharacters, differencesEnd + shownContext);
     std::string shown = begin > 0 ? "…" : "";
-    for (const char32_t character : characters.substr(begin, maxShownCharacters)) {
+    for (const char32_t character : characters.substr(begin, end - begin)) {
         if (needsEscape(character)) {
             std::array<char, 16> escape{};
             std::snprintf(escape.data(), escape.size(), "\\u%04x", static_cast<unsigned>(character));
@@ -47,9 +52,10 @@ std::string shownPart(std::string_view text, std::string_view other = {})
             appendUtf8(shown, character);
         }
     }
-    if (begin + maxShownCharacters < characters.size())
+    if (end < characters.size())
         shown += "…";
-    return isLong ? shown + " (" + std::to_string(characters.size()) + " characters)" : shown;
+    return begin > 0 || end < characters.size() ? shown + " (" + std::to_string(characters.size()) + " characters)"
+                                                : shown;
 }
 
 /// prefix: stands before each key.
@@ -60,7 +66,9 @@ void appendDifferences(std::vector<std::string> &lines, const std::vector<Config
         const std::string key = prefix + shownPart(difference.key);
         const std::string before = shownPart(difference.before.value_or(""), difference.after.value_or(""));
         const std::string after = shownPart(difference.after.value_or(""), difference.before.value_or(""))
-            + (difference.before == difference.after ? " (a secret differs)" : "");
+            + (difference.before == difference.after ? " (a secret differs)"
+                   : difference.changesSecret        ? " (a secret differs, too)"
+                                                     : "");
         const auto append = [&](const std::string &place, const std::string &text) {
             std::string line = key;
             line.append(key.empty() || place.empty() ? "" : ", ").append(place);
@@ -91,25 +99,29 @@ ConfigValue otherMembersOf(const ConfigValue &document)
     return others;
 }
 
-bool areTextsWithSameLines(const ConfigFile &before, const ConfigFile &after)
+std::string_view nameOfLineEnds(const ConfigFile &file)
 {
-    return before.format == ConfigFormat::Text && after.format == ConfigFormat::Text
-        && linesOfText(before.text) == linesOfText(after.text);
+    const LineEnds ends = lineEndsOf(file.text);
+    return ends == LineEnds::Mixed ? "mixed" : ends == LineEnds::CrLf ? "CRLF" : "LF";
 }
 
-/// Describes what differs between two files, apart from their values.
-void appendFileDifferences(std::vector<std::string> &lines, const EffectiveFile &before, const EffectiveFile &after)
+/// Describes what differs between two files, apart from their values and lines.
+void appendFileDifferences(std::vector<std::string> &lines, const FileComparison &comparison, const ConfigFile &before,
+                           const ConfigFile &after)
 {
     const auto append = [&lines](std::string what, std::string_view from, std::string_view to) {
-        if (from != to)
-            lines.push_back(what.append(" changes from ").append(from).append(" to ").append(to).append("."));
+        lines.push_back(what.append(" changes from ").append(from).append(" to ").append(to).append("."));
     };
-    const auto lineEnds
-        = [](const ConfigFile &file) { return file.text.find("\r\n") == std::string::npos ? "LF" : "CRLF"; };
-    append("The format", formatName(before.file.format), formatName(after.file.format));
-    append("The encoding", encodingName(before.file.encoding), encodingName(after.file.encoding));
-    append("The line ending", lineEnds(before.file), lineEnds(after.file));
-    if (lines.empty() && before.file.text != after.file.text)
+    if (comparison.changesFormat)
+        append("The format", formatName(before.format), formatName(after.format));
+    if (comparison.changesEncoding)
+        append("The encoding", encodingName(before.encoding), encodingName(after.encoding));
+    if (comparison.changesLineEnds)
+        append("The line ending", nameOfLineEnds(before), nameOfLineEnds(after));
+    if (comparison.changesLastLineEnd)
+        lines.push_back(std::string("The line break at the end is ")
+                        + (after.text.ends_with('\n') ? "added." : "removed."));
+    if (comparison.isEmpty() && before.text != after.text)
         lines.emplace_back("Only comments or layout differ.");
 }
 
@@ -136,14 +148,17 @@ std::vector<std::string> describeDifferences(const ConfigValue &before, const Co
     const Secrets *secrets = options.showsSecrets ? nullptr : &found;
 
     std::vector<std::string> lines;
-    const std::optional<EffectiveFile> fileBefore = effectiveFile(before);
-    const std::optional<EffectiveFile> fileAfter = effectiveFile(after);
-    if (!fileBefore || !fileAfter || !areTextsWithSameLines(fileBefore->file, fileAfter->file))
-        appendDifferences(lines, findDifferences(before.find("config"), after.find("config"), secrets));
-    if (fileBefore && fileAfter)
-        appendFileDifferences(lines, *fileBefore, *fileAfter);
+    const ConfigComparison comparison = compareConfigs(before, after, !options.showsSecrets, options.schemas);
+    appendDifferences(lines, comparison.files.values);
+    appendDifferences(lines, comparison.files.lines);
+    if (comparison.before && comparison.after)
+        appendFileDifferences(lines, comparison.files, *comparison.before, *comparison.after);
+    if (comparison.hasContradiction)
+        lines.emplace_back("Warning: in one of the two versions, `config` has other values than the file. Its schema "
+                           "was checked only against `config`.");
+    appendDifferences(lines, comparison.config, "(config) ");
     appendDifferences(lines, findDifferences(&othersBefore, &othersAfter, secrets),
-                      fileBefore || fileAfter ? "(document) " : "");
+                      comparison.before || comparison.after ? "(document) " : "");
     return lines;
 }
 

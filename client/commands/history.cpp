@@ -53,6 +53,7 @@ private:
     [[nodiscard]] std::string listPath(const std::string &parameters) const;
     std::optional<ConfigValue> fetchVersion(const std::string &path, const std::string &etag);
     std::optional<Texts> fetchTexts(const ConfigValue &entry);
+    const ResourceChanges &changesOf(const std::string &path);
     std::string summarize(const ConfigValue &entry);
     void printEntries(const ConfigValue &entries);
     void printDifferences(const ConfigValue &entries);
@@ -61,6 +62,7 @@ private:
     const HistoryOptions &m_options;
     bool m_isSingle; ///< The path names one resource.
     EventLoop m_loop;
+    std::map<std::string, ResourceChanges> m_changes; ///< By path
     std::pair<std::string, ConfigValue> m_lastVersion; ///< Its path and text. The next entry usually needs it again.
     std::optional<HttpResponse> m_failure; ///< The first request for a text that has failed, other than with 404
 };
@@ -127,6 +129,13 @@ std::optional<HistoryCommand::Texts> HistoryCommand::fetchTexts(const ConfigValu
     return Texts(*std::move(before), *std::move(after));
 }
 
+const ResourceChanges &HistoryCommand::changesOf(const std::string &path)
+{
+    return m_changes
+        .try_emplace(path, m_common.nodes, path, m_options.showsSecrets, ResourceChanges::Schemas::WithHistory)
+        .first->second;
+}
+
 /// Returns the first keys that have changed, or else the event.
 std::string HistoryCommand::summarize(const ConfigValue &entry)
 {
@@ -135,7 +144,7 @@ std::string HistoryCommand::summarize(const ConfigValue &entry)
     const std::optional<Texts> texts = event == "replaced" ? fetchTexts(entry) : std::nullopt;
     if (!texts)
         return event;
-    const std::vector<std::string> keys = changedKeys(entryText(entry, "path"), texts->first, texts->second);
+    const std::vector<std::string> keys = changesOf(entryText(entry, "path")).changedKeys(texts->first, texts->second);
     if (keys.empty())
         return "no value";
     std::string summary;
@@ -163,7 +172,6 @@ void HistoryCommand::printEntries(const ConfigValue &entries)
 
 void HistoryCommand::printDifferences(const ConfigValue &entries)
 {
-    std::map<std::string, ResourceChanges> changes;
     for (const ConfigValue &entry : entries.children) {
         const std::string path = entryText(entry, "path");
         const std::vector<std::string> origin = originOf(entry);
@@ -178,9 +186,7 @@ void HistoryCommand::printDifferences(const ConfigValue &entries)
             printLines({"  The differences are unknown, because one of the two versions is missing."});
             continue;
         }
-        const ResourceChanges &ofPath
-            = changes.try_emplace(path, m_common.nodes, path, m_options.showsSecrets).first->second;
-        for (const std::string &line : ofPath.describe(texts->first, texts->second))
+        for (const std::string &line : changesOf(path).describe(texts->first, texts->second))
             printLines({"  " + line});
     }
 }

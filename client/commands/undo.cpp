@@ -69,7 +69,6 @@ private:
     [[nodiscard]] bool hasEarlierText(const HttpResponse &current) const;
     [[nodiscard]] int reportMissingVersion(bool exists) const;
     bool checkLastRollout(const HttpResponse &current);
-    [[nodiscard]] bool canBeRolledOut(const HttpResponse &current) const;
     int rollOut(const HttpResponse &current);
     HttpResponse write(const HttpResponse &current);
     int store(const HttpResponse &current);
@@ -108,13 +107,14 @@ int UndoCommand::run()
         const std::optional<std::string> version = versionName(m_earlier.etag);
         m_common.nodes.reason = version ? "Undo: back to " + *version : "Undo";
     }
-    if (m_options.rollsOut && !canBeRolledOut(current))
+    if (m_options.rollsOut && !canBeRolledOut(parseResponse(current.body), parseResponse(m_earlier.body)))
         return Failure;
     if (m_options.rollsOut && !m_options.isDryRun)
         return rollOut(current);
     if (!m_common.printsJson) {
-        printLines(ResourceChanges(m_common.nodes, m_path, m_options.showsSecrets)
-                       .describe(exists ? parseResponse(current.body) : ConfigValue(), parseResponse(m_earlier.body)));
+        printLines(
+            ResourceChanges(m_common.nodes, m_path, m_options.showsSecrets, ResourceChanges::Schemas::WithHistory)
+                .describe(exists ? parseResponse(current.body) : ConfigValue(), parseResponse(m_earlier.body)));
     }
     if (!m_options.isDryRun)
         return store(current);
@@ -158,23 +158,6 @@ bool UndoCommand::checkLastRollout(const HttpResponse &current)
           "To roll back the rollout: nesoi rollout "
         + m_path + " --abort. To return to an earlier version, name it: nesoi undo " + m_path + " VERSION");
     return false;
-}
-
-/// Logs why not.
-bool UndoCommand::canBeRolledOut(const HttpResponse &current) const
-{
-    const auto otherFields = [](const HttpResponse &response) {
-        ConfigValue document = parseResponse(response.body);
-        document.remove("config");
-        if (hasFileMarker(memberOf(document, "config_file")))
-            document.remove("config_file");
-        return document;
-    };
-    const std::vector<std::string> keys = changedKeys(m_path, otherFields(current), otherFields(m_earlier));
-    if (!keys.empty())
-        log("A rollout changes only the configuration, but that version also differs in " + listOf(keys)
-            + ". To restore all of it at once, leave out --rollout.");
-    return keys.empty();
 }
 
 int UndoCommand::rollOut(const HttpResponse &current)

@@ -5,8 +5,11 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
+#include "config/filecomparison.h"
 
+#include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -16,11 +19,17 @@ namespace nesoi
 namespace
 {
 
+/// Marks all that a schema could mark.
+constexpr std::string_view unknownSchema
+    = R"({"additionalProperties": {"writeOnly": true}, "items": {"writeOnly": true}})";
+
+/// A secret counts as one key, because the keys below it can be secrets, too.
 void collectChangedKeys(const std::string &key, const ConfigValue *before, const ConfigValue *after,
-                        std::vector<std::string> &keys)
+                        const Secrets &secrets, std::vector<std::string> &keys)
 {
-    const auto isObject
-        = [](const ConfigValue *value) { return value != nullptr && value->type == ConfigValue::Type::Object; };
+    const auto isObject = [&secrets](const ConfigValue *value) {
+        return value != nullptr && value->type == ConfigValue::Type::Object && !secrets.contains(*value);
+    };
     if (!isObject(before) || !isObject(after)) {
         if (before == nullptr || after == nullptr || !haveSameValues(*before, *after))
             keys.push_back(key);
@@ -33,28 +42,56 @@ void collectChangedKeys(const std::string &key, const ConfigValue *before, const
         members[member.key].second = &member;
     const std::string prefix = key.empty() ? "" : key + '.';
     for (const auto &[name, values] : members)
-        collectChangedKeys(prefix + name, values.first, values.second, keys);
+        collectChangedKeys(prefix + secrets.maskedKey(values.first ? *values.first : *values.second), values.first,
+                           values.second, secrets, keys);
+}
+
+/// Adds the schemas of an application. Returns the response that has failed, if there is one.
+std::optional<HttpResponse> readSchemas(Nodes &nodes, const std::string &application, ResourceChanges::Schemas which,
+                                        std::vector<ConfigValue> &schemas)
+{
+    EventLoop loop;
+    std::optional<HttpResponse> failure;
+    const auto get = [&](const std::string &rest) {
+        if (failure)
+            return ConfigValue();
+        HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", application + "/schema" + rest));
+        if (response.status == 200)
+            return parseResponse(response.body);
+        if (response.status != 404)
+            failure = std::move(response);
+        return ConfigValue();
+    };
+    schemas.push_back(get(""));
+    const ConfigValue history
+        = which == ResourceChanges::Schemas::WithHistory ? get("/history?limit=1000") : ConfigValue();
+    for (const ConfigValue &entry : history.children) {
+        if (const std::optional<std::string> version = versionName(entry.at("etag").text))
+            schemas.push_back(get("/history/" + *version));
+    }
+    return failure;
 }
 
 } // namespace
 
-ResourceChanges::ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets)
+ResourceChanges::ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets, Schemas schemas)
     : m_path(std::move(path))
     , m_options{.showsSecrets = showsSecrets}
 {
     if (showsSecrets || !matchesPath(m_path, {"/app/*"}))
         return;
-    EventLoop loop;
-    const HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", m_path + "/schema"));
-    if (response.status == 200)
-        m_options.schemas.push_back(parseResponse(response.body));
-    else if (response.status != 404)
-        log("Warning: the schema is unknown, so secret values are recognized only by the names of their keys. "
-            + problemOf(response));
+    if (const std::optional<HttpResponse> failure = readSchemas(nodes, m_path, schemas, m_options.schemas)) {
+        addSchema(parseResponse(unknownSchema));
+        m_warning = "Warning: all values of " + m_path
+            + " are masked, because its schema may mark secrets and cannot be read. To see them, use --show-secrets. "
+            + problemOf(*failure);
+    }
 }
 
 std::vector<std::string> ResourceChanges::describe(const ConfigValue &before, const ConfigValue &after) const
 {
+    if (!m_warning.empty())
+        log(std::exchange(m_warning, {}));
     if (isSchemaPath(m_path))
         return describeSchemaDifferences(before, after, m_options.showsSecrets);
     return describeDifferences(withoutAddedMembers(m_path, before), withoutAddedMembers(m_path, after), m_options);
@@ -74,21 +111,55 @@ ConfigValue withoutAddedMembers(const std::string &path, ConfigValue document)
     return document;
 }
 
-std::vector<std::string> changedKeys(const std::string &path, const ConfigValue &before, const ConfigValue &after)
+std::vector<std::string> ResourceChanges::changedKeys(const ConfigValue &before, const ConfigValue &after) const
 {
-    const ConfigValue first = withoutAddedMembers(path, before);
-    const ConfigValue second = withoutAddedMembers(path, after);
+    const ConfigValue first = withoutAddedMembers(m_path, before);
+    const ConfigValue second = withoutAddedMembers(m_path, after);
+    const bool isApplication = matchesPath(m_path, {"/app/*"});
+    Secrets secrets;
+    for (const ConfigValue *document : {&first, &second}) {
+        if (!m_options.showsSecrets && isApplication)
+            secrets.findInApplication(*document, m_options.schemas);
+    }
     std::vector<std::string> keys;
-    collectChangedKeys({}, &first, &second, keys);
-    if (!matchesPath(path, {"/app/*"}))
+    collectChangedKeys({}, &first, &second, secrets, keys);
+    if (!isApplication)
         return keys;
     const bool hasOtherFile
         = std::erase_if(keys, [](const std::string &key) { return (key + '.').starts_with("config_file."); }) > 0;
+    const bool isText = std::ranges::find(keys, "config") != keys.end();
     for (std::string &key : keys)
         key.erase(0, key.starts_with("config.") ? key.find('.') + 1 : 0);
-    if (keys.empty() && hasOtherFile)
+    if (!hasOtherFile || isText)
+        return keys;
+    const ConfigComparison comparison = compareConfigs(first, second, false, {});
+    if (comparison.hasContradiction || !comparison.files.lines.empty() || (keys.empty() && !comparison.files.isEmpty()))
+        keys.emplace_back(keys.empty() ? "the file" : "other lines");
+    else if (keys.empty())
         keys.emplace_back("the file, with the same values");
     return keys;
+}
+
+bool canBeRolledOut(const ConfigValue &current, const ConfigValue &earlier)
+{
+    const auto otherFields = [](ConfigValue document) {
+        document.remove("config");
+        document.remove("updated_at");
+        if (hasFileMarker(document.at("config_file")))
+            document.remove("config_file");
+        return document;
+    };
+    const ConfigValue first = otherFields(current);
+    const ConfigValue second = otherFields(earlier);
+    Secrets secrets;
+    secrets.findInConfig(first);
+    secrets.findInConfig(second);
+    std::vector<std::string> keys;
+    collectChangedKeys({}, &first, &second, secrets, keys);
+    if (!keys.empty())
+        log("A rollout changes only the configuration, but that version also differs in " + listOf(keys)
+            + ". To restore all of it at once, leave out --rollout.");
+    return keys.empty();
 }
 
 } // namespace nesoi

@@ -6,7 +6,9 @@
 #include "base/differences.h"
 #include "net/nodes.h"
 
+#include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -16,21 +18,29 @@ namespace nesoi
 class ResourceChanges
 {
 public:
-    /// Reads the schema of an application, because it can mark further secrets.
-    ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets);
+    /// Which schemas of an application mark its secrets. Earlier versions of the application need the earlier ones.
+    enum class Schemas : std::uint8_t { Current, WithHistory };
+
+    /// Reads the schemas. If it cannot, it masks all values.
+    ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets, Schemas schemas = Schemas::Current);
+
+    void addSchema(ConfigValue schema) { m_options.schemas.push_back(std::move(schema)); }
 
     /// Returns lines such as "pool.max: 20 → 2000".
     [[nodiscard]] std::vector<std::string> describe(const ConfigValue &before, const ConfigValue &after) const;
+    /// Returns the keys whose values differ, such as "pool.max". Those of an application are relative to `config`.
+    [[nodiscard]] std::vector<std::string> changedKeys(const ConfigValue &before, const ConfigValue &after) const;
 
 private:
     std::string m_path;
     DifferenceOptions m_options;
+    mutable std::string m_warning; ///< The first describe() logs it.
 };
 
 /// Returns the text of a resource without the members that nodes add to it.
 ConfigValue withoutAddedMembers(const std::string &path, ConfigValue document);
 
-/// Returns the keys whose values differ, such as "pool.max". Those of an application are relative to `config`.
-std::vector<std::string> changedKeys(const std::string &path, const ConfigValue &before, const ConfigValue &after);
+/// Returns whether a rollout can bring back an earlier version of an application. Logs why not.
+bool canBeRolledOut(const ConfigValue &current, const ConfigValue &earlier);
 
 } // namespace nesoi

@@ -101,4 +101,10 @@ std::optional<EffectiveFile> effectiveFile(const ConfigValue &document)
     return EffectiveFile{{.text = printIndented(*config)}, Source::Mismatch, format};
 }
 
+bool contradictsConfig(const EffectiveFile &effective, const ConfigValue &document)
+{
+    return effective.source == EffectiveFile::Source::File
+        && !agreesWith(effective.file, nullptr, document.at("config"));
+}
+
 } // namespace nesoi

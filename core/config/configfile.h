@@ -56,4 +56,8 @@ struct EffectiveFile {
 /// `config`. The file is parsed only if its checksum shows that one of the two members was changed.
 [[nodiscard]] std::optional<EffectiveFile> effectiveFile(const ConfigValue &document);
 
+/// Returns whether the file of an application has other values than `config`, although its checksum says otherwise.
+/// Any writer can compute a checksum. Programs then get the file, and the variables of `config`.
+[[nodiscard]] bool contradictsConfig(const EffectiveFile &effective, const ConfigValue &document);
+
 } // namespace nesoi

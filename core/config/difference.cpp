@@ -56,15 +56,56 @@ std::string keyOfElement(const std::string &key, const ItemPair &pair)
     return key + '[' + std::to_string(pair.after == noItem ? pair.before : pair.after) + ']';
 }
 
+bool areIdentical(const ConfigValue &a, const ConfigValue &b)
+{
+    return a.type == b.type && a.key == b.key && a.text == b.text
+        && std::ranges::equal(a.children, b.children, areIdentical);
+}
+
+ItemTexts splitIntoLines(std::string_view text, bool keepsCarriageReturns)
+{
+    ItemTexts lines;
+    while (!text.empty()) {
+        const std::string_view line = text.substr(0, text.find('\n'));
+        lines.emplace_back(line.substr(0, line.size() - (!keepsCarriageReturns && line.ends_with('\r') ? 1 : 0)));
+        text.remove_prefix(std::min(line.size() + 1, text.size()));
+    }
+    return lines;
+}
+
+/// Returns the parts of a text for which its masks stand, one after the other.
+std::string hiddenParts(ComparedText text)
+{
+    std::string hidden;
+    for (std::size_t mask = text.shown.find(secretMask); mask != std::string_view::npos;) {
+        text.plain.remove_prefix(std::min(mask, text.plain.size()));
+        text.shown.remove_prefix(mask + secretMask.size());
+        mask = text.shown.find(secretMask);
+        const std::string_view part
+            = text.plain.substr(0,
+                                mask == std::string_view::npos ? text.plain.rfind(text.shown)
+                                                               : text.plain.find(text.shown.substr(0, mask)));
+        hidden.append(part).append("\n");
+        text.plain.remove_prefix(part.size());
+    }
+    return hidden;
+}
+
+bool hideDifferentSecrets(const ComparedText &before, const ComparedText &after)
+{
+    return before.plain != before.shown && after.plain != after.shown && hiddenParts(before) != hiddenParts(after);
+}
+
 class DifferenceSearch
 {
 public:
-    explicit DifferenceSearch(const Secrets *secrets)
+    DifferenceSearch(const Secrets *secrets, bool isExact)
         : m_secrets(secrets)
+        , m_isExact(isExact)
     {
     }
 
-    std::vector<ConfigDifference> run(const ConfigValue *before, const ConfigValue *after) &&
+    ExactDifferences run(const ConfigValue *before, const ConfigValue *after) &&
     {
         // A new or deleted configuration is listed by its members or lines.
         const ConfigValue *only = before && after ? nullptr : before ? before : after;
@@ -74,7 +115,7 @@ public:
             compare({}, before ? before : &empty, after ? after : &empty);
         else if (before || after)
             compare({}, before, after);
-        return std::move(m_differences);
+        return {std::move(m_differences), m_changesOrder};
     }
 
 private:
@@ -97,8 +138,17 @@ private:
                 return std::nullopt;
             return hasSecret ? std::string(secretMask) : printCompact(m_secrets ? m_secrets->masked(*value) : *value);
         };
-        if (!before || !after || !haveSameValues(*before, *after))
-            m_differences.push_back({key, print(before), print(after)});
+        if (before && after && (m_isExact ? areIdentical(*before, *after) : haveSameValues(*before, *after)))
+            return;
+        ConfigDifference &difference = m_differences.emplace_back(ConfigDifference{key, print(before), print(after)});
+        difference.changesSecret = m_secrets && difference.before && difference.after
+            && hideDifferentSecrets({printCompact(*before), *difference.before},
+                                    {printCompact(*after), *difference.after});
+    }
+
+    [[nodiscard]] std::string keyOf(const std::string &parent, const ConfigValue &member) const
+    {
+        return keyOfMember(parent, m_secrets ? m_secrets->maskedKey(member) : member.key, false);
     }
 
     void compareMembers(const std::string &key, const ConfigValue &before, const ConfigValue &after)
@@ -106,13 +156,16 @@ private:
         std::map<std::string_view, const ConfigValue *> old;
         for (const ConfigValue &member : before.children)
             old.emplace(member.key, &member);
+        const ConfigValue *previous = before.children.data();
         for (const ConfigValue &member : after.children) {
             const auto entry = old.extract(member.key);
-            compare(keyOfMember(key, member.key, m_secrets != nullptr), entry ? entry.mapped() : nullptr, &member);
+            if (entry && std::exchange(previous, entry.mapped()) > entry.mapped())
+                m_changesOrder = true;
+            compare(keyOf(key, member), entry ? entry.mapped() : nullptr, &member);
         }
         for (const ConfigValue &member : before.children) {
             if (old.contains(member.key))
-                compare(keyOfMember(key, member.key, m_secrets != nullptr), &member, nullptr);
+                compare(keyOf(key, member), &member, nullptr);
         }
     }
 
@@ -124,21 +177,25 @@ private:
     }
 
     /// Returns false if no line differs.
-    bool compareLines(const std::string &key, const std::string &before, const std::string &after)
+    bool compareLines(const std::string &key, std::string before, std::string after)
     {
-        const std::vector<ItemPair> changed = findChangedItems(linesOfText(before), linesOfText(after));
-        if (changed.empty())
+        if (linesOfText(before) == linesOfText(after))
             return false;
-        const ItemTexts shownBefore = linesOfText(m_secrets ? maskSecretsInText(before) : before);
-        const ItemTexts shownAfter = linesOfText(m_secrets ? maskSecretsInText(after) : after);
-        for (const auto [b, a] : changed) {
-            m_differences.push_back({key, b == noItem ? std::nullopt : std::optional(shownBefore[b]),
-                                     a == noItem ? std::nullopt : std::optional(shownAfter[a]), b + 1, a + 1});
+        const bool hasCarriageReturns = lineEndsOf(before) != lineEndsOf(after) || lineEndsOf(after) == LineEnds::Mixed;
+        if (!before.empty() && !after.empty() && before.ends_with('\n') != after.ends_with('\n')) {
+            before += '\n'; // The last line end that only one of them has becomes an empty line.
+            after += '\n';
         }
+        for (ConfigDifference &line :
+             findLineDifferences({before, m_secrets ? maskSecretsInText(before) : before},
+                                 {after, m_secrets ? maskSecretsInText(after) : after}, hasCarriageReturns))
+            m_differences.emplace_back(std::move(line)).key = key;
         return true;
     }
 
     const Secrets *m_secrets;
+    bool m_isExact;
+    bool m_changesOrder = false;
     std::vector<ConfigDifference> m_differences;
 };
 
@@ -239,19 +296,14 @@ void collectKeysOfLines(const ConfigValue &value, const std::string &key, const 
 {
     for (std::size_t i = 0; i < value.children.size() && !secrets.contains(value); ++i) {
         const ConfigValue &child = value.children[i];
-        const std::string childKey
-            = value.type == ConfigValue::Type::Object ? keyOfMember(key, child.key, true) : keyOfElement(key, {i, i});
+        const std::string childKey = value.type == ConfigValue::Type::Object
+            ? keyOfMember(key, secrets.maskedKey(child), false)
+            : keyOfElement(key, {i, i});
         if (i + 1 < value.children.size() && value.children[i + 1].line == child.line)
             keys.try_emplace(child.line, key);
         collectKeysOfLines(child, childKey, secrets, keys);
         keys.try_emplace(child.line, childKey);
     }
-}
-
-bool areIdentical(const ConfigValue &a, const ConfigValue &b)
-{
-    return a.type == b.type && a.key == b.key && a.text == b.text
-        && std::ranges::equal(a.children, b.children, areIdentical);
 }
 
 } // namespace
@@ -275,15 +327,25 @@ std::optional<ConfigValue> applyChosenChanges(const ValueChange &change, const C
     return before || !value.children.empty() ? std::optional(std::move(value)) : std::nullopt;
 }
 
+LineEnds lineEndsOf(std::string_view text)
+{
+    LineEnds ends = LineEnds::None;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        if (text[i] != '\r' && text[i] != '\n')
+            continue;
+        const LineEnds end = text[i] == '\n' ? LineEnds::Lf
+            : text.substr(++i, 1) == "\n"    ? LineEnds::CrLf
+                                             : LineEnds::Mixed;
+        if (end == LineEnds::Mixed || (ends != LineEnds::None && ends != end))
+            return LineEnds::Mixed;
+        ends = end;
+    }
+    return ends;
+}
+
 std::vector<std::string> linesOfText(std::string_view text)
 {
-    std::vector<std::string> lines;
-    while (!text.empty()) {
-        const std::string_view line = text.substr(0, text.find('\n'));
-        lines.emplace_back(line.substr(0, line.size() - (line.ends_with('\r') ? 1 : 0)));
-        text.remove_prefix(std::min(line.size() + 1, text.size()));
-    }
-    return lines;
+    return splitIntoLines(text, false);
 }
 
 std::string keyOfMember(std::string key, const std::string &name, bool masksSecrets)
@@ -310,7 +372,32 @@ std::map<std::size_t, std::string> keysOfLines(const ConfigValue &values, const 
 std::vector<ConfigDifference> findDifferences(const ConfigValue *before, const ConfigValue *after,
                                               const Secrets *secrets)
 {
-    return DifferenceSearch(secrets).run(before, after);
+    return DifferenceSearch(secrets, false).run(before, after).differences;
+}
+
+ExactDifferences findExactDifferences(const ConfigValue *before, const ConfigValue *after, const Secrets *secrets)
+{
+    return DifferenceSearch(secrets, true).run(before, after);
+}
+
+std::vector<ConfigDifference> findLineDifferences(const ComparedText &before, const ComparedText &after,
+                                                  bool keepsCarriageReturns)
+{
+    const ItemTexts oldLines = splitIntoLines(before.plain, keepsCarriageReturns);
+    const ItemTexts newLines = splitIntoLines(after.plain, keepsCarriageReturns);
+    const ItemTexts oldShown = splitIntoLines(before.shown, keepsCarriageReturns);
+    const ItemTexts newShown = splitIntoLines(after.shown, keepsCarriageReturns);
+    std::vector<ConfigDifference> lines;
+    for (const auto [b, a] : findChangedItems(oldLines, newLines)) {
+        lines.push_back({{},
+                         b == noItem ? std::nullopt : std::optional(oldShown[b]),
+                         a == noItem ? std::nullopt : std::optional(newShown[a]),
+                         b + 1,
+                         a + 1,
+                         b != noItem && a != noItem
+                             && hideDifferentSecrets({oldLines[b], oldShown[b]}, {newLines[a], newShown[a]})});
+    }
+    return lines;
 }
 
 } // namespace nesoi

@@ -7,6 +7,7 @@
 #include "config/value.h"
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -26,7 +27,13 @@ struct ConfigDifference {
     std::optional<std::string> after{}; ///< Nothing if it was removed. Equals `before` if only a secret differs.
     std::size_t lineBefore = 0; ///< Counts from 1. It is 0 if `before` is no line.
     std::size_t lineAfter = 0;
+    bool changesSecret = false; ///< Both sides have masks, and what these hide differs.
 };
+
+/// Mixed: both LF and CRLF, or a CR alone.
+enum class LineEnds : std::uint8_t { None, Lf, CrLf, Mixed };
+
+[[nodiscard]] LineEnds lineEndsOf(std::string_view text);
 
 /// Returns the lines of a text without their ends.
 [[nodiscard]] std::vector<std::string> linesOfText(std::string_view text);
@@ -43,6 +50,24 @@ struct ConfigDifference {
 /// before, after: null if there is no such value. secrets: those of both values, or null to mask nothing.
 [[nodiscard]] std::vector<ConfigDifference> findDifferences(const ConfigValue *before, const ConfigValue *after,
                                                             const Secrets *secrets);
+
+struct ExactDifferences {
+    std::vector<ConfigDifference> differences;
+    bool changesOrder = false; ///< Of the keys that two objects have in common
+};
+
+/// Like findDifferences(), but the spelling of numbers counts, and so does the order of members.
+[[nodiscard]] ExactDifferences findExactDifferences(const ConfigValue *before, const ConfigValue *after,
+                                                    const Secrets *secrets);
+
+struct ComparedText {
+    std::string_view plain;
+    std::string_view shown; ///< Has the same lines, in which secrets may be masked.
+};
+
+/// Returns the lines that differ. keepsCarriageReturns: the CR of a CRLF counts, and is shown.
+[[nodiscard]] std::vector<ConfigDifference> findLineDifferences(const ComparedText &before, const ComparedText &after,
+                                                                bool keepsCarriageReturns);
 
 /// A difference that can be applied without the others.
 struct ValueChange {

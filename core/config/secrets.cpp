@@ -3,7 +3,9 @@
 
 #include "config/secrets.h"
 
+#include "config/outline.h"
 #include "config/parsers.h"
+#include "config/secretforms.h"
 #include "config/writeonly.h"
 
 #include <algorithm>
@@ -11,7 +13,9 @@
 #include <initializer_list>
 #include <iterator>
 #include <map>
+#include <optional>
 #include <set>
+#include <utility>
 
 namespace nesoi
 {
@@ -67,17 +71,22 @@ bool isSecretWord(std::string_view word)
 {
     if (word.ends_with("keys") || word.ends_with("tokens"))
         word.remove_suffix(1);
-    const WordList endings = {"key", "token", "pass", "pwd"};
-    return isListed(word, {"pw", "psk", "salt", "pepper", "creds", "bearer", "authorization", "masterauth"})
-        || (std::ranges::any_of(endings, [word](std::string_view end) { return word.ends_with(end); })
-            && !isListed(word, {"monkey", "hotkey", "turkey", "bypass", "compass"}));
+    const auto endsWithOneOf = [word](WordList endings) {
+        return std::ranges::any_of(endings, [word](std::string_view end) { return word.ends_with(end); });
+    };
+    return isListed(word, {"psk", "salt", "pepper", "creds", "bearer", "authorization", "masterauth"})
+        || (endsWithOneOf({"key", "token", "pass", "pwd", "pw"})
+            && !endsWithOneOf({"monkey", "donkey", "hockey", "hotkey", "turkey", "bypass", "compass"}));
 }
 
-/// "auth" names a secret if its value is a text. Otherwise it is a section with ordinary settings.
+/// Names such as "auth" name a secret if their value is a text. Otherwise it is a section with ordinary settings.
 bool isSecretNameOfText(std::string_view name)
 {
-    const std::vector<std::string> words = wordsOfName(name);
-    return isSecretName(name) || (!words.empty() && words.back() == "auth");
+    std::vector<std::string> words = wordsOfName(name);
+    if (words.size() > 1 && isListed(words.back(), {"url", "uri"}) && words[words.size() - 2] == "webhook")
+        words.pop_back();
+    return isSecretName(name)
+        || (!words.empty() && isListed(words.back(), {"auth", "cookie", "hmac", "jwt", "pat", "webhook"}));
 }
 
 /// Returns the first word of a line with the blank after it. If the word ends within the password of a URL, it goes on
@@ -97,20 +106,6 @@ std::string_view firstWordWithUserInfo(std::string_view line)
     return isPort ? word : wordUpTo(line.find('@'));
 }
 
-/// Masks what follows the host in the address of a chat web-hook, such as "slack+https://host/secret".
-std::string maskChatAddresses(std::string line)
-{
-    for (const std::string_view prefix : {"slack+http", "mattermost+http", "discord+http"}) {
-        for (std::size_t at = line.find(prefix); at != std::string::npos; at = line.find(prefix, at + 1)) {
-            const std::size_t end = std::min(line.find_first_of(" \t\r\"", at), line.size());
-            const std::size_t slash = line.find_first_of("/?", at + prefix.size() + std::string_view("s://").size());
-            if (slash != std::string::npos && slash + 1 < end)
-                line.replace(slash + 1, end - slash - 1, secretMask);
-        }
-    }
-    return line;
-}
-
 /// Masks the password of "scheme://user:password@host" and "user:password@host", and a token in place of both.
 std::string maskUserInfo(std::string_view line)
 {
@@ -128,7 +123,7 @@ std::string maskUserInfo(std::string_view line)
         else
             masked += word;
     }
-    return maskChatAddresses(masked.append(line));
+    return masked.append(line);
 }
 
 /// Returns whether a position is surely in the password of "scheme://user:password@host", which maskUserInfo() masks.
@@ -176,6 +171,45 @@ std::size_t endOfListedName(std::string_view line, const SecretNames &names)
     return std::string_view::npos;
 }
 
+/// Returns whether a text begins with "name=" or "name:", in which the name may have quotes.
+bool beginsWithSetting(std::string_view text)
+{
+    text.remove_prefix(std::min(text.find_first_not_of(" \"'"), text.size()));
+    const std::size_t end = text.find_first_not_of(std::string(nameCharacters).append(" "));
+    const std::string_view rest = text.substr(std::min(text.find_first_not_of("\"' ", end), text.size()));
+    return end > 0
+        && (rest.starts_with(':')
+            || (rest.starts_with('=') && rest.find_first_not_of("=\"'") != std::string_view::npos));
+}
+
+/// Returns where a secret surely ends, because another setting follows it in its line. Otherwise returns npos.
+/// nameEnd, begin: the end of its name, and its own beginning.
+std::size_t endOfSecret(std::string_view line, std::size_t nameEnd, std::size_t begin)
+{
+    constexpr std::size_t none = std::string_view::npos;
+    // In a pair such as key="DB_PASSWORD" value="…", the secret is in another setting.
+    if (begin <= nameEnd || hasPart(line, "value") || hasPart(line, "Value") || hasPart("[{", line.substr(begin, 1)))
+        return none;
+    const std::string_view separator = line.substr(nameEnd, begin - nameEnd);
+    const std::size_t nameBegin = line.find_last_not_of(nameCharacters, nameEnd - 1) + 1;
+    const bool isOption = line[nameBegin] == '-';
+    if (const char quote = separator.back(); quote == '"' || quote == '\'') {
+        const std::size_t end = line.find(quote, begin);
+        if (end == none || separator.size() == 1 || line[end - 1] == '\\' || !hasPart(",;& ", line.substr(end + 1, 1)))
+            return none;
+        const std::string_view rest = line.substr(std::min(end + 2, line.size()));
+        return beginsWithSetting(rest) || (isOption && rest.starts_with('-')) ? end : none;
+    }
+    const char before = nameBegin > 0 ? line[nameBegin - 1] : ' ';
+    const std::string_view delimiter = isOption                ? " -"
+        : separator == "=" && (before == '?' || before == '&') ? "&"
+        : separator == "=" && before == ';'                    ? ";"
+                                                               : "";
+    const std::size_t end = delimiter.empty() ? none : line.find(delimiter, begin);
+    const bool hasQuotes = line.substr(begin, end - begin).find_first_of("\"'\\") != none;
+    return end != none && !hasQuotes && (isOption || beginsWithSetting(line.substr(end + 1))) ? end : none;
+}
+
 /// Returns whether a text is a full line of PEM. If a key is split into members or elements, its heading is elsewhere.
 bool isLineOfPem(std::string_view text)
 {
@@ -199,15 +233,10 @@ public:
         const bool isContinued = continuesSecret(text, indentation, names);
         m_continues = isContinued && text.ends_with('\\');
         m_mayHaveValue = false;
-        const std::size_t shown = isInBlock ? 0 : scan(text, indentation, names);
+        const std::string masked = isInBlock ? "" : maskSettings(line, indentation, names);
         if (isContinued || isLineOfPem(text) || names.contains({}))
             return std::string(line.substr(0, indentation)).append(secretMask);
-        if (shown >= text.size())
-            return maskUserInfo(line);
-        // The name may be a part of a password in a URL, whose @ follows.
-        const std::string safe = maskUserInfo(line);
-        const std::string_view start = line.substr(0, indentation + shown);
-        return std::string(start.begin(), std::ranges::mismatch(start, safe).in1).append(secretMask);
+        return maskSecretForms(masked);
     }
 
     /// Masks the line that mask() got last as a whole. The lines that are indented further become secret, too.
@@ -219,6 +248,36 @@ public:
     }
 
 private:
+    struct FoundSecret {
+        std::size_t nameEnd = std::string_view::npos;
+        std::size_t begin = std::string_view::npos;
+    };
+
+    /// Masks what follows the secret names of a line, and the passwords of its URLs.
+    std::string maskSettings(std::string_view line, std::size_t indentation, const SecretNames &names)
+    {
+        constexpr int maxSecrets = 32; // The last one hides the rest of the line. This limits the time.
+        std::string masked;
+        for (int count = 1;; ++count) {
+            const std::size_t offset = count == 1 ? indentation : 0;
+            const std::string_view text = line.substr(offset, line.find_last_not_of(" \t\r") + 1 - offset);
+            const FoundSecret secret = scan(text, indentation, names);
+            const std::string safe = maskUserInfo(line);
+            if (secret.begin >= text.size())
+                return masked + safe;
+            // The name may be a part of a password in a URL, whose @ follows.
+            const std::string_view start = line.substr(0, offset + secret.begin);
+            const auto shown = std::ranges::mismatch(start, safe).in1;
+            masked.append(start.begin(), shown).append(secretMask);
+            const std::size_t end = endOfSecret(text, secret.nameEnd, secret.begin);
+            if (end == std::string_view::npos || safe != line || count == maxSecrets)
+                return masked;
+            const std::size_t quote = hasPart("\"'", text.substr(end, 1)) ? 1 : 0;
+            masked += text.substr(end, quote);
+            line.remove_prefix(offset + end + quote);
+        }
+    }
+
     bool continuesSecret(std::string_view text, std::size_t indentation, const SecretNames &names)
     {
         if (!m_closing.empty()) {
@@ -242,8 +301,8 @@ private:
             || (m_mayHaveValue && !words.empty() && words[0] == "value");
     }
 
-    /// Notes how a secret of this line may continue. Returns the number of bytes before the secret.
-    std::size_t scan(std::string_view text, std::size_t indentation, const SecretNames &names)
+    /// Notes how a secret of this line may continue. Returns its place.
+    FoundSecret scan(std::string_view text, std::size_t indentation, const SecretNames &names)
     {
         const std::size_t pem = text.rfind("-----BEGIN");
         if (pem != std::string_view::npos && hasPart(text.substr(pem), "PRIVATE KEY")
@@ -251,7 +310,7 @@ private:
             m_closing = "-----END";
         const std::size_t end = std::min(endOfSecretName(text), endOfListedName(text, names));
         if (end == std::string_view::npos)
-            return end;
+            return {};
         const std::size_t value = std::min(text.find_first_not_of(" \t\"']:=>", end), text.size());
         const std::size_t opening = text.find_last_not_of("\"'", value - 1) + 1;
         if (m_closing.empty())
@@ -263,7 +322,9 @@ private:
         m_continues = text.ends_with('\\') || (value == text.size() && (text.ends_with('=') || text.ends_with('>')));
         m_mayHaveValue = true;
         const std::size_t earlier = text.substr(0, end).find("value"); // As in <add value="…" name="password"/>
-        return earlier == std::string_view::npos || !hasPart("=\":", text.substr(earlier + 5, 1)) ? value : earlier + 6;
+        return {end,
+                earlier == std::string_view::npos || !hasPart("=\":", text.substr(earlier + 5, 1)) ? value
+                                                                                                   : earlier + 6};
     }
 
     /// Returns the text that ends a value on a later line. Returns nothing if the value ends on this one.
@@ -419,6 +480,112 @@ std::string withEndOfLine(std::string masked, std::string_view line)
     return masked.append(quotes).append(hasComma ? "," : "").append(line.ends_with('\r') ? "\r" : "");
 }
 
+/// Masks the lines of JSON, YAML or TOML value by value, as far as it is sure what is secret in them.
+class ValueMasker
+{
+public:
+    ValueMasker(const Secrets &secrets, const CopyMasker &copies, std::string_view text)
+        : m_secrets(secrets)
+        , m_copies(copies)
+        , m_text(text)
+        , m_isUnsure(text.size() + 1)
+    {
+    }
+
+    /// value: that of the entry, or null if there is none, as for `<<`.
+    void visit(const SourceEntry &entry, const ConfigValue *value)
+    {
+        using Form = SourceEntry::Form;
+        const std::string_view written = entry.valueIn(m_text);
+        const bool isSecret = value && m_secrets.contains(*value);
+        const bool isWhole = entry.form == Form::Scalar || (isSecret && entry.form == Form::Flow);
+        // An anchor may give a secret a harmless name.
+        if (!value || entry.form == Form::Alias || entry.tagBegin != entry.valueBegin
+            || (isWhole ? hasPart(written, "\n") : isSecret))
+            return markUnsure(entry);
+        const std::string_view key = m_text.substr(entry.begin, entry.keyEnd - entry.begin);
+        if (!key.empty())
+            m_parts[entry.begin] = {entry.keyEnd, hasPart(key, "\n") ? "" : m_copies.mask(maskSecretsInText(key))};
+        if (hasPart(key, "\n"))
+            return markUnsure(entry);
+        if (isWhole && !written.empty())
+            m_parts[entry.valueBegin] = {entry.end, maskedValue(written, *value, isSecret)};
+        std::map<std::string_view, const ConfigValue *> members;
+        for (const ConfigValue &member : value->children)
+            members.emplace(member.key, &member);
+        for (std::size_t i = 0; !isWhole && i < entry.children.size(); ++i) {
+            const bool isElement = value->type == ConfigValue::Type::Array && i < value->children.size();
+            visit(entry.children[i], isElement ? &value->children[i] : members[entry.children[i].key]);
+        }
+    }
+
+    /// Returns nothing if it is not sure about a line. names: those of secrets, for its comments.
+    [[nodiscard]] std::optional<std::string> mask(std::string_view line, const SecretNames &names) const
+    {
+        auto position = static_cast<std::size_t>(line.data() - m_text.data());
+        const std::size_t end = position + line.size();
+        auto part = m_parts.lower_bound(position);
+        for (std::size_t i = position; i <= end; ++i) {
+            if (m_isUnsure[i] || part == m_parts.end() || part->first >= end)
+                return std::nullopt;
+        }
+        std::string masked;
+        const auto appendGap = [&](std::size_t gapEnd) {
+            const std::string_view gap = m_text.substr(position, gapEnd - position);
+            const std::size_t comment = std::min(gap.find_first_not_of(" \t\r:=,[]{}"), gap.size());
+            const std::string_view text = gap.substr(comment);
+            // What looks like a comment after a secret may be meant as a part of it.
+            const bool followsSecret
+                = !text.empty() && masked.substr(0, masked.find_last_not_of("\"'") + 1).ends_with(secretMask);
+            const std::string shown
+                = followsSecret ? std::string(secretMask) : m_copies.mask(LineMasker().mask(text, names));
+            masked.append(gap.substr(0, comment)).append(withEndOfLine(shown, text));
+        };
+        for (; part != m_parts.end() && part->first < end; ++part) {
+            if (part->first < position) // A table of TOML that a dotted key implies
+                continue;
+            appendGap(part->first);
+            masked += part->second.second;
+            position = part->second.first;
+        }
+        appendGap(end);
+        return masked;
+    }
+
+private:
+    void markUnsure(const SourceEntry &entry, std::size_t markedBegin = 0, std::size_t markedEnd = 0)
+    {
+        for (std::size_t i = entry.begin; i < entry.end && (entry.begin < markedBegin || entry.end > markedEnd); ++i)
+            m_isUnsure[i] = true;
+        for (const SourceEntry &child : entry.children) // Those of a table of TOML may be anywhere.
+            markUnsure(child, entry.begin, entry.end);
+    }
+
+    [[nodiscard]] std::string maskedValue(std::string_view written, const ConfigValue &value, bool isSecret) const
+    {
+        const std::string text = isSecret ? std::string(secretMask) : m_copies.mask(maskSecretsInText(value.text));
+        if (!isSecret && text == value.text)
+            return std::string(written);
+        if (written.starts_with('"') || hasPart(text, "\n"))
+            return printCompact(ConfigValue::string(text));
+        return written.starts_with('\'') ? '\'' + text + '\'' : text;
+    }
+
+    const Secrets &m_secrets;
+    const CopyMasker &m_copies;
+    std::string_view m_text;
+    std::vector<bool> m_isUnsure; ///< For each byte
+    std::map<std::size_t, std::pair<std::size_t, std::string>>
+        m_parts; ///< By the beginning: the end, and what is shown
+};
+
+/// Returns whether a member is what remains of a private key that was pasted into a file with one key in each line.
+bool isRestOfPrivateKey(const ConfigValue &member, const ConfigValue &previous)
+{
+    return (isLineOfPem(previous.key) || previous.text.ends_with("PRIVATE KEY-----")) && !member.key.starts_with('-')
+        && member.children.empty() && (member.text.empty() || member.text == "=");
+}
+
 /// Returns whether an object is a pair such as {"name": "DB_PASSWORD", "value": …}.
 bool namesSecret(const ConfigValue &object)
 {
@@ -438,7 +605,10 @@ bool announcesSecret(const ConfigValue &element)
 bool isSecretName(std::string_view name)
 {
     const std::vector<std::string> words = wordsOfName(name);
-    if (words.empty() || isListed(words.back(), {"count", "file", "length", "limit", "size", "timeout", "ttl"}))
+    if (words.empty()
+        || isListed(words.back(),
+                    {"algorithm", "count", "disabled", "enabled", "expiration", "expiry", "file", "interval", "length",
+                     "lifetime", "limit", "required", "size", "timeout", "ttl"}))
         return false;
     std::string letters;
     bool isAmount = false; // As in max_tokens
@@ -448,7 +618,8 @@ bool isSecretName(std::string_view name)
         isAmount = isAmount || isListed(word, {"max", "min", "num"});
         letters += word;
     }
-    const WordList parts = {"password", "passwd", "passphrase", "passcode", "secret", "credential", "apikey"};
+    const WordList parts
+        = {"password", "passwd", "passphrase", "passcode", "secret", "credential", "apikey", "basicauth"};
     return std::ranges::any_of(parts, [&letters](std::string_view part) { return hasPart(letters, part); });
 }
 
@@ -475,9 +646,17 @@ bool Secrets::contains(const ConfigValue &value) const
     return m_values.contains(&value) || m_texts.contains(value.text);
 }
 
-void Secrets::findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas)
+std::string Secrets::maskedKey(const ConfigValue &member) const
+{
+    return m_secretKeys.contains(member.key) ? std::string(secretMask) : maskSecretsInText(member.key);
+}
+
+void Secrets::findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas,
+                           std::string_view application)
 {
     findByName(config);
+    if (config.type == ConfigValue::Type::String && isSecretName(application))
+        add(config);
     for (const ConfigValue &schema : schemas) {
         for (const ConfigValue *value : findWriteOnlyValues(config, schema))
             add(*value);
@@ -487,12 +666,8 @@ void Secrets::findInConfig(const ConfigValue &config, std::span<const ConfigValu
 void Secrets::findInApplication(const ConfigValue &document, std::span<const ConfigValue> schemas)
 {
     findByName(document);
-    if (const ConfigValue *config = document.find("config")) {
-        findInConfig(*config, schemas);
-        const ConfigValue *name = document.find("name");
-        if (config->type == ConfigValue::Type::String && name && isSecretName(name->text))
-            add(*config);
-    }
+    if (const ConfigValue *config = document.find("config"))
+        findInConfig(*config, schemas, document.at("name").text);
     const ConfigValue *patches = document.find("for");
     for (std::size_t i = 0; patches && i < patches->children.size(); ++i)
         findInConfig(patches->children[i], schemas);
@@ -501,10 +676,16 @@ void Secrets::findInApplication(const ConfigValue &document, std::span<const Con
 void Secrets::findByName(const ConfigValue &value)
 {
     const bool isPair = namesSecret(value);
+    const bool isOfKubernetes = value.at("kind").text == "Secret";
     bool isAnnounced = false;
+    const ConfigValue *previous = nullptr;
     for (const ConfigValue &child : value.children) {
+        if (previous && !child.key.empty() && isRestOfPrivateKey(child, *previous))
+            m_secretKeys.insert(child.key);
+        previous = &child;
         const bool isText = child.type == ConfigValue::Type::String;
         if (isAnnounced || (isText ? isSecretNameOfText(child.key) : isSecretName(child.key))
+            || (isOfKubernetes && isListed(child.key, {"data", "stringData"}))
             || (isPair && isListed(child.key, {"value", "Value", "values", "ParameterValue"})))
             add(child);
         else
@@ -536,9 +717,8 @@ void Secrets::findValuesInSchema(const ConfigValue &schema, bool describesSecret
 ConfigValue Secrets::masked(const ConfigValue &value) const
 {
     if (contains(value))
-        return {
-            .type = ConfigValue::Type::String, .text = std::string(secretMask), .key = maskSecretsInText(value.key)};
-    ConfigValue copy{.type = value.type, .text = maskSecretsInText(value.text), .key = maskSecretsInText(value.key)};
+        return {.type = ConfigValue::Type::String, .text = std::string(secretMask), .key = maskedKey(value)};
+    ConfigValue copy{.type = value.type, .text = maskSecretsInText(value.text), .key = maskedKey(value)};
     for (const ConfigValue &child : value.children)
         copy.children.push_back(masked(child));
     return copy;
@@ -547,7 +727,7 @@ ConfigValue Secrets::masked(const ConfigValue &value) const
 ConfigValue Secrets::maskedWithSameLines(const ConfigValue &value) const
 {
     ConfigValue copy = contains(value) ? maskedShape(value) : ConfigValue{value.type, maskSecretsInText(value.text)};
-    copy.key = maskSecretsInText(value.key);
+    copy.key = maskedKey(value);
     for (std::size_t i = copy.children.size(); i < value.children.size(); ++i)
         copy.children.push_back(maskedWithSameLines(value.children[i]));
     return copy;
@@ -555,6 +735,23 @@ ConfigValue Secrets::maskedWithSameLines(const ConfigValue &value) const
 
 std::string Secrets::maskedFile(std::string_view text, const ConfigValue *values,
                                 std::span<const ConfigValue> schemas) const
+{
+    return maskedLines(text, values, schemas, nullptr);
+}
+
+std::string Secrets::maskedFile(const ConfigFile &file, const ConfigValue &values) const
+{
+    const bool mayShareLines
+        = file.format == ConfigFormat::Json || file.format == ConfigFormat::Yaml || file.format == ConfigFormat::Toml;
+    if (mayShareLines && !hasOtherLineBreaks(file.text)) {
+        if (const auto source = parseSource(file.format, file.text))
+            return maskedLines(file.text, &values, {}, &source->outline);
+    }
+    return maskedLines(file.text, &values, {}, nullptr);
+}
+
+std::string Secrets::maskedLines(std::string_view text, const ConfigValue *values, std::span<const ConfigValue> schemas,
+                                 const SourceEntry *outline) const
 {
     FileSecrets found;
     if (values)
@@ -566,6 +763,9 @@ std::string Secrets::maskedFile(std::string_view text, const ConfigValue *values
     CopyMasker copies;
     for (const ConfigValue *secret : m_values)
         copies.add(*secret);
+    ValueMasker exact(*this, copies, text);
+    if (outline)
+        exact.visit(*outline, values);
 
     std::set<std::string> anchors;
     const auto maskLines = [&] {
@@ -576,7 +776,7 @@ std::string Secrets::maskedFile(std::string_view text, const ConfigValue *values
             const std::string shown = copies.mask(found.mask(masker, line, ++number));
             if (shown != line)
                 collectAnchors(line, anchors);
-            masked.append(withEndOfLine(shown, line)).append("\n");
+            masked.append(exact.mask(line, found.names).value_or(withEndOfLine(shown, line))).append("\n");
         }
         masked.pop_back();
         return masked;

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/configfile.h"
 #include "config/value.h"
 
 #include <span>
@@ -14,13 +15,16 @@
 namespace nesoi
 {
 
+struct SourceEntry;
+
 /// Stands for a secret. It does not tell its length.
 inline constexpr std::string_view secretMask = "***";
 
 /// Returns whether a name such as DB_PASSWORD or apiKey says that its value is a secret.
 [[nodiscard]] bool isSecretName(std::string_view name);
 
-/// Masks what follows a secret name, passwords in URLs, and private keys. The text keeps its number of lines.
+/// Masks what follows a secret name, passwords in URLs, private keys, and the forms of maskSecretForms(). The text
+/// keeps its number of lines.
 [[nodiscard]] std::string maskSecretsInText(std::string_view text);
 
 /// Knows which parts of some values are secrets. In doubt, a part is one. The values must outlive this object.
@@ -28,7 +32,9 @@ class Secrets
 {
 public:
     /// Finds the secrets of a configuration: by their names, and by `writeOnly` in its JSON Schemas.
-    void findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas = {});
+    /// application: its name. If that is a secret name, a configuration that is a string is a secret.
+    void findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas = {},
+                      std::string_view application = {});
     /// Finds the secrets of an application: in its configuration, in the patches of `for`, and in its other members.
     void findInApplication(const ConfigValue &document, std::span<const ConfigValue> schemas);
     /// Finds the values, such as `default`, that a JSON Schema has for secrets.
@@ -37,6 +43,8 @@ public:
 
     /// Returns whether this value is a secret as a whole. The values below a secret are not listed.
     [[nodiscard]] bool contains(const ConfigValue &value) const;
+    /// Returns the key of a member with its secrets masked.
+    [[nodiscard]] std::string maskedKey(const ConfigValue &member) const;
     /// Returns a copy in which all secrets are masked, also those inside of strings and keys.
     [[nodiscard]] ConfigValue masked(const ConfigValue &value) const;
     /// Does the same, but a secret keeps its shape. So the copy has the same lines as indented JSON.
@@ -47,13 +55,20 @@ public:
     /// the schemas may mark `writeOnly` counts as a secret name.
     [[nodiscard]] std::string maskedFile(std::string_view text, const ConfigValue *values,
                                          std::span<const ConfigValue> schemas) const;
+    /// Does the same for a valid file. In a line with several values, as in compact JSON, it masks only the secret
+    /// ones.
+    [[nodiscard]] std::string maskedFile(const ConfigFile &file, const ConfigValue &values) const;
 
 private:
+    /// outline: null if the text is masked only line by line.
+    [[nodiscard]] std::string maskedLines(std::string_view text, const ConfigValue *values,
+                                          std::span<const ConfigValue> schemas, const SourceEntry *outline) const;
     void findByName(const ConfigValue &value);
     void findValuesInSchema(const ConfigValue &schema, bool describesSecret);
 
     std::unordered_set<const ConfigValue *> m_values;
-    std::unordered_set<std::string_view> m_texts; ///< Of these values. They are secret under other names, too.
+    std::unordered_set<std::string_view> m_secretKeys;
+    std::unordered_set<std::string_view> m_texts; ///< Of the values. They are secret under other names, too.
 };
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #include "hooks/chatnotes.h"
 
 #include "config/difference.h"
+#include "config/filecomparison.h"
 #include "config/format.h"
 #include "rollout/rollout.h"
 #include "store/hash128.h"
@@ -46,8 +47,8 @@ bool isOfBareKey(const ConfigDifference &difference)
     return value == R"("")" || value == R"("=")" || value == "null";
 }
 
-/// Returns the keys of `config` that differ between two texts of an application. A secret counts as one key. Returns
-/// none if one of them may be a part of a value.
+/// Returns the keys that differ between the files of two texts of an application. A secret counts as one key. Returns
+/// none if one of them may be a part of a value, or if they do not tell the whole change.
 std::set<QByteArray> changedKeys(const Store &store, const ResourcePath &path, QByteArrayView before,
                                  QByteArrayView after)
 {
@@ -64,11 +65,11 @@ std::set<QByteArray> changedKeys(const Store &store, const ResourcePath &path, Q
     // This comparison masks nothing, because a mask would hide that a value is empty.
     if (!oldConfig || !newConfig || std::ranges::any_of(findDifferences(oldConfig, newConfig, nullptr), isOfBareKey))
         return {};
-    Secrets secrets;
-    secrets.findInConfig(*oldConfig, schemas);
-    secrets.findInConfig(*newConfig, schemas);
+    const ConfigComparison comparison = compareConfigs(oldDocument, newDocument, true, schemas);
+    if (comparison.hasContradiction || (!comparison.files.lines.empty() && newDocument.find("config_file")))
+        return {};
     std::set<QByteArray> keys;
-    for (const ConfigDifference &difference : findDifferences(oldConfig, newConfig, &secrets)) {
+    for (const ConfigDifference &difference : comparison.files.values) {
         if (!difference.key.empty())
             keys.insert(toByteArray(difference.key));
     }

@@ -271,7 +271,7 @@ class Applying(FolderTest):
             "replace /app/notes from notes.txt", "  The line ending changes from LF to CRLF.",
             "replace /app/shop from shop.yaml", "  pool.max: 20 → 2000", "  password: *** → *** (a secret differs)",
             "  pin: *** → *** (a secret differs)", f"  long: {long % 'a'} → {long % 'b'}",
-            r'  "\u001b": added "\u009b"',
+            r'  "\u001b": added "\u009b"', r'  line 5: + "\e": "\x9b"',
             "replace /app/web from web.conf", "  line 1: - port 80", "  line 1: + port 81",
             "  line 2: - requirepass ***", "  line 2: + requirepass *** (a secret differs)",
             "4 to replace, 2 unchanged."])
