@@ -2,9 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "transfer/restore.h"
+#include "base/apipath.h"
 #include "commands/common/options.h"
 
 #include <memory>
+#include <optional>
+#include <vector>
 
 namespace nesoi
 {
@@ -15,7 +18,7 @@ Command makeRestoreCommand(CommonOptions &common)
     Command command;
     command.name = "restore";
     command.summary = "Restores a backup into the running cluster";
-    command.options = {
+    const std::vector<Option> own{
         {"BACKUP",
          &options->backup,
          "A backup file, a folder (its newest backup is\nused), or - for the standard input",
@@ -26,12 +29,20 @@ Command makeRestoreCommand(CommonOptions &common)
         {"--yes", &options->isConfirmed, "Restores without a preview and without asking"},
         reasonOption(common),
         copiesOption(common),
+        showSecretsOption(options->showsSecrets),
     };
+    command.options = joinOptions({own, optionalRolloutOptions(options->rollsOut, options->rollout)});
     command.examples = {
         {"Show what the newest backup would change", "nesoi restore /var/backups/nesoi --dry-run"},
         {"Restore one application", "nesoi restore /var/backups/nesoi /app/shop"},
     };
-    command.check = [options, &common] { return checkInput(common, options->backup, "BACKUP"); };
+    command.check = [options, &common]() -> std::optional<Error> {
+        if (options->rollsOut
+            && (options->paths.size() != 1 || !namesApplication(options->paths.front()) || options->prunes))
+            return Error{
+                "--rollout changes only a configuration, so it needs one path such as /app/shop, and no --prune."};
+        return checkInput(common, options->backup, "BACKUP");
+    };
     command.run = [options, &common] { return restoreBackup(common.nodes, *options, common.printsJson); };
     return command;
 }

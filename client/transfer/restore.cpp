@@ -3,9 +3,14 @@
 
 #include "transfer/restore.h"
 #include "base/apipath.h"
+#include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "base/uploadfile.h"
+#include "config/configfile.h"
+#include "net/refusal.h"
+#include "net/resourcechanges.h"
+#include "rollout/rolloutstart.h"
 #include "transfer/upload.h"
 
 #include <curl/curl.h>
@@ -19,10 +24,14 @@
 #include <cstddef>
 #include <cstdio>
 #include <filesystem>
+#include <functional>
 #include <limits>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <system_error>
+#include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -46,6 +55,26 @@ constexpr std::array<ChangeKind, 7> changeKinds{{
     {"other", "", true}, // Those of a newer node
 }};
 
+using BackupDocuments = std::map<std::string, ConfigValue>; ///< By path
+
+/// Returns how a resource of the backup differs from the one that it would replace.
+std::vector<std::string> describeReplacement(Nodes &nodes, const std::string &path, const BackupDocuments &documents,
+                                             bool showsSecrets)
+{
+    const auto document = documents.find(path);
+    // Compat(0.2.0): These nodes send no documents.
+    if (document == documents.end())
+        return {"The node has not sent the differences. Name fewer paths, or upgrade nesoid."};
+    EventLoop loop;
+    const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(path));
+    if (current.status != 200)
+        return {"The differences are unknown. " + printable(problemOf(current))};
+    ResourceChanges changes(nodes, path, showsSecrets, ResourceChanges::Schemas::WithHistory);
+    if (const auto schema = documents.find(path + "/schema"); schema != documents.end())
+        changes.addSchema(schema->second);
+    return changes.describe(parseResponse(current.body), document->second);
+}
+
 /// Prints the changes of a restore for people: a list, all tokens, and a summary.
 class RestoreReport
 {
@@ -58,7 +87,8 @@ public:
     }
 
     void add(const Change &change);
-    void finish(bool isPreview);
+    /// describe: returns the differences of a path. It is empty unless this is a preview.
+    void finish(const std::function<std::vector<std::string>(const std::string &)> &describe);
     [[nodiscard]] bool hasWrites() const { return m_hasWrites; }
 
 private:
@@ -69,6 +99,7 @@ private:
     std::array<std::size_t, changeKinds.size()> m_counts{};
     std::array<std::size_t, changeKinds.size()> m_listed{};
     std::size_t m_unlisted = 0;
+    std::vector<std::string> m_replaced; ///< The listed applications and schemas
     std::string m_returningTokens;
     std::string m_revokedTokens;
     std::string m_otherTokens;
@@ -84,10 +115,13 @@ void RestoreReport::add(const Change &change)
     ++m_counts.at(kind);
     m_hasWrites |= changeKinds.at(kind).isWrite;
     if (!change.path.starts_with("/tokens/")) {
-        if (m_listed.at(kind)++ < m_maxListed)
+        const bool isListed = m_listed.at(kind)++ < m_maxListed;
+        if (isListed)
             std::fputs(lineOf(change).c_str(), m_output);
         else
             ++m_unlisted;
+        if (isListed && change.kind == "replaced" && matchesPath(change.path, {"/app/*", "/app/*/schema"}))
+            m_replaced.push_back(change.path);
         m_hasPrinted = true;
     } else if (change.kind == "created" || change.kind == "replaced") {
         m_returningTokens += lineOf(change);
@@ -96,14 +130,21 @@ void RestoreReport::add(const Change &change)
     }
 }
 
-void RestoreReport::finish(bool isPreview)
+void RestoreReport::finish(const std::function<std::vector<std::string>(const std::string &)> &describe)
 {
+    const bool isPreview = describe != nullptr;
     if (std::ranges::max(m_counts) == 0) {
         std::fputs("Nothing differs.\n", m_output);
         return;
     }
     if (m_unlisted > 0)
         std::fprintf(m_output, "and %zu more%s\n", m_unlisted, isPreview ? ", which --dry-run lists" : "");
+    for (const std::string &path : isPreview ? m_replaced : std::vector<std::string>()) {
+        std::string lines;
+        for (const std::string &line : describe(path))
+            lines.append("  ").append(line).append("\n");
+        printSection("Changes to " + printable(path) + ':', lines);
+    }
     printSection("Tokens that are restored:", m_returningTokens);
     printSection("Tokens that are not restored, because they were deleted:", m_revokedTokens);
     printSection("Tokens that are not in the backup:", m_otherTokens);
@@ -211,11 +252,61 @@ bool confirmRestore(int terminal)
     return answer == "y" || answer == "Y" || answer == "yes" || answer == "Yes" || answer == "YES";
 }
 
-int sendAndReport(Nodes &nodes, const UploadFile &file, Upload upload, RestoreReport &report)
+int sendAndReport(Nodes &nodes, const UploadFile &file, Upload upload, RestoreReport &report, bool showsSecrets)
 {
+    BackupDocuments documents;
+    std::function<std::vector<std::string>(const std::string &)> describe;
+    if (upload.isDryRun) {
+        upload.previewed = [&](const std::string &path, const ConfigValue &document) { documents[path] = document; };
+        describe = [&](const std::string &path) { return describeReplacement(nodes, path, documents, showsSecrets); };
+    }
     upload.changed = [&](const Change &change) { report.add(change); };
-    upload.finished = [&] { report.finish(upload.isDryRun); };
+    upload.finished = [&] { report.finish(describe); };
     return sendUpload(nodes, file, upload);
+}
+
+/// Rolls out the configuration that an application has in the backup. upload: a dry run.
+int rollOutBackup(Nodes &nodes, const UploadFile &file, Upload upload, const RestoreOptions &options)
+{
+    const std::string &path = options.paths.front();
+    EventLoop loop;
+    const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(path));
+    if (current.status == 404)
+        return refuseNewApplication(path, "To bring it back, leave out --rollout.");
+    if (current.status != 200)
+        return reportRefusal(current, upload.printsJson);
+    const ConfigValue before = parseResponse(current.body);
+    ConfigValue after = before;
+    std::string kind;
+    bool hasDocument = false;
+    upload.previewed = [&](const std::string &changed, const ConfigValue &document) {
+        hasDocument = hasDocument || changed == path;
+        if (changed == path)
+            after = document;
+    };
+    upload.changed = [&](const Change &change) {
+        if (change.path == path)
+            kind = change.kind;
+        else if (change.kind != "kept")
+            log("Warning: " + change.path + " also differs in the backup. A rollout does not restore it.");
+    };
+    upload.finished = [] {};
+    if (const int exitCode = sendUpload(nodes, file, upload); exitCode != Success)
+        return exitCode;
+    const std::optional<EffectiveFile> earlier = effectiveFile(after);
+    if (!earlier || (!kind.empty() && !hasDocument)) {
+        // Compat(0.2.0): These nodes send no documents.
+        log(kind == "kept" ? "The backup does not have " + path + ". Use another backup."
+                           : "The node is too old to roll out a backup. Upgrade nesoid, or leave out --rollout.");
+        return Failure;
+    }
+    if (!canBeRolledOut(before, after))
+        return Failure;
+    RolloutOptions rollout = options.rollout;
+    rollout.printsJson = upload.printsJson;
+    rollout.showsSecrets = options.showsSecrets;
+    const Candidate candidate{nameInPath(path), earlier->file.bytes(), earlier->file.format, current.etag};
+    return rollOutChange(nodes, before, candidate, "The backup", rollout).exitCode;
 }
 
 } // namespace
@@ -232,7 +323,7 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
     const int terminal = options.isDryRun || options.isConfirmed ? -1 : openTerminal(options);
     if (terminal >= 0) {
         RestoreReport preview(stderr, maxListedOnTerminal);
-        if (const int exitCode = sendAndReport(nodes, file, upload, preview); exitCode != Success)
+        if (const int exitCode = sendAndReport(nodes, file, upload, preview, options.showsSecrets); exitCode != Success)
             return exitCode;
         if (!preview.hasWrites()) {
             if (printsJson)
@@ -244,12 +335,14 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
             return Failure;
         }
     }
+    if (options.rollsOut && !options.isDryRun)
+        return rollOutBackup(nodes, file, upload, options);
     upload.isDryRun = options.isDryRun;
     if (printsJson)
         return sendAndPrintChanges(nodes, file, upload);
     const bool repeatsPreview = terminal >= 0 && isatty(STDOUT_FILENO) != 0;
     RestoreReport report = repeatsPreview ? RestoreReport(stdout, maxListedOnTerminal) : RestoreReport(stdout);
-    return sendAndReport(nodes, file, upload, report);
+    return sendAndReport(nodes, file, upload, report, options.showsSecrets);
 }
 
 } // namespace nesoi

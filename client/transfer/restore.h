@@ -4,6 +4,7 @@
 #pragma once
 
 #include "net/nodes.h"
+#include "rollout/rollout.h"
 
 #include <string>
 #include <vector>
@@ -17,6 +18,9 @@ struct RestoreOptions {
     bool isDryRun = false;
     bool prunes = false; ///< Also deletes what is not in the backup
     bool isConfirmed = false; ///< Does not ask on a terminal
+    bool showsSecrets = false;
+    bool rollsOut = false; ///< `paths` has one application.
+    RolloutOptions rollout{};
 };
 
 /// `nesoi restore`. Returns the exit code.

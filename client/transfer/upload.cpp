@@ -134,6 +134,8 @@ bool UploadResponse::parseLine(std::string_view text)
         return number("status") >= 200 && number("status") < 600;
     }
     if (line.find("change") != nullptr) {
+        if (const ConfigValue *document = line.find("document"); document && m_upload.previewed)
+            m_upload.previewed(memberOf(line, "path").text, *document);
         addChange({memberOf(line, "path").text, memberOf(line, "change").text});
     } else if (line.find("phase") != nullptr) {
         const double share = number("done") / number("total");
@@ -222,6 +224,8 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
     if (file.isGzip())
         request.fields.emplace_back("Content-Encoding: gzip");
     request.fields.push_back("Accept: " + std::string(linesType) + ", application/json");
+    if (upload.previewed)
+        request.fields.emplace_back("Prefer: return=representation");
     request.file = &file;
     request.needsCurrentData = true; // The node writes only what differs from its own data.
     request.sent = [&](std::uint64_t bytes) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/uploadfile.h"
+#include "config/value.h"
 #include "net/nodes.h"
 
 #include <functional>
@@ -25,6 +26,8 @@ struct Upload {
     bool printsJson = false; ///< Whether a refusal is also printed as the node has sent it
     std::function<void(const Change &)> changed; ///< Called for each change when the work is done
     std::function<void()> finished{}; ///< Called after the last change, unless the node has failed
+    /// Asks for the documents that a restore would write. Called for each of them before its change.
+    std::function<void(const std::string &path, const ConfigValue &document)> previewed{};
 };
 
 /// Sends a file to a node, and shows the progress and warnings. Says why it has failed, and returns the exit code.

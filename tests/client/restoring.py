@@ -77,7 +77,8 @@ class Restoring(RestoreTest):
         for path in ("/app/gone", "/tokens/revoked"):
             self.node.request("DELETE", path)
         preview = self.restore("--dry-run")
-        self.assertEqual(preview, "created /app/gone\nkept /app/new\nreplaced /app/shop\n\n"
+        differences = 'Changes to /app/shop:\n  "bad" → "good"\n\n'
+        self.assertEqual(preview, "created /app/gone\nkept /app/new\nreplaced /app/shop\n\n" + differences +
                                   "Tokens that are restored:\nreplaced /tokens/changed\n\n"
                                   "Tokens that are not restored, because they were deleted:\n"
                                   "revoked /tokens/revoked\n\n"
@@ -85,7 +86,8 @@ class Restoring(RestoreTest):
                                   "  1 kept: not in the backup, or hosts that are alive\n"
                                   "  1 revoked: tokens that stay deleted\n")
         self.assertEqual(self.configs(), {"shop": "bad", "new": 2})
-        self.assertEqual(self.restore(), preview.replace("Preview, nothing is written yet", "Restored"))
+        self.assertEqual(self.restore(),
+                         preview.replace(differences, "").replace("Preview, nothing is written yet", "Restored"))
         self.assertEqual(self.configs(), {"shop": "good", "new": 2, "gone": 1})
         self.assertEqual(list(self.node.get("/tokens")), ["changed"])
 

@@ -30,6 +30,7 @@ struct RestoreOptions {
     std::vector<QByteArray> withBelow; ///< withAllBelow() these.
     bool prunes = false;
     QByteArray client{}; ///< For the log, because records that return as they are do not name it.
+    bool listsDocuments = false;
 };
 
 /// One pass over a backup.
@@ -56,6 +57,7 @@ private:
     [[nodiscard]] std::optional<Problem> visit(const RecordPointer &record);
     [[nodiscard]] std::optional<Problem> restoreDeletion(const RecordPointer &record, const RecordPointer &current);
     [[nodiscard]] std::optional<Problem> restoreValue(const RecordPointer &record, const RecordPointer &current);
+    [[nodiscard]] std::optional<Problem> list(const Record &record, QByteArrayView change);
     [[nodiscard]] std::optional<Problem> noteLoss(const Record &unknown);
     [[nodiscard]] std::optional<Problem> handleOthers();
     [[nodiscard]] std::optional<Problem> checkSchemas();
@@ -64,6 +66,7 @@ private:
     const RestoreOptions &m_options;
     Pass &m_pass;
     qint64 m_rows = 0;
+    qint64 m_roomForDocuments = qint64(64) << 20; ///< A client keeps them in memory.
     QByteArray m_lastPath;
     QSet<size_t> m_present; ///< Hashes of the selected paths that the backup decides.
     std::vector<std::vector<QByteArray>> m_unmatched; ///< For each path that has selected nothing yet: its filter.
@@ -209,15 +212,27 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     const bool isExpired = ttl && record->time.toMicroseconds() + *ttl < m_node.liveness.now();
     const QByteArrayView change = isExpired ? "expired" : exists ? "replaced" : "created";
     if (!current || supersedes(*record, *current)) {
-        const auto problem = m_pass.list(path.text(), isSecretRevoked(m_node.store, *record) ? "revoked" : change);
+        const auto problem = list(*record, isSecretRevoked(m_node.store, *record) ? "revoked" : change);
         return problem ? problem : m_pass.merge(record);
     }
     if (record->traits().hasIssuedSecret && isRevoked(*record, *current))
         return m_pass.list(path.text(), "revoked");
     if (exists && ttlOf(*current) && m_node.liveness.isAlive(path)) // Its instance knows better.
         return m_pass.list(path.text(), "kept");
-    const auto problem = m_pass.list(path.text(), change);
+    const auto problem = list(*record, change);
     return problem || isExpired ? problem : m_pass.write(writeAgain(*record, *current));
+}
+
+/// Lists a record of the backup. Its text is needed to show what it replaces, and that of a schema to mask secrets.
+std::optional<Problem> Restore::list(const Record &record, QByteArrayView change)
+{
+    const bool isNeeded = record.pathKind() == ResourceKind::Schema
+        || (record.pathKind() == ResourceKind::Application && change == "replaced");
+    // A schema has priority: without it, the client would show the secrets of its application.
+    const bool isSent = m_options.listsDocuments && isNeeded && !m_pass.isWriting()
+        && (record.body().size() <= m_roomForDocuments || record.pathKind() == ResourceKind::Schema);
+    m_roomForDocuments -= isSent ? record.body().size() : 0;
+    return m_pass.list(record.pathText(), change, isSent ? record.body() : QByteArrayView());
 }
 
 /// If the backup is from before the first change that the cluster knows, the history in between is lost.
@@ -298,7 +313,9 @@ std::optional<Response> postRestore(const ApiCall &call)
         return Response::refusal(
             {503, "starting",
              "This node has not compared its data with another node yet: ask another one, or try again in a second."});
-    const RestoreOptions options{filter->paths, withAllBelow(filter->paths), *prunes, call.client()};
+    // Compat(0.2.0): This is a header, because these nodes refuse unknown parameters after the whole upload.
+    const bool listsDocuments = call.request.field("Prefer").value_or(QByteArray()).contains("return=representation");
+    const RestoreOptions options{filter->paths, withAllBelow(filter->paths), *prunes, call.client(), listsDocuments};
     return call.worker.transfers.begin(call, [&node = call.node, options](Spool &file, Pass &pass) {
         return Restore(node, options, pass).read(file);
     });

@@ -72,9 +72,12 @@ std::optional<Problem> Pass::advance(qint64 done, qint64 total)
                    "The work was stopped, because the client has disconnected or the node is stopping."};
 }
 
-std::optional<Problem> Pass::list(QByteArrayView path, QByteArrayView change)
+std::optional<Problem> Pass::list(QByteArrayView path, QByteArrayView change, QByteArrayView document)
 {
-    return m_report.changes->append(path.toByteArray().append(' ').append(change).append('\n'));
+    QByteArray line = path.toByteArray().append(' ').append(change);
+    if (!document.isEmpty())
+        line.append('\t').append(document.toByteArray().replace('\n', ' '));
+    return m_report.changes->append(line.append('\n'));
 }
 
 void Pass::warn(const QByteArray &sentence)

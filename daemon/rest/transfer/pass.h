@@ -17,6 +17,7 @@ namespace nesoi
 /// What an import or a restore has done, or would do.
 struct TransferReport {
     std::shared_ptr<Spool> changes; ///< One line for each resource: its path, a space, and a word such as "created".
+                                    ///< A tab and a document may follow.
     QByteArray warning{};
     int copies = 0; ///< WriteOutcome::copies.
 };
@@ -46,8 +47,8 @@ public:
     [[nodiscard]] std::optional<Problem> advance(qint64 done, qint64 total = 0);
     /// Like advance(), if there is no progress.
     [[nodiscard]] std::optional<Problem> checkCancelled() { return advance(m_done); }
-    /// Adds a resource to the report.
-    [[nodiscard]] std::optional<Problem> list(QByteArrayView path, QByteArrayView change);
+    /// Adds a resource to the report. document: its new text, for a client that shows the differences.
+    [[nodiscard]] std::optional<Problem> list(QByteArrayView path, QByteArrayView change, QByteArrayView document = {});
     void warn(const QByteArray &sentence);
 
     // As in BulkWriter:

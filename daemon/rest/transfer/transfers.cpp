@@ -50,14 +50,18 @@ public:
         if (!bytes)
             return State::Failed;
         m_position += bytes->size();
-        QByteArrayList lines = (m_rest + *bytes).split('\n');
+        QByteArrayList lines = bytes->split('\n');
+        lines.first() = std::move(m_rest.append(lines.first()));
         m_rest = lines.takeLast();
-        for (const QByteArray &line : std::as_const(lines)) {
+        for (const QByteArray &entry : std::as_const(lines)) {
+            const qsizetype tab = entry.indexOf('\t');
+            const QByteArray line = tab < 0 ? entry : entry.first(tab);
             const qsizetype space = line.lastIndexOf(' ');
             const QByteArray path = jsonString(line.first(space));
             const QByteArray change = jsonString(line.sliced(space + 1));
             if (m_isLines)
-                part += R"({"path":)" + path + R"(,"change":)" + change + "}\n";
+                part += R"({"path":)" + path + R"(,"change":)" + change
+                    + (tab < 0 ? QByteArray() : R"(,"document":)" + entry.sliced(tab + 1)) + "}\n";
             else
                 part += (std::exchange(m_isFirst, false) ? "{\n  " : ",\n  ") + path + ": " + change;
         }
