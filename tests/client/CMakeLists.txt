@@ -12,12 +12,14 @@ foreach(case
     Commands
     Connections
     ConsulImport
+    Differences
     DirectWrites
     Editing
     Environments
     FileWarnings
     FishCompletion
     FolderWarnings
+    HiddenChanges
     Members
     NodeChoice
     Offers
