@@ -330,7 +330,7 @@ private:
     /// Returns the text that ends a value on a later line. Returns nothing if the value ends on this one.
     static std::string closingOf(std::string_view value)
     {
-        for (const std::string_view quote : {R"(""")", "'''", "\"", "'"}) {
+        for (const std::string_view quote : {R"(""")", "'''", "\"", "'", "`"}) {
             if (value.starts_with(quote))
                 return std::string(hasPart(value.substr(quote.size()), quote) ? "" : quote);
         }

@@ -136,6 +136,7 @@ void FileComparisonTest::aMaskHidesOnlyTheSecret()
     QCOMPARE(maskedFile(Toml, "db = {user.pass = 'x', url = 'a://b:c@d', port = 1}"),
              "db = {user.pass = '***', url = 'a://b:***@d', port = 1}");
     QCOMPARE(maskedFile(Yaml, "password: a #b\nport: 1 # c\n"), "password: *** ***\nport: 1 # c\n");
+    QCOMPARE(maskedText("KEY=`a\nb c`\nPORT=1"), "KEY=***\n***\nPORT=1");
     QCOMPARE(maskedText("https://h/?token=x&ssl=true"), "https://h/?token=***&ssl=true");
     QCOMPARE(maskedText("Host=h;Password=a;b;Timeout=5"), "Host=h;Password=***");
     QCOMPARE(maskedText("Host=h;Password=a;Pwd=b;Timeout=5"), "Host=h;Password=***;Pwd=***;Timeout=5");
