@@ -18,7 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 /// The values of the keyword `type`. The first six have the order of ConfigValue::Type.
@@ -102,4 +102,4 @@ struct CompiledSchema {
     std::map<std::string, StringRule> patterns; ///< By their source.
 };
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -15,7 +15,7 @@
 #include <span>
 #include <utility>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 namespace
@@ -449,4 +449,4 @@ Result<std::shared_ptr<const CompiledSchema>, SchemaReport> compileSchema(const 
     return Compiler(schema, metaSchema).compile();
 }
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -7,7 +7,7 @@
 
 #include <memory>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 struct Subschema;
@@ -18,4 +18,4 @@ struct Subschema;
 [[nodiscard]] Result<std::shared_ptr<const CompiledSchema>, SchemaReport> compileSchema(const ConfigValue &schema,
                                                                                         const Subschema *metaSchema);
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -7,7 +7,7 @@
 #include <iterator>
 #include <limits>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 namespace
@@ -86,4 +86,4 @@ std::strong_ordering Decimal::compare(const Decimal &other) const
     return std::is_neq(byMagnitude) ? byMagnitude : left.digits <=> right.digits;
 }
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

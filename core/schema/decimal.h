@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 /// The exact value of a JSON number: its digits, times a power of ten. Each function takes linear time in the digits.
@@ -33,4 +33,4 @@ struct Decimal {
     [[nodiscard]] std::strong_ordering compare(const Decimal &other) const;
 };
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -9,7 +9,7 @@
 #include <bit>
 #include <vector>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 namespace
@@ -67,4 +67,4 @@ bool appendEqualityKey(std::string &key, const ConfigValue &value, SchemaBudget 
                                [&](const ConfigValue &item) { return appendEqualityKey(key, item, budget); });
 }
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -13,7 +13,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 namespace
@@ -484,4 +484,4 @@ SchemaReport evaluate(const Subschema &schema, const ConfigValue &value, SchemaB
     return Evaluator(budget).run(schema, value);
 }
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

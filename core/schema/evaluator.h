@@ -5,7 +5,7 @@
 
 #include "schema/jsonschema.h"
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 struct Subschema;
@@ -13,4 +13,4 @@ struct Subschema;
 /// Checks a value. All work is paid from the budget, and the depth of recursion is limited.
 [[nodiscard]] SchemaReport evaluate(const Subschema &schema, const ConfigValue &value, SchemaBudget &budget);
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -45,22 +45,22 @@ constexpr std::string_view keywordForms = R"({
     }
 })";
 
-const draft7::Subschema &draft7MetaSchema()
+const json_schema::Subschema &draft7MetaSchema()
 {
-    static const auto compiled = *draft7::compileSchema(*parseStrictJson(keywordForms), nullptr);
+    static const auto compiled = *json_schema::compileSchema(*parseStrictJson(keywordForms), nullptr);
     return compiled->subschemas.front();
 }
 
 } // namespace
 
-JsonSchema::JsonSchema(std::shared_ptr<const draft7::CompiledSchema> compiled)
+JsonSchema::JsonSchema(std::shared_ptr<const json_schema::CompiledSchema> compiled)
     : m_compiled(std::move(compiled))
 {
 }
 
 Result<JsonSchema, SchemaReport> JsonSchema::compile(const ConfigValue &schema)
 {
-    auto compiled = draft7::compileSchema(schema, &draft7MetaSchema());
+    auto compiled = json_schema::compileSchema(schema, &draft7MetaSchema());
     if (!compiled)
         return compiled.error();
     return JsonSchema(*std::move(compiled));
@@ -68,7 +68,7 @@ Result<JsonSchema, SchemaReport> JsonSchema::compile(const ConfigValue &schema)
 
 SchemaReport JsonSchema::check(const ConfigValue &value, SchemaBudget &budget) const
 {
-    return draft7::evaluate(m_compiled->subschemas.front(), value, budget);
+    return json_schema::evaluate(m_compiled->subschemas.front(), value, budget);
 }
 
 std::size_t JsonSchema::memory() const
@@ -77,13 +77,13 @@ std::size_t JsonSchema::memory() const
     std::size_t bytes = 0;
     for (const auto &[source, rule] : m_compiled->patterns)
         bytes += overhead + source.size() + rule.pattern.compiledBytes();
-    for (const draft7::Subschema &schema : m_compiled->subschemas) {
+    for (const json_schema::Subschema &schema : m_compiled->subschemas) {
         bytes += sizeof(schema) + overhead * schema.choices.size();
-        for (const draft7::NumberRule &rule : schema.numberRules)
+        for (const json_schema::NumberRule &rule : schema.numberRules)
             bytes += overhead + rule.operand.digits.capacity();
         for (const auto &[name, rule] : schema.members)
             bytes += overhead / 2 + name.size();
-        for (const draft7::ChoiceRule &rule : schema.choices) {
+        for (const json_schema::ChoiceRule &rule : schema.choices) {
             for (const std::string &key : rule.keys)
                 bytes += 2 * sizeof(std::string) + key.capacity();
         }

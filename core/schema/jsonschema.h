@@ -16,7 +16,7 @@
 namespace nesoi
 {
 
-namespace draft7
+namespace json_schema
 {
 struct CompiledSchema;
 }
@@ -72,9 +72,9 @@ public:
     [[nodiscard]] std::size_t memory() const;
 
 private:
-    explicit JsonSchema(std::shared_ptr<const draft7::CompiledSchema> compiled);
+    explicit JsonSchema(std::shared_ptr<const json_schema::CompiledSchema> compiled);
 
-    std::shared_ptr<const draft7::CompiledSchema> m_compiled;
+    std::shared_ptr<const json_schema::CompiledSchema> m_compiled;
 };
 
 } // namespace nesoi

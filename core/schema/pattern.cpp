@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <array>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 namespace
@@ -108,4 +108,4 @@ std::optional<bool> PatternMatcher::search(const Pattern &pattern, std::string_v
     return result >= 0;
 }
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -17,7 +17,7 @@ struct pcre2_real_code_8;
 struct pcre2_real_match_context_8;
 struct pcre2_real_match_data_8;
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 /// The factors for the steps that one item of a pattern costs.
@@ -55,4 +55,4 @@ private:
     std::shared_ptr<pcre2_real_match_data_8> m_data;
 };
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <utility>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 namespace
@@ -186,4 +186,4 @@ Result<TranslatedPattern, std::string> translatePattern(std::string_view source)
     return PatternTranslator(source).translate();
 }
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

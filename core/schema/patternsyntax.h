@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 /// A pattern in the syntax of PCRE2, and the properties that decide how much work one of its items can be.
@@ -24,4 +24,4 @@ struct TranslatedPattern {
 /// PCRE2 that change its options or limits. PCRE2 finds all other errors.
 [[nodiscard]] Result<TranslatedPattern, std::string> translatePattern(std::string_view source);
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

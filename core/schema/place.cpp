@@ -6,7 +6,7 @@
 #include "config/encoding.h"
 #include "config/jsonsyntax.h"
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 std::string Place::pointer() const
@@ -35,4 +35,4 @@ std::string quote(std::string_view text)
     return json;
 }
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 /// A value, and the way from the root to it. It owns nothing.
@@ -23,4 +23,4 @@ struct Place {
 /// Returns an abbreviated text as a JSON string.
 [[nodiscard]] std::string quote(std::string_view text);
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 namespace
@@ -134,4 +134,4 @@ const ConfigValue *SchemaIndex::findChild(const ConfigValue &parent, const std::
     return member == members.end() ? nullptr : member->second;
 }
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

@@ -12,7 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 [[nodiscard]] bool isMetaSchemaUri(std::string_view uri);
@@ -51,4 +51,4 @@ private:
     std::map<const ConfigValue *, std::map<std::string_view, const ConfigValue *>> m_members; ///< Filled on demand.
 };
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

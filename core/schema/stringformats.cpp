@@ -6,7 +6,7 @@
 #include <functional>
 #include <map>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 namespace
@@ -79,4 +79,4 @@ const StringRule *findStringFormat(std::string_view name)
     return format == formats.end() ? nullptr : &format->second;
 }
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema

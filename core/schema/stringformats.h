@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi::draft7
+namespace nesoi::json_schema
 {
 
 /// What `pattern` or `format` demands of a string.
@@ -20,4 +20,4 @@ struct StringRule {
 /// Returns the rule for a value of the keyword `format`. Returns null if this format is not checked.
 [[nodiscard]] const StringRule *findStringFormat(std::string_view name);
 
-} // namespace nesoi::draft7
+} // namespace nesoi::json_schema
