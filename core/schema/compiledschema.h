@@ -29,6 +29,8 @@ inline constexpr unsigned allTypes = (1U << typeNames.size()) - 1;
 
 struct Subschema;
 using Subschemas = std::vector<const Subschema *>;
+/// The subschemas of one schema resource that have a `$dynamicAnchor`, by its name.
+using DynamicAnchors = std::map<std::string, const Subschema *, std::less<>>;
 
 struct NumberRule {
     enum class Kind : std::uint8_t { Minimum, ExclusiveMinimum, Maximum, ExclusiveMaximum, MultipleOf };
@@ -50,7 +52,7 @@ struct ChoiceRule {
 /// What an object's schema says about one name.
 struct MemberRule {
     const Subschema *schema = nullptr;
-    const Subschema *dependency = nullptr; ///< Applies to the object if it has this member.
+    Subschemas dependencies; ///< They apply to the object if it has this member.
     bool isRequired = false;
 };
 
@@ -62,6 +64,7 @@ struct SizeRange {
 /// The keywords of one schema object or boolean. A pointer is null if its keyword is absent.
 struct Subschema {
     const Subschema *reference = nullptr; ///< If it is set, nothing else counts. The target has no reference.
+    const DynamicAnchors *dynamicAnchors = nullptr; ///< Of the resource that contains it; null if that has none.
     std::string_view falseKeyword; ///< Set in the schema `false`: the keyword that its violations name.
     unsigned types = allTypes; ///< One bit for each of typeNames.
     std::vector<ChoiceRule> choices;
@@ -75,17 +78,23 @@ struct Subschema {
     Subschemas firstItems;
     const Subschema *otherItems = nullptr;
     const Subschema *contains = nullptr;
+    SizeRange containsCount{.min = 1};
+    const Subschema *unevaluatedItems = nullptr;
     bool hasUniqueItems = false;
 
     SizeRange memberCount;
     std::map<std::string, MemberRule, std::less<>> members;
     std::vector<std::string_view> required; ///< Keys of `members`.
-    std::string requiredBy; ///< Set if `required` comes from `dependencies`: the quoted name of the other member.
+    std::string_view requiredKeyword = "required"; ///< The keyword from which `required` comes.
+    std::string requiredBy; ///< Set if `required` is a dependency: the quoted name of the other member.
     std::vector<std::pair<const StringRule *, const Subschema *>> patternMembers;
     const Subschema *otherMembers = nullptr;
     const Subschema *memberNames = nullptr;
+    const Subschema *unevaluatedMembers = nullptr;
 
-    Subschemas allOf;
+    const Subschema *dynamicDefault = nullptr; ///< The target of `$dynamicRef` if no resource in scope has its anchor.
+    std::string dynamicAnchor; ///< The name for which `$dynamicRef` looks.
+    Subschemas allOf; ///< Also has the target of a reference that applies beside other keywords.
     Subschemas anyOf;
     Subschemas oneOf;
     const Subschema *negated = nullptr;
@@ -100,6 +109,8 @@ struct Subschema {
 struct CompiledSchema {
     std::deque<Subschema> subschemas; ///< The first is the root.
     std::map<std::string, StringRule> patterns; ///< By their source.
+    std::deque<DynamicAnchors> dynamicAnchors;
+    bool isPlainDraft7 = false; ///< JsonSchema::isPlainDraft7().
 };
 
 } // namespace nesoi::json_schema

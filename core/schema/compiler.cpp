@@ -4,9 +4,11 @@
 #include "schema/compiler.h"
 
 #include "config/encoding.h"
+#include "config/schemadialect.h"
 #include "schema/compiledschema.h"
 #include "schema/equalitykey.h"
 #include "schema/evaluator.h"
+#include "schema/patternsyntax.h"
 #include "schema/place.h"
 #include "schema/schemaindex.h"
 
@@ -21,6 +23,7 @@ namespace nesoi::json_schema
 namespace
 {
 
+constexpr std::string_view draft2020Uri = "https://json-schema.org/draft/2020-12/schema";
 constexpr std::size_t maxSubschemas = 20'000;
 constexpr std::size_t maxCompiledPatternBytes = std::size_t{2} << 20;
 constexpr std::size_t maxErrorBytes = std::size_t{256} * 1024;
@@ -28,31 +31,17 @@ constexpr std::size_t maxErrorBytes = std::size_t{256} * 1024;
 template <typename Value>
 using ByKeyword = std::map<std::string_view, Value>;
 
-/// Returns what to write instead of a keyword of a later draft. Returns null for any other word.
-const char *adviceForLaterKeyword(std::string_view keyword)
+/// Returns whether a `$ref` is all that a schema demands of a value.
+bool isOnlyReference(const ConfigValue &schema)
 {
-    static const ByKeyword<const char *> advice{
-        {"$anchor", R"(use "$id": "#name")"},
-        {"$defs", R"(use "definitions")"},
-        {"$dynamicAnchor", R"(use "$id": "#name")"},
-        {"$dynamicRef", R"(use "$ref")"},
-        {"$recursiveAnchor", R"(remove it, and use "$ref": "#")"},
-        {"$recursiveRef", R"(use "$ref")"},
-        {"$vocabulary", "remove it"},
-        {"contentSchema", "remove it"},
-        {"dependentRequired", R"(use "dependencies")"},
-        {"dependentSchemas", R"(use "dependencies")"},
-        {"maxContains", R"(draft 7 cannot count matching items, but has "maxItems")"},
-        {"minContains", R"("contains" alone demands one matching item)"},
-        {"prefixItems", R"(use "items" with an array, and "additionalItems" for the other items)"},
-        {"unevaluatedItems", R"(use "additionalItems")"},
-        {"unevaluatedProperties", R"(use "additionalProperties")"},
+    static const std::set<std::string_view> passive{
+        "$anchor",     "$comment",   "$defs",       "$id",      "$ref",     "$schema", "default",
+        "definitions", "deprecated", "description", "examples", "readOnly", "title",   "writeOnly",
     };
-    const auto entry = advice.find(keyword);
-    return entry == advice.end() ? nullptr : entry->second;
+    return std::ranges::all_of(schema.children, [](const ConfigValue &member) { return passive.contains(member.key); });
 }
 
-/// Returns the schemas that apply to the same value as this one.
+/// Returns the schemas that apply to the same value as this one. The target of a `$dynamicRef` is not known yet.
 Subschemas appliedInPlace(const Subschema &schema)
 {
     if (schema.reference)
@@ -63,7 +52,7 @@ Subschemas appliedInPlace(const Subschema &schema)
     for (const Subschemas *list : {&schema.allOf, &schema.anyOf, &schema.oneOf})
         parts.insert(parts.end(), list->begin(), list->end());
     for (const auto &[name, rule] : schema.members)
-        parts.push_back(rule.dependency);
+        parts.insert(parts.end(), rule.dependencies.begin(), rule.dependencies.end());
     std::erase(parts, nullptr);
     return parts;
 }
@@ -71,18 +60,24 @@ Subschemas appliedInPlace(const Subschema &schema)
 class Compiler
 {
 public:
-    Compiler(const ConfigValue &root, const Subschema *metaSchema)
+    /// isPlainDraft7: stops at anything of a later draft. Otherwise a schema without `$schema` is Unversioned.
+    Compiler(const ConfigValue &root, const MetaSchemas &metaSchemas, bool isPlainDraft7)
         : m_index(root)
-        , m_metaSchema(metaSchema)
+        , m_metaSchemas(metaSchemas)
+        , m_metaSchema(isPlainDraft7 ? metaSchemas.draft7 : metaSchemas.later)
     {
+        m_compiled->isPlainDraft7 = isPlainDraft7;
     }
 
-    Result<std::shared_ptr<const CompiledSchema>, SchemaReport> compile() &&
+    /// Returns whether compile() has stopped because the schema is not plain draft 7. Its result means nothing then.
+    [[nodiscard]] bool needsLaterDraft() const { return m_needsLaterDraft; }
+
+    Result<std::shared_ptr<const CompiledSchema>, SchemaReport> compile()
     {
         if (checkForm(m_index.root()))
             add(m_index.root());
         // All $id are known before the first reference is resolved. A target outside of known keywords adds work.
-        for (std::size_t next = 0; !m_errors.hasMore && !m_isTooLarge;) {
+        for (std::size_t next = 0; !m_errors.hasMore && !m_isTooLarge && !m_needsLaterDraft;) {
             if (!m_pending.empty())
                 readNext();
             else if (next < m_references.size())
@@ -90,10 +85,11 @@ public:
             else
                 break;
         }
-        if (m_errors.violations.empty())
+        if (m_errors.violations.empty() && !m_needsLaterDraft)
             refuseCycles();
         if (!m_errors.violations.empty())
             return std::move(m_errors);
+        shareDynamicAnchors();
         return std::shared_ptr<const CompiledSchema>(std::move(m_compiled));
     }
 
@@ -103,6 +99,20 @@ private:
         Subschema *schema = nullptr;
         const Place *place = nullptr;
     };
+
+    /// A subschema, and what it passes on to those in it. That is known once its keywords are read.
+    struct Context {
+        Subschema *schema = nullptr;
+        SchemaDialect dialect = SchemaDialect::Draft7;
+        const ConfigValue *resource = nullptr; ///< The nearest schema with its own base URI.
+    };
+
+    /// Notes that the schema has something that draft 7 lacks. Returns whether to read it.
+    bool allowsLaterDraft()
+    {
+        m_needsLaterDraft = m_compiled->isPlainDraft7;
+        return !m_needsLaterDraft;
+    }
 
     bool checkForm(const Place &place)
     {
@@ -128,7 +138,7 @@ private:
             refuseSize({}, "has more than " + std::to_string(maxSubschemas) + " subschemas: share them with \"$ref\"");
         if (m_isTooLarge)
             return nullptr;
-        Subschema *&schema = m_bySource[place.value];
+        Subschema *&schema = m_bySource[place.value].schema;
         if (!schema) {
             schema = &m_compiled->subschemas.emplace_back();
             m_pending.push_back({schema, &place});
@@ -152,21 +162,23 @@ private:
         m_pending.pop_front();
         Subschema &schema = *entry.schema;
         const ConfigValue &source = *entry.place->value;
+        enterContext(*entry.place);
         if (source.type == ConfigValue::Type::Boolean) {
             if (source.text == "false")
                 schema.falseKeyword = keywordOfFalse(source);
             return;
         }
-        if (source.type == ConfigValue::Type::Array) { // Only a value of `dependencies`.
+        if (source.type == ConfigValue::Type::Array) { // Only a list of names that depend on another name.
+            const bool isOfDraft7 = entry.place->parent->value->key == "dependencies";
+            schema.requiredKeyword = isOfDraft7 ? "dependencies" : "dependentRequired";
             schema.requiredBy = quote(source.key);
             return readRequired(schema, source);
         }
-        if (const auto error = m_index.declareId(*entry.place, m_budget))
-            fail(m_index.child(*entry.place, *source.find("$id")), "$id", *error);
         for (const ConfigValue &member : source.children) {
             const Place &place = m_index.child(*entry.place, member);
-            if (const char *advice = adviceForLaterKeyword(member.key))
-                fail(place, member.key, std::string("is a keyword of a later draft than 7: ") + advice);
+            if (isLaterSchemaKeyword(member.key) && !acceptLaterKeyword(place))
+                continue;
+            readReferenceKeyword(schema, place);
             readValueKeyword(schema, place);
             readSizeKeyword(schema, place);
             readNumberKeyword(schema, place);
@@ -175,29 +187,91 @@ private:
         }
     }
 
+    /// Sets m_context for a subschema whose keywords are read next.
+    void enterContext(const Place &place)
+    {
+        const Place *outer = place.parent;
+        while (outer && !m_bySource.contains(outer->value))
+            outer = outer->parent;
+        m_context = &m_bySource[place.value];
+        if (outer) {
+            m_context->dialect = m_bySource[outer->value].dialect;
+            m_context->resource = m_bySource[outer->value].resource;
+        } else if (!m_compiled->isPlainDraft7) {
+            m_context->dialect = SchemaDialect::Unversioned;
+        }
+        if (const ConfigValue *uri = place.value->find("$schema"))
+            readDialect(m_index.child(place, *uri));
+        if (const auto error = m_index.declareId(place, m_context->dialect, m_budget))
+            fail(m_index.child(place, *place.value->find("$id")), "$id", *error);
+        if (m_index.isResource(*place.value))
+            m_context->resource = place.value;
+    }
+
+    void readDialect(const Place &place)
+    {
+        const auto dialect = parseSchemaDialect(place.value->text);
+        if (dialect != SchemaDialect::Draft7 && !allowsLaterDraft())
+            return;
+        if (dialect)
+            m_context->dialect = *dialect;
+        else
+            fail(place, "$schema", "must name a supported draft: " + quote(draft2020Uri) + " or " + quote(draft7Uri));
+    }
+
+    bool acceptLaterKeyword(const Place &place)
+    {
+        const std::string &keyword = place.value->key;
+        if (!allowsLaterDraft())
+            return false;
+        if (keyword.starts_with("$recursive"))
+            fail(place, keyword, R"(exists only in draft 2019-09: use "$dynamicAnchor" and "$dynamicRef")");
+        else if (m_context->dialect == SchemaDialect::Draft7 && keyword != "$defs")
+            fail(place, keyword, R"(is a keyword of a later draft than 7: set "$schema" to )" + quote(draft2020Uri));
+        else if (keyword == "prefixItems" && place.parent->value->at("items").type == ConfigValue::Type::Array)
+            fail(place, keyword, R"(cannot stand beside an array in "items": remove one of them)");
+        else
+            return true;
+        return false;
+    }
+
     static std::string_view keywordOfFalse(const ConfigValue &source)
     {
-        for (const std::string_view keyword : {"additionalProperties", "additionalItems"}) {
+        for (const std::string_view keyword :
+             {"additionalProperties", "additionalItems", "unevaluatedProperties", "unevaluatedItems"}) {
             if (source.key == keyword)
                 return keyword;
         }
         return "false";
     }
 
+    void readReferenceKeyword(Subschema &schema, const Place &place)
+    {
+        const ConfigValue &value = *place.value;
+        if (value.key == "$ref" || value.key == "$dynamicRef")
+            m_references.push_back({&schema, &place});
+        if (value.key != "$anchor" && value.key != "$dynamicAnchor")
+            return;
+        if (const auto error = m_index.declareAnchor(place, m_budget))
+            return fail(place, value.key, *error);
+        if (value.key == "$dynamicAnchor") {
+            DynamicAnchors *&anchors = m_dynamicAnchors[m_context->resource];
+            if (!anchors)
+                anchors = &m_compiled->dynamicAnchors.emplace_back();
+            anchors->emplace(value.text, &schema);
+        }
+    }
+
     void readValueKeyword(Subschema &schema, const Place &place)
     {
         const ConfigValue &value = *place.value;
-        if (value.key == "$ref")
-            m_references.push_back({&schema, &place});
-        else if (value.key == "$schema" && !isMetaSchemaUri(value.text))
-            fail(place, value.key, "must be \"http://json-schema.org/draft-07/schema#\": only draft 7 is supported");
-        else if (value.key == "type")
+        if (value.key == "type")
             schema.types = typeBits(value);
         else if (value.key == "enum" || value.key == "const")
             readChoices(schema, place);
         else if (value.key == "pattern")
             schema.pattern = addPattern(value.text, "pattern", place);
-        else if (value.key == "format")
+        else if (value.key == "format" && m_context->dialect != SchemaDialect::Draft2020)
             schema.format = findStringFormat(value.text);
         else if (value.key == "uniqueItems")
             schema.hasUniqueItems = value.text == "true";
@@ -238,7 +312,11 @@ private:
         if (!keyword.starts_with("min") && !keyword.starts_with("max"))
             return;
         static const ByKeyword<SizeRange Subschema::*> ranges{
-            {"Length", &Subschema::length}, {"Items", &Subschema::itemCount}, {"Properties", &Subschema::memberCount}};
+            {"Contains", &Subschema::containsCount},
+            {"Length", &Subschema::length},
+            {"Items", &Subschema::itemCount},
+            {"Properties", &Subschema::memberCount},
+        };
         if (const auto entry = ranges.find(std::string_view(keyword).substr(3)); entry != ranges.end()) {
             SizeRange &range = schema.*entry->second;
             (keyword.starts_with("min") ? range.min : range.max) = readNumber(place).toSize();
@@ -284,12 +362,15 @@ private:
             {"not", &Subschema::negated},
             {"propertyNames", &Subschema::memberNames},
             {"then", &Subschema::then},
+            {"unevaluatedItems", &Subschema::unevaluatedItems},
+            {"unevaluatedProperties", &Subschema::unevaluatedMembers},
         };
         static const ByKeyword<Subschemas Subschema::*> lists{
             {"allOf", &Subschema::allOf},
             {"anyOf", &Subschema::anyOf},
             {"items", &Subschema::firstItems},
             {"oneOf", &Subschema::oneOf},
+            {"prefixItems", &Subschema::firstItems},
         };
         const std::string &keyword = place.value->key;
         if (place.value->type == ConfigValue::Type::Array) {
@@ -302,7 +383,7 @@ private:
             const ConfigValue *items = place.parent->value->find("items");
             if (items && items->type == ConfigValue::Type::Array)
                 schema.otherItems = others;
-        } else if (keyword == "definitions") {
+        } else if (keyword == "definitions" || keyword == "$defs") {
             addChildren(place);
         }
     }
@@ -312,7 +393,9 @@ private:
         const std::string &keyword = place.value->key;
         if (keyword == "required")
             readRequired(schema, *place.value);
-        if (keyword != "properties" && keyword != "dependencies" && keyword != "patternProperties")
+        const bool isDependency
+            = keyword == "dependencies" || keyword == "dependentRequired" || keyword == "dependentSchemas";
+        if (keyword != "properties" && !isDependency && keyword != "patternProperties")
             return;
         for (const ConfigValue &member : place.value->children) {
             if (m_isTooLarge)
@@ -320,8 +403,8 @@ private:
             const Place &child = m_index.child(place, member);
             if (keyword == "properties")
                 schema.members[member.key].schema = add(child);
-            else if (keyword == "dependencies")
-                schema.members[member.key].dependency = add(child);
+            else if (isDependency)
+                schema.members[member.key].dependencies.push_back(add(child));
             else
                 schema.patternMembers.emplace_back(addPattern(member.key, keyword, child), add(child));
         }
@@ -342,7 +425,7 @@ private:
             return &known->second;
         if (m_errors.hasMore)
             return nullptr;
-        auto pattern = Pattern::compile(source);
+        auto pattern = Pattern::compile(m_compiled->isPlainDraft7 ? source : shortenCategoryNames(source));
         if (!pattern) {
             fail(place, keyword, pattern.error());
             return nullptr;
@@ -356,13 +439,44 @@ private:
 
     void resolve(Entry reference)
     {
+        const std::string &keyword = reference.place->value->key;
         const auto target = m_index.resolve(*reference.place, m_budget);
         if (!target)
-            return fail(*reference.place, "$ref", target.error());
-        if (!*target)
-            reference.schema->reference = m_metaSchema;
-        else if (isKnownSchema(*(*target)->value) || checkForm(**target))
-            reference.schema->reference = add(**target);
+            return fail(*reference.place, keyword, target.error());
+        if (!target->place) {
+            const bool isOfDraft7 = target->metaSchema == SchemaDialect::Draft7;
+            if (isOfDraft7 || allowsLaterDraft())
+                link(reference, isOfDraft7 ? m_metaSchemas.draft7 : m_metaSchemas.later);
+            return;
+        }
+        if (!isKnownSchema(*target->place->value) && !checkForm(*target->place))
+            return;
+        const ConfigValue *anchor = keyword == "$dynamicRef" ? target->place->value->find("$dynamicAnchor") : nullptr;
+        if (!anchor || anchor->text != target->fragment)
+            return link(reference, add(*target->place));
+        reference.schema->dynamicDefault = add(*target->place);
+        reference.schema->dynamicAnchor = anchor->text;
+    }
+
+    /// Makes a subschema apply the target of its reference. If possible, the target takes its place. That is not
+    /// possible if other keywords count, or if a `$dynamicRef` has to know that the check came through this resource.
+    void link(Entry reference, const Subschema *target)
+    {
+        const ConfigValue &source = *reference.place->parent->value;
+        const Context &context = m_bySource[&source];
+        if (context.dialect == SchemaDialect::Draft7
+            || (isOnlyReference(source) && !m_dynamicAnchors.contains(context.resource)))
+            reference.schema->reference = target;
+        else
+            reference.schema->allOf.insert(reference.schema->allOf.begin(), target);
+    }
+
+    void shareDynamicAnchors()
+    {
+        for (const auto &[source, context] : m_bySource) {
+            if (const auto anchors = m_dynamicAnchors.find(context.resource); anchors != m_dynamicAnchors.end())
+                context.schema->dynamicAnchors = anchors->second;
+        }
     }
 
     [[nodiscard]] bool isKnownSchema(const ConfigValue &source) const
@@ -399,9 +513,10 @@ private:
             if (isNew) {
                 path.push_back({next, appliedInPlace(*next)});
             } else if (!state->second) {
-                while (!path.back().schema->reference)
+                while (!references.contains(path.back().schema))
                     path.pop_back();
-                return fail(*references[path.back().schema].place, "$ref",
+                const Place &place = *references[path.back().schema].place;
+                return fail(place, place.value->key,
                             "is part of an endless loop: a schema may refer to itself only for a property or an item");
             }
         }
@@ -428,15 +543,19 @@ private:
     }
 
     SchemaIndex m_index;
-    const Subschema *m_metaSchema;
+    MetaSchemas m_metaSchemas;
+    const Subschema *m_metaSchema; ///< The one of them that checks this schema.
     SchemaBudget m_budget;
     std::shared_ptr<CompiledSchema> m_compiled = std::make_shared<CompiledSchema>();
-    std::map<const ConfigValue *, Subschema *> m_bySource;
+    std::map<const ConfigValue *, Context> m_bySource;
+    Context *m_context = nullptr; ///< Of the subschema whose keywords are being read.
+    std::map<const ConfigValue *, DynamicAnchors *> m_dynamicAnchors; ///< By Context::resource.
     std::set<const ConfigValue *> m_malformed; ///< Their errors are already listed.
     std::deque<Entry> m_pending; ///< Subschemas whose keywords are not read yet.
-    std::vector<Entry> m_references; ///< With the place of `$ref`.
+    std::vector<Entry> m_references; ///< With the place of `$ref` or `$dynamicRef`.
     std::size_t m_patternBytes = 0;
     bool m_isTooLarge = false;
+    bool m_needsLaterDraft = false;
     SchemaReport m_errors;
     std::size_t m_errorBytes = 0;
 };
@@ -444,9 +563,14 @@ private:
 } // namespace
 
 Result<std::shared_ptr<const CompiledSchema>, SchemaReport> compileSchema(const ConfigValue &schema,
-                                                                          const Subschema *metaSchema)
+                                                                          const MetaSchemas &metaSchemas)
 {
-    return Compiler(schema, metaSchema).compile();
+    // Plain draft 7 comes first, so that later drafts change neither the meaning nor the limits of such a schema.
+    Compiler plain(schema, metaSchemas, true);
+    auto compiled = plain.compile();
+    if (plain.needsLaterDraft())
+        return Compiler(schema, metaSchemas, false).compile();
+    return compiled;
 }
 
 } // namespace nesoi::json_schema

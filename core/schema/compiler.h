@@ -12,10 +12,14 @@ namespace nesoi::json_schema
 
 struct Subschema;
 
+/// Schemas that check the form of each keyword before it is read. They are null while they are compiled themselves.
+struct MetaSchemas {
+    const Subschema *draft7 = nullptr;
+    const Subschema *later = nullptr; ///< Also has the keywords of draft 7.
+};
+
 /// Compiles a schema and resolves its references.
-///
-/// metaSchema: checks the form of each keyword before it is read. Null only for the meta-schema itself.
 [[nodiscard]] Result<std::shared_ptr<const CompiledSchema>, SchemaReport> compileSchema(const ConfigValue &schema,
-                                                                                        const Subschema *metaSchema);
+                                                                                        const MetaSchemas &metaSchemas);
 
 } // namespace nesoi::json_schema

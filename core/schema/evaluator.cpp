@@ -12,6 +12,7 @@
 #include <bit>
 #include <set>
 #include <utility>
+#include <vector>
 
 namespace nesoi::json_schema
 {
@@ -93,10 +94,57 @@ private:
         if (!schema.falseKeyword.empty())
             return violate(place, schema.falseKeyword, [] { return "is not allowed"; });
         ++m_depth;
-        const bool goesOn = checkType(schema, place) && checkChoices(schema, place) && checkContent(schema, place)
-            && checkCombinations(schema, place);
+        const bool hasScope = schema.dynamicAnchors || schema.unevaluatedItems || schema.unevaluatedMembers;
+        const bool goesOn = hasScope ? checkInScope(schema, place) : checkKeywords(schema, place);
         --m_depth;
         return goesOn;
+    }
+
+    bool checkKeywords(const Subschema &schema, const Place &place)
+    {
+        return checkType(schema, place) && checkChoices(schema, place) && checkContent(schema, place)
+            && checkCombinations(schema, place);
+    }
+
+    /// Checks a schema that has to know what the schemas in it evaluate, or that offers them dynamic anchors.
+    [[gnu::noinline]] bool checkInScope(const Subschema &schema, const Place &place)
+    {
+        const bool entersResource
+            = schema.dynamicAnchors && (m_resources.empty() || m_resources.back() != schema.dynamicAnchors);
+        if (entersResource)
+            m_resources.push_back(schema.dynamicAnchors);
+        const Subschema *rest = place.value->type == Type::Array ? schema.unevaluatedItems : schema.unevaluatedMembers;
+        const bool goesOn = rest && !place.value->children.empty() ? checkWithUnevaluated(schema, *rest, place)
+                                                                   : checkKeywords(schema, place);
+        if (entersResource)
+            m_resources.pop_back();
+        return goesOn;
+    }
+
+    /// rest: applies to the items or members that no other keyword has evaluated.
+    bool checkWithUnevaluated(const Subschema &schema, const Subschema &rest, const Place &place)
+    {
+        const auto &children = place.value->children;
+        const std::size_t start = m_evaluated.size();
+        const ConfigValue *outer = std::exchange(m_tracked, place.value);
+        bool goesOn = checkKeywords(schema, place) && spend(4 + children.size(), place);
+        m_tracked = outer;
+        std::vector<bool> isEvaluated(goesOn ? children.size() : 0);
+        for (std::size_t entry = start; goesOn && entry < m_evaluated.size(); ++entry)
+            isEvaluated[static_cast<std::size_t>(m_evaluated[entry] - children.data())] = true;
+        m_evaluated.resize(start);
+        for (std::size_t index = 0; goesOn && index < children.size(); ++index) {
+            const Place child{&children[index], &place};
+            noteEvaluated(child);
+            goesOn = isEvaluated[index] || apply(rest, child);
+        }
+        return goesOn;
+    }
+
+    void noteEvaluated(const Place &child)
+    {
+        if (child.parent->value == m_tracked)
+            m_evaluated.push_back(child.value);
     }
 
     /// Returns whether a value is valid, and reports no violation. After a limit the result means nothing, but then
@@ -104,8 +152,11 @@ private:
     bool matches(const Subschema &schema, const Place &place, Mode mode = Mode::Test)
     {
         const Mode outer = std::exchange(m_mode, mode);
+        const std::size_t evaluated = m_evaluated.size();
         const bool isValid = apply(schema, place);
         m_mode = outer;
+        if (!isValid)
+            m_evaluated.resize(evaluated);
         return isValid;
     }
 
@@ -152,7 +203,7 @@ private:
                 && checkString(schema.format, "format", place);
         case Type::Array:
             return checkSize(size, schema.itemCount, "minItems", "maxItems", "item", place) && checkItems(schema, place)
-                && (!schema.contains || checkContains(*schema.contains, place))
+                && (!schema.contains || checkContains(schema, place))
                 && (!schema.hasUniqueItems || size < 2 || checkUniqueItems(place));
         case Type::Object:
             return checkSize(size, schema.memberCount, "minProperties", "maxProperties", "member", place)
@@ -205,19 +256,31 @@ private:
             const Subschema *rule = index < schema.firstItems.size() ? schema.firstItems[index] : schema.otherItems;
             if (!rule)
                 break;
-            if (!apply(*rule, {&items[index], &place}))
+            const Place item{&items[index], &place};
+            noteEvaluated(item);
+            if (!apply(*rule, item))
                 return false;
         }
         return true;
     }
 
-    bool checkContains(const Subschema &wanted, const Place &place)
+    [[gnu::noinline]] bool checkContains(const Subschema &schema, const Place &place)
     {
-        for (const ConfigValue &item : place.value->children) {
-            if (matches(wanted, {&item, &place}) || m_report.unfinished)
-                return !m_report.unfinished;
+        const SizeRange &range = schema.containsCount;
+        const bool needsAll = place.value == m_tracked || range.max < place.value->children.size();
+        std::size_t count = 0;
+        for (const ConfigValue &value : place.value->children) {
+            if (m_report.unfinished || (count >= range.min && !needsAll))
+                break;
+            if (const Place item{&value, &place}; matches(*schema.contains, item)) {
+                noteEvaluated(item);
+                ++count;
+            }
         }
-        return violate(place, "contains", [] { return "must have an item that matches the schema of \"contains\""; });
+        if (count == 0 && range.min == 1)
+            return violate(place, "contains",
+                           [] { return "must have an item that matches the schema of \"contains\""; });
+        return !m_report.unfinished && checkSize(count, range, "minContains", "maxContains", "matching item", place);
     }
 
     [[gnu::noinline]] bool checkUniqueItems(const Place &place)
@@ -247,10 +310,11 @@ private:
             if (!spendOnSearch(value.key, schema.members.size(), member))
                 return false;
             const auto entry = schema.members.find(value.key);
-            const MemberRule rule = entry == schema.members.end() ? MemberRule{} : entry->second;
-            requiredCount += rule.isRequired ? 1 : 0;
+            const MemberRule *rule = entry == schema.members.end() ? nullptr : &entry->second;
+            requiredCount += rule && rule->isRequired ? 1 : 0;
             if ((schema.memberNames && !checkName(*schema.memberNames, member))
-                || !checkMember(schema, rule.schema, member) || (rule.dependency && !apply(*rule.dependency, place)))
+                || !checkMember(schema, rule ? rule->schema : nullptr, member)
+                || (rule && !applyAll(rule->dependencies, place)))
                 return false;
         }
         return requiredCount == schema.required.size() || reportMissingMembers(schema, place);
@@ -268,6 +332,8 @@ private:
                 return false;
             isCovered = isCovered || isMatch;
         }
+        if (isCovered || object.otherMembers)
+            noteEvaluated(member);
         return isCovered || !object.otherMembers || apply(*object.otherMembers, member);
     }
 
@@ -298,16 +364,35 @@ private:
                     + (isDependency ? ", because it has " + schema.requiredBy : "");
             };
             return spendOnSearch(name, present.size(), place)
-                && (present.contains(name) || violate(place, isDependency ? "dependencies" : "required", reason));
+                && (present.contains(name) || violate(place, schema.requiredKeyword, reason));
         });
+    }
+
+    bool applyAll(const Subschemas &schemas, const Place &place)
+    {
+        for (const Subschema *schema : schemas) {
+            if (!apply(*schema, place))
+                return false;
+        }
+        return true;
+    }
+
+    /// Applies the schema that has the anchor of a `$dynamicRef` in the outermost resource.
+    [[gnu::noinline]] bool applyDynamicReference(const Subschema &schema, const Place &place)
+    {
+        for (const DynamicAnchors *anchors : m_resources) {
+            if (!spendOnSearch(schema.dynamicAnchor, anchors->size(), place))
+                return false;
+            if (const auto target = anchors->find(schema.dynamicAnchor); target != anchors->end())
+                return apply(*target->second, place); // It may change m_resources, but the loop ends here.
+        }
+        return apply(*schema.dynamicDefault, place);
     }
 
     bool checkCombinations(const Subschema &schema, const Place &place)
     {
-        for (const Subschema *part : schema.allOf) {
-            if (!apply(*part, place))
-                return false;
-        }
+        if (!applyAll(schema.allOf, place) || (schema.dynamicDefault && !applyDynamicReference(schema, place)))
+            return false;
         if ((!schema.anyOf.empty() && !checkAlternatives(schema.anyOf, false, place))
             || (!schema.oneOf.empty() && !checkAlternatives(schema.oneOf, true, place)))
             return false;
@@ -326,9 +411,9 @@ private:
         for (std::size_t number = 1; number <= alternatives.size() && !m_report.unfinished; ++number) {
             if (!matches(*alternatives[number - 1], place))
                 continue;
-            if (!isOneOf)
+            if (!isOneOf && place.value != m_tracked) // Otherwise each alternative that matches counts.
                 return true;
-            if (first != 0) {
+            if (isOneOf && first != 0) {
                 return violate(place, "oneOf", [&] {
                     return "must match only one alternative, but matches " + std::to_string(first) + " and "
                         + std::to_string(number);
@@ -337,7 +422,7 @@ private:
             first = number;
         }
         if (first != 0 || m_mode == Mode::Test)
-            return first != 0;
+            return first != 0 && !m_report.unfinished;
         if (const Subschema *intended = findIntended(alternatives, place))
             return apply(*intended, place);
         return violate(place, isOneOf ? "oneOf" : "anyOf", [&] { return explainAlternatives(alternatives, place); });
@@ -472,6 +557,9 @@ private:
     PatternMatcher m_matcher;
     Mode m_mode = Mode::Report;
     std::size_t m_depth = 0;
+    std::vector<const DynamicAnchors *> m_resources; ///< Those that the check is in, the outermost first.
+    const ConfigValue *m_tracked = nullptr; ///< The value of the innermost schema with an `unevaluated…` keyword.
+    std::vector<const ConfigValue *> m_evaluated; ///< The children of tracked values that keywords have evaluated.
     SchemaReport m_report;
     std::size_t m_reportBytes = 0;
     SchemaFinding m_explanation;

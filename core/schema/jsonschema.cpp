@@ -45,10 +45,40 @@ constexpr std::string_view keywordForms = R"({
     }
 })";
 
-const json_schema::Subschema &draft7MetaSchema()
+/// What draft 2020-12 adds to keywordForms, as a merge patch.
+constexpr std::string_view laterKeywordForms = R"({
+    "properties": {
+        "$anchor": {"$id": "#anchor", "type": "string", "pattern": "^[A-Za-z_][-\\w.]*$"},
+        "$dynamicAnchor": {"$ref": "#anchor"},
+        "$dynamicRef": {"type": "string"},
+        "$vocabulary": {"type": "object", "additionalProperties": {"type": "boolean"}},
+        "$defs": {"$id": "#schemas", "type": "object", "additionalProperties": {"$ref": "#"}},
+        "dependentSchemas": {"$ref": "#schemas"},
+        "dependentRequired": {"type": "object", "additionalProperties": {"$ref": "#names"}},
+        "prefixItems": {"$ref": "#list"},
+        "minContains": {"$id": "#count", "type": "integer", "minimum": 0},
+        "maxContains": {"$ref": "#count"},
+        "unevaluatedItems": {"$ref": "#"},
+        "unevaluatedProperties": {"$ref": "#"},
+        "contentSchema": {"$ref": "#"},
+        "const": true,
+        "default": true,
+        "deprecated": true
+    }
+})";
+
+std::shared_ptr<const json_schema::CompiledSchema> compileForms(std::string_view patch)
 {
-    static const auto compiled = *json_schema::compileSchema(*parseStrictJson(keywordForms), nullptr);
-    return compiled->subschemas.front();
+    ConfigValue forms = *parseStrictJson(keywordForms);
+    applyMergePatch(forms, *parseStrictJson(patch));
+    return *json_schema::compileSchema(forms, {});
+}
+
+json_schema::MetaSchemas metaSchemas()
+{
+    static const auto draft7 = compileForms("{}");
+    static const auto later = compileForms(laterKeywordForms);
+    return {&draft7->subschemas.front(), &later->subschemas.front()};
 }
 
 } // namespace
@@ -60,7 +90,7 @@ JsonSchema::JsonSchema(std::shared_ptr<const json_schema::CompiledSchema> compil
 
 Result<JsonSchema, SchemaReport> JsonSchema::compile(const ConfigValue &schema)
 {
-    auto compiled = json_schema::compileSchema(schema, &draft7MetaSchema());
+    auto compiled = json_schema::compileSchema(schema, metaSchemas());
     if (!compiled)
         return compiled.error();
     return JsonSchema(*std::move(compiled));
@@ -69,6 +99,11 @@ Result<JsonSchema, SchemaReport> JsonSchema::compile(const ConfigValue &schema)
 SchemaReport JsonSchema::check(const ConfigValue &value, SchemaBudget &budget) const
 {
     return json_schema::evaluate(m_compiled->subschemas.front(), value, budget);
+}
+
+bool JsonSchema::isPlainDraft7() const
+{
+    return m_compiled->isPlainDraft7;
 }
 
 std::size_t JsonSchema::memory() const

@@ -55,7 +55,7 @@ struct SchemaReport {
     [[nodiscard]] bool isValid() const { return violations.empty() && !unfinished; }
 };
 
-/// A compiled JSON Schema of draft 7. docs/reference/schemas.md describes the dialect and the limits.
+/// A compiled JSON Schema of draft 7 or 2020-12. docs/reference/schemas.md describes the dialects and the limits.
 ///
 /// It never changes, so any threads may use it at once. Copies are cheap.
 class JsonSchema
@@ -68,6 +68,8 @@ public:
     /// Checks a value, and subtracts the work from the budget. The deepest recursion needs less than 2 MiB of stack.
     [[nodiscard]] SchemaReport check(const ConfigValue &value, SchemaBudget &budget) const;
 
+    /// Returns whether the schema has nothing of a later draft, and no `$schema` without a version.
+    [[nodiscard]] bool isPlainDraft7() const;
     /// Returns a rough estimate of the bytes that the compiled schema occupies.
     [[nodiscard]] std::size_t memory() const;
 

@@ -21,6 +21,15 @@ constexpr std::string_view nonSpaceRanges = R"(\x00-\x08\x0E-\x1F!-\x9F\xA1-\u16
                                             R"(\u202A-\u202E\u2030-\u205E\u2060-\u2FFF\u3001-\uFEFE\uFF00-\u{10FFFF})";
 constexpr std::string_view asciiDigits = "0123456789";
 constexpr std::string_view wordCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
+/// The long and the short name of each general category.
+constexpr std::string_view categoryNames
+    = " Cased_Letter=LC Close_Punctuation=Pe Combining_Mark=M Connector_Punctuation=Pc Control=Cc"
+      " Currency_Symbol=Sc Dash_Punctuation=Pd Decimal_Number=Nd Enclosing_Mark=Me Final_Punctuation=Pf Format=Cf"
+      " Initial_Punctuation=Pi Letter=L Letter_Number=Nl Line_Separator=Zl Lowercase_Letter=Ll Mark=M"
+      " Math_Symbol=Sm Modifier_Letter=Lm Modifier_Symbol=Sk Nonspacing_Mark=Mn Number=N Open_Punctuation=Ps"
+      " Other=C Other_Letter=Lo Other_Number=No Other_Punctuation=Po Other_Symbol=So Paragraph_Separator=Zp"
+      " Private_Use=Co Punctuation=P Separator=Z Space_Separator=Zs Spacing_Mark=Mc Surrogate=Cs Symbol=S"
+      " Titlecase_Letter=Lt Unassigned=Cn Uppercase_Letter=Lu cntrl=Cc digit=Nd punct=P ";
 
 bool startsWithOneOf(std::string_view text, std::string_view characters)
 {
@@ -45,6 +54,18 @@ char32_t leadingCodeUnit(std::string_view text)
     if (text.size() >= 6 && text.starts_with("\\u"))
         std::from_chars(text.data() + 2, text.data() + 6, unit, 16);
     return unit;
+}
+
+/// name: what stands between the braces of \p{…}.
+std::string_view shortCategoryName(std::string_view name)
+{
+    if (name.starts_with("General_Category=") || name.starts_with("gc="))
+        name.remove_prefix(name.find('=') + 1);
+    const std::size_t entry = categoryNames.find(' ' + std::string(name) + '=');
+    if (entry == std::string_view::npos)
+        return name;
+    const std::string_view rest = categoryNames.substr(entry + name.size() + 2);
+    return rest.substr(0, rest.find(' '));
 }
 
 class PatternTranslator
@@ -184,6 +205,24 @@ private:
 Result<TranslatedPattern, std::string> translatePattern(std::string_view source)
 {
     return PatternTranslator(source).translate();
+}
+
+std::string shortenCategoryNames(std::string_view source)
+{
+    constexpr std::size_t maxEscapeBytes = 64;
+    std::string result;
+    while (!source.empty()) {
+        const bool isProperty = source.starts_with("\\p{") || source.starts_with("\\P{");
+        std::size_t length = isProperty ? source.substr(0, maxEscapeBytes).find('}') : std::string_view::npos;
+        if (length != std::string_view::npos) {
+            result.append(source.substr(0, 3)).append(shortCategoryName(source.substr(3, length - 3)));
+        } else {
+            length = source.starts_with("\\\\") ? 2 : 1;
+            result += source.substr(0, length);
+        }
+        source.remove_prefix(length);
+    }
+    return result;
 }
 
 } // namespace nesoi::json_schema

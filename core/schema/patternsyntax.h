@@ -24,4 +24,7 @@ struct TranslatedPattern {
 /// PCRE2 that change its options or limits. PCRE2 finds all other errors.
 [[nodiscard]] Result<TranslatedPattern, std::string> translatePattern(std::string_view source);
 
+/// Replaces the long names of Unicode's general categories, which PCRE2 lacks: `\p{Letter}` becomes `\p{L}`.
+[[nodiscard]] std::string shortenCategoryNames(std::string_view source);
+
 } // namespace nesoi::json_schema

@@ -20,13 +20,6 @@ constexpr const char *defaultBaseUri = "nesoi://schema/";
 
 } // namespace
 
-bool isMetaSchemaUri(std::string_view uri)
-{
-    if (uri.ends_with('#'))
-        uri.remove_suffix(1);
-    return uri == "http://json-schema.org/draft-07/schema" || uri == "https://json-schema.org/draft-07/schema";
-}
-
 SchemaIndex::SchemaIndex(const ConfigValue &root)
     : m_places{Place{&root}}
 {
@@ -39,11 +32,11 @@ const Place &SchemaIndex::child(const Place &parent, const ConfigValue &value)
     return m_places.emplace_back(Place{&value, &parent});
 }
 
-std::optional<std::string> SchemaIndex::declareId(const Place &schema, SchemaBudget &budget)
+std::optional<std::string> SchemaIndex::declareId(const Place &schema, SchemaDialect dialect, SchemaBudget &budget)
 {
     // Draft 7 ignores an $id next to $ref. That of the root still names the document.
     const ConfigValue *id = schema.value->find("$id");
-    if (!id || (schema.parent && schema.value->find("$ref")))
+    if (!id || (dialect == SchemaDialect::Draft7 && schema.parent && schema.value->find("$ref")))
         return std::nullopt;
     const auto uri = makeAbsolute(id->text, schema, budget);
     if (!uri)
@@ -58,15 +51,26 @@ std::optional<std::string> SchemaIndex::declareId(const Place &schema, SchemaBud
     return std::nullopt;
 }
 
-Result<const Place *, std::string> SchemaIndex::resolve(const Place &reference, SchemaBudget &budget)
+std::optional<std::string> SchemaIndex::declareAnchor(const Place &anchor, SchemaBudget &budget)
+{
+    const auto uri = makeAbsolute('#' + anchor.value->text, anchor, budget);
+    if (!uri)
+        return uri.error();
+    const Place *named = m_ids.try_emplace({uri->document, uri->fragment}, anchor.parent).first->second;
+    if (named->value != anchor.parent->value)
+        return "must differ from each other anchor below the same \"$id\"";
+    return std::nullopt;
+}
+
+Result<SchemaIndex::Target, std::string> SchemaIndex::resolve(const Place &reference, SchemaBudget &budget)
 {
     const auto uri = makeAbsolute(reference.value->text, reference, budget);
     if (!uri)
         return uri.error();
     const auto document = m_ids.find({uri->document, ""});
     if (document == m_ids.end()) {
-        if (isMetaSchemaUri(uri->document) && uri->fragment.empty())
-            return static_cast<const Place *>(nullptr);
+        if (const auto dialect = parseSchemaDialect(uri->document); dialect && uri->fragment.empty())
+            return Target{.metaSchema = *dialect};
         return std::string("refers to another document, which is never fetched: copy it into \"definitions\"");
     }
     const Place *target = nullptr;
@@ -76,7 +80,7 @@ Result<const Place *, std::string> SchemaIndex::resolve(const Place &reference, 
         target = named->second;
     if (!target)
         return "refers to " + quote(reference.value->text) + ", which the schema does not have";
-    return target;
+    return Target{target, uri->fragment};
 }
 
 Result<SchemaIndex::Uri, std::string> SchemaIndex::makeAbsolute(const std::string &text, const Place &place,

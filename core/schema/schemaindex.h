@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/schemadialect.h"
 #include "schema/jsonschema.h"
 #include "schema/place.h"
 
@@ -15,14 +16,19 @@
 namespace nesoi::json_schema
 {
 
-[[nodiscard]] bool isMetaSchemaUri(std::string_view uri);
-
-/// Finds the parts of one schema document by `$id` and by JSON pointer. It never reads another document.
+/// Finds the parts of one schema document by `$id`, by anchor and by JSON pointer. It never reads another document.
 ///
 /// Errors are reasons, as in a SchemaFinding.
 class SchemaIndex
 {
 public:
+    /// What a reference means.
+    struct Target {
+        const Place *place = nullptr; ///< Null for a meta-schema.
+        std::string fragment{}; ///< Of the reference, decoded.
+        SchemaDialect metaSchema = SchemaDialect::Draft7; ///< Which one, if there is no place.
+    };
+
     explicit SchemaIndex(const ConfigValue &root);
 
     [[nodiscard]] const Place &root() const { return m_places.front(); }
@@ -30,9 +36,14 @@ public:
     [[nodiscard]] const Place &child(const Place &parent, const ConfigValue &value);
 
     /// Notes the `$id` of a schema object, if it has one. Call it for outer schemas first. Returns an error, if any.
-    [[nodiscard]] std::optional<std::string> declareId(const Place &schema, SchemaBudget &budget);
-    /// Returns the target of a `$ref`, or null for the meta-schema.
-    [[nodiscard]] Result<const Place *, std::string> resolve(const Place &reference, SchemaBudget &budget);
+    [[nodiscard]] std::optional<std::string> declareId(const Place &schema, SchemaDialect dialect,
+                                                       SchemaBudget &budget);
+    /// Notes an `$anchor` or a `$dynamicAnchor`, after the `$id` of its schema. Returns an error, if any.
+    [[nodiscard]] std::optional<std::string> declareAnchor(const Place &anchor, SchemaBudget &budget);
+    /// Returns whether a schema is the root or has its own base URI, after declareId().
+    [[nodiscard]] bool isResource(const ConfigValue &schema) const { return m_bases.contains(&schema); }
+    /// Returns the target of a `$ref`, or the first target of a `$dynamicRef`.
+    [[nodiscard]] Result<Target, std::string> resolve(const Place &reference, SchemaBudget &budget);
 
 private:
     struct Uri {
