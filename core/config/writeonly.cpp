@@ -3,12 +3,12 @@
 
 #include "config/writeonly.h"
 
+#include "config/schemalinks.h"
+
 #include <algorithm>
-#include <charconv>
 #include <map>
-#include <set>
-#include <string>
 #include <string_view>
+#include <utility>
 
 namespace nesoi
 {
@@ -16,40 +16,7 @@ namespace nesoi
 namespace
 {
 
-using Subschemas = std::set<const ConfigValue *>;
-
-/// Decodes the percent escapes of a URI's fragment.
-std::string decodeFragment(std::string_view fragment)
-{
-    std::string decoded;
-    for (std::size_t i = 0; i < fragment.size(); ++i) {
-        unsigned char byte = 0;
-        const char *const text = fragment.data() + i;
-        const bool isEscape
-            = *text == '%' && i + 2 < fragment.size() && std::from_chars(text + 1, text + 3, byte, 16).ptr == text + 3;
-        decoded += isEscape ? static_cast<char>(byte) : *text;
-        i += isEscape ? 2 : 0;
-    }
-    return decoded;
-}
-
-/// Returns the value that a JSON pointer (RFC 6901) names, or null.
-const ConfigValue *followJsonPointer(const ConfigValue *value, std::string_view pointer)
-{
-    while (value && pointer.starts_with('/')) {
-        std::string key;
-        for (pointer.remove_prefix(1); !pointer.empty() && pointer[0] != '/'; pointer.remove_prefix(1)) {
-            const bool isEscape = pointer.starts_with("~0") || pointer.starts_with("~1");
-            key += isEscape && pointer[1] == '1' ? '/' : pointer[0];
-            pointer.remove_prefix(isEscape ? 1 : 0);
-        }
-        std::size_t index = value->children.size();
-        if (value->type == ConfigValue::Type::Array)
-            std::from_chars(key.data(), key.data() + key.size(), index);
-        value = index < value->children.size() ? &value->children[index] : value->find(key);
-    }
-    return value;
-}
+using Subschemas = SchemaLinks::Subschemas;
 
 /// Walks through a configuration with all subschemas that may apply to each of its values.
 class WriteOnlySearch
@@ -57,14 +24,19 @@ class WriteOnlySearch
 public:
     explicit WriteOnlySearch(const ConfigValue &schema)
         : m_root(schema)
+        , m_links(schema)
     {
         scan(schema);
     }
 
     std::vector<const ConfigValue *> run(const ConfigValue &config) &&
     {
-        if (!m_marked.empty())
-            visit(config, {&m_root});
+        if (m_marked.empty())
+            return {};
+        visit(config, {&m_root});
+        // The schema may apply to each document of a YAML file.
+        for (std::size_t i = 0; config.type == ConfigValue::Type::Array && i < config.children.size(); ++i)
+            visit(config.children[i], {&m_root});
         return std::move(m_found);
     }
 
@@ -74,8 +46,6 @@ private:
         for (const ConfigValue &child : schema.children) {
             if (child.key == "writeOnly" && child.text == "true")
                 m_marked.insert(&schema);
-            if (child.key == "$id")
-                m_ids.emplace(&schema, child.text);
             scan(child);
         }
     }
@@ -83,7 +53,7 @@ private:
     void visit(const ConfigValue &value, const Subschemas &given)
     {
         const Subschemas &schemas = expanded(given);
-        if (std::ranges::any_of(schemas, [this](const ConfigValue *schema) { return m_marked.contains(schema); })) {
+        if (std::ranges::any_of(schemas, [this](const ConfigValue *schema) { return hidesValue(*schema); })) {
             m_found.push_back(&value);
             return;
         }
@@ -107,37 +77,33 @@ private:
         const auto [entry, isNew] = m_expanded.try_emplace(given);
         for (Subschemas pending = isNew ? given : Subschemas(); !pending.empty();) {
             const ConfigValue *schema = pending.extract(pending.begin()).value();
-            if (!schema || !entry->second.insert(schema).second)
-                continue;
-            for (const std::string_view keyword : {"allOf", "anyOf", "oneOf", "dependencies"})
-                addChildren(pending, schema->find(keyword));
-            pending.insert({schema->find("if"), schema->find("then"), schema->find("else")});
-            if (const ConfigValue *reference = schema->find("$ref"))
-                addTargets(pending, reference->text);
+            if (entry->second.insert(schema).second)
+                m_links.addAppliedInPlace(pending, *schema);
         }
         return entry->second;
     }
 
-    /// Adds all that a reference may mean, whatever its base URI is.
-    void addTargets(Subschemas &targets, std::string_view reference) const
+    /// A string whose content has a secret, such as JSON with a password, is hidden as a whole.
+    bool hidesValue(const ConfigValue &schema)
     {
-        const std::size_t hash = std::min(reference.find('#'), reference.size());
-        const std::string fragment = decodeFragment(reference.substr(std::min(hash + 1, reference.size())));
-        const bool isAnchor = !fragment.empty() && fragment[0] != '/';
-        const std::string_view address = reference.substr(0, hash);
-        const std::string_view name = isAnchor ? reference.substr(hash) : address.substr(address.rfind('/') + 1);
-        if (name.empty())
-            targets.insert(followJsonPointer(&m_root, fragment));
-        for (const auto &[schema, id] : m_ids) {
-            if (id.find(name) != std::string_view::npos)
-                targets.insert(followJsonPointer(schema, fragment));
-        }
+        const ConfigValue *content = schema.find("contentSchema");
+        return m_marked.contains(&schema) || (content && leadsToMark(*content));
     }
 
-    static void addChildren(Subschemas &schemas, const ConfigValue *parent)
+    /// Returns whether a mark is anywhere in a schema, or in what it refers to.
+    bool leadsToMark(const ConfigValue &start)
     {
-        for (std::size_t i = 0; parent && i < parent->children.size(); ++i)
-            schemas.insert(&parent->children[i]);
+        const auto [entry, isNew] = m_leadsToMark.try_emplace(&start, false);
+        Subschemas seen;
+        for (Subschemas pending{&start}; isNew && !entry->second && !pending.empty();) {
+            const ConfigValue *schema = pending.extract(pending.begin()).value();
+            if (!seen.insert(schema).second)
+                continue;
+            entry->second = m_marked.contains(schema);
+            m_links.addAppliedInPlace(pending, *schema);
+            SchemaLinks::addChildren(pending, schema);
+        }
+        return entry->second;
     }
 
     static void addForMember(Subschemas &schemas, const ConfigValue &schema, std::string_view key)
@@ -145,20 +111,25 @@ private:
         const ConfigValue *properties = schema.find("properties");
         const ConfigValue *property = properties ? properties->find(key) : nullptr;
         schemas.insert(property ? property : schema.find("additionalProperties"));
-        addChildren(schemas, schema.find("patternProperties"));
+        schemas.insert(property ? nullptr : schema.find("unevaluatedProperties"));
+        SchemaLinks::addChildren(schemas, schema.find("patternProperties"));
     }
 
     static void addForElement(Subschemas &schemas, const ConfigValue &schema, std::size_t index)
     {
         const ConfigValue *items = schema.find("items");
+        const ConfigValue *first = schema.find("prefixItems");
         if (items && items->type == ConfigValue::Type::Array)
-            items = index < items->children.size() ? &items->children[index] : schema.find("additionalItems");
-        schemas.insert({items, schema.find("contains")});
+            first = std::exchange(items, schema.find("additionalItems"));
+        if (first && index < first->children.size())
+            items = &first->children[index];
+        schemas.insert({items ? items : schema.find("unevaluatedItems"), schema.find("contains")});
     }
 
     const ConfigValue &m_root;
+    SchemaLinks m_links;
     Subschemas m_marked; ///< Those with `"writeOnly": true`
-    std::map<const ConfigValue *, std::string_view> m_ids; ///< Those with an `$id`
+    std::map<const ConfigValue *, bool> m_leadsToMark; ///< Results of leadsToMark()
     std::map<Subschemas, Subschemas> m_expanded; ///< Results of expanded()
     std::vector<const ConfigValue *> m_found;
 };
