@@ -3,7 +3,11 @@
 
 #include "apply/schemabridge.h"
 #include "base/document.h"
+#include "config/schemadialect.h"
 
+#include <algorithm>
+#include <array>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -13,33 +17,70 @@ namespace nesoi
 namespace
 {
 
-/// Makes the references of a schema work at its new place. id: the `$id` that its top had, without a fragment.
-void moveReferences(ConfigValue &schema, const std::string &id, const std::string &place)
+/// Calls a function for the keywords of a schema and of all schemas in it, except those in which `enters` is false.
+void forEachKeyword(ConfigValue &schema, const std::function<void(ConfigValue &keyword)> &visit,
+                    const std::function<bool(const ConfigValue &schema)> &enters)
 {
-    const std::string &ownId = memberOf(schema, "$id").text;
-    if (!ownId.empty() && !ownId.starts_with('#')) // References below are relative to it.
+    constexpr std::array withValues{"const", "enum", "default", "examples"};
+    constexpr std::array withNames{"properties",   "patternProperties", "definitions",     "$defs",
+                                   "dependencies", "dependentRequired", "dependentSchemas"};
+    if (!enters(schema))
         return;
-    const bool hasNames = schema.key == "properties" || schema.key == "definitions";
     for (ConfigValue &member : schema.children) {
-        const std::string &key = member.key;
-        if (key == "$ref" && member.type == ConfigValue::Type::String) {
-            if (!id.empty() && (member.text == id || member.text.starts_with(id + '#')))
-                member.text = member.text == id ? "#" : member.text.substr(id.size());
-            if (member.text == "#" || member.text.starts_with("#/"))
-                member.text.insert(1, place);
-        } else if (hasNames || (key != "const" && key != "enum" && key != "default" && key != "examples")) {
-            moveReferences(member, id, place);
+        visit(member);
+        if (std::ranges::count(withNames, member.key) > 0) {
+            for (ConfigValue &named : member.children)
+                forEachKeyword(named, visit, enters);
+        } else if (std::ranges::count(withValues, member.key) == 0) {
+            forEachKeyword(member, visit, enters);
         }
     }
 }
 
-ConfigValue branchOfBridge(ConfigValue schema, const std::string &place)
+/// Makes the references of a schema work at its new place. id: the `$id` that its top had, without a fragment.
+void moveReferences(ConfigValue &schema, const std::string &id, const std::string &place)
 {
+    const auto move = [&](ConfigValue &keyword) {
+        if (keyword.key != "$ref" && keyword.key != "$dynamicRef")
+            return;
+        if (!id.empty() && (keyword.text == id || keyword.text.starts_with(id + '#')))
+            keyword.text = keyword.text == id ? "#" : keyword.text.substr(id.size());
+        if (keyword.text == "#" || keyword.text.starts_with("#/"))
+            keyword.text.insert(1, place);
+    };
+    forEachKeyword(schema, move, [](const ConfigValue &inner) { // References below an `$id` are relative to it.
+        const std::string &ownId = memberOf(inner, "$id").text;
+        return ownId.empty() || ownId.starts_with('#');
+    });
+}
+
+bool isOfDraft7(ConfigValue &schema)
+{
+    if (const ConfigValue *uri = schema.find("$schema"))
+        return parseSchemaDialect(uri->text) == SchemaDialect::Draft7;
+    bool isPlain = true;
+    const auto note = [&isPlain](const ConfigValue &keyword) {
+        isPlain = isPlain && !isLaterSchemaKeyword(keyword.key)
+            && (keyword.key != "$schema" || parseSchemaDialect(keyword.text) == SchemaDialect::Draft7);
+    };
+    forEachKeyword(schema, note, [](const ConfigValue &) { return true; });
+    return isPlain;
+}
+
+/// Each branch keeps its dialect, whatever that of the other one is.
+ConfigValue branchOfBridge(ConfigValue schema, const std::string &index)
+{
+    schema.key.clear();
+    if (schema.type != ConfigValue::Type::Object)
+        return schema;
     const std::string id = memberOf(schema, "$id").text;
     schema.remove("$id");
-    schema.remove("$schema");
-    schema.key.clear();
-    moveReferences(schema, id.substr(0, id.find('#')), place);
+    const bool isDraft7 = isOfDraft7(schema);
+    moveReferences(schema, id.substr(0, id.find('#')), isDraft7 ? "/anyOf/" + index : "");
+    if (isDraft7) // It would ignore an `$id` beside `$ref`.
+        schema.set("$schema", ConfigValue::string(std::string(draft7Uri)));
+    else // This keeps its anchors apart from those of the other branch.
+        schema.set("$id", ConfigValue::string("branch" + index + '/'));
     return schema;
 }
 
@@ -49,9 +90,9 @@ ConfigValue bridgeSchemas(const ConfigValue &before, const ConfigValue &after)
 {
     ConfigValue bridge{ConfigValue::Type::Object};
     bridge.set("$comment", ConfigValue::string("Temporary: the old or the new schema. nesoi apply replaces it."));
-    bridge.set("anyOf",
-               {.type = ConfigValue::Type::Array,
-                .children = {branchOfBridge(before, "/anyOf/0"), branchOfBridge(after, "/anyOf/1")}});
+    bridge.set(
+        "anyOf",
+        {.type = ConfigValue::Type::Array, .children = {branchOfBridge(before, "0"), branchOfBridge(after, "1")}});
     return bridge;
 }
 
