@@ -339,7 +339,7 @@ void Node::Private::join()
                                                          .isCutOff = &budget.isCutOff,
                                                          .isStale = &budget.isStale},
                                              std::move(transport), store, *writer, clock);
-    schemaChecker = std::make_unique<SchemaChecker>(store);
+    schemaChecker = std::make_unique<SchemaChecker>(store, *gossip);
     writes = std::make_unique<WriteEntrance>(store, *schemaChecker, gossip->writes(), *writer);
     compare = std::make_unique<CompareServer>(options.cluster, store);
     history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security, *writer);

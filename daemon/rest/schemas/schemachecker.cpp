@@ -3,6 +3,8 @@
 
 #include "rest/schemas/schemachecker.h"
 
+#include "gossip/gossipservice.h"
+#include "gossip/level.h"
 #include "resource/schemaviolations.h"
 #include "store/batch.h"
 #include "store/store.h"
@@ -53,8 +55,9 @@ std::optional<Problem> findViolationsWith(SchemaChecker::Effort effort, qsizetyp
 
 } // namespace
 
-SchemaChecker::SchemaChecker(const Store &store)
+SchemaChecker::SchemaChecker(const Store &store, const GossipService &gossip)
     : m_store(store)
+    , m_gossip(gossip)
     , m_cache(maxCachedSchemaBytes)
 {
 }
@@ -121,6 +124,8 @@ std::optional<Problem> SchemaChecker::run(const SchemaCheck &check, Effort effor
         const auto schema = compile(check.text, effort);
         if (!schema)
             return schema.error();
+        if (auto problem = schema->isPlainDraft7() ? std::nullopt : findOldNodes(check.path, check.text))
+            return problem;
         for (const RecordPointer &other : check.counterparts) {
             if (auto problem = findViolationsWith(effort, check.text.size(), *schema, other->path(), other->body()))
                 return problem;
@@ -135,6 +140,26 @@ std::optional<Problem> SchemaChecker::run(const SchemaCheck &check, Effort effor
             return problem;
     }
     return std::nullopt;
+}
+
+std::optional<Problem> SchemaChecker::checkDialect(const ResourcePath &path, QByteArrayView text)
+{
+    auto problem = path.kind() == ResourceKind::Schema ? findOldNodes(path, text) : std::nullopt;
+    if (!problem)
+        return std::nullopt;
+    const auto schema = compile(text, Effort::Full);
+    return schema && !schema->isPlainDraft7() ? std::move(problem) : std::nullopt;
+}
+
+/// Returns why this schema cannot be written if it is not plain draft 7.
+/// Compat(0.2.0): These nodes would refuse all writes to its application.
+std::optional<Problem> SchemaChecker::findOldNodes(const ResourcePath &path, QByteArrayView text) const
+{
+    constexpr int levelOfLaterDrafts = 2;
+    if (const RecordPointer stored = m_store.find(path); stored && stored->body() == text)
+        return std::nullopt;
+    return checkLevel(m_gossip.view()->members, levelOfLaterDrafts,
+                      path.text() + " goes beyond draft 7 of JSON Schema, which");
 }
 
 bool SchemaChecker::guardNeedsFullEffort(const Problem &problem)

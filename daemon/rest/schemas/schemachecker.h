@@ -20,6 +20,8 @@
 namespace nesoi
 {
 
+class GossipService;
+
 /// Checks documents against schemas (docs/reference/schemas.md). It writes nothing.
 ///
 /// A write is checked before it goes to the Writer. Its WriteRequest::guard checks it again only if something has
@@ -35,7 +37,7 @@ public:
     };
     using Done = std::function<void(std::optional<Problem> problem)>;
 
-    explicit SchemaChecker(const Store &store);
+    SchemaChecker(const Store &store, const GossipService &gossip);
 
     /// Checks a write with full effort, and gives it the guard. The caller submits it.
     [[nodiscard]] std::optional<Problem> prepare(WriteRequest &write);
@@ -48,6 +50,9 @@ public:
 
     /// Returns why a write is refused.
     [[nodiscard]] std::optional<Problem> run(const SchemaCheck &check, Effort effort);
+    /// Returns why a document cannot be written yet: it is a schema that some node does not understand. run() includes
+    /// this check. It may take full effort.
+    [[nodiscard]] std::optional<Problem> checkDialect(const ResourcePath &path, QByteArrayView text);
     /// Returns whether this result of run() only says that Effort::Quick is not enough.
     [[nodiscard]] static bool needsFullEffort(const std::optional<Problem> &result)
     {
@@ -66,9 +71,11 @@ private:
 
     [[nodiscard]] SchemaCheck checkInBatch(const Document &document, const Batch &batch) const;
     void noteDraft(const std::shared_ptr<Draft> &draft);
+    [[nodiscard]] std::optional<Problem> findOldNodes(const ResourcePath &path, QByteArrayView text) const;
     [[nodiscard]] Result<JsonSchema, Problem> compile(QByteArrayView text, Effort effort);
 
     const Store &m_store;
+    const GossipService &m_gossip;
     std::mutex m_cacheMutex;
     QCache<QByteArray, JsonSchema> m_cache; ///< By the text of the schema.
     /// Their writes own them. Only guards use this, and batches run one at a time.

@@ -4,6 +4,7 @@
 #include "rest/transfer/pass.h"
 
 #include "resource/hookregistration.h"
+#include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
 #include "store/version.h"
 
@@ -112,6 +113,8 @@ std::optional<Problem> Pass::mergeBounds(const HistoryBounds &bounds)
 std::optional<Problem> Pass::count(const ResourcePath &path, QByteArrayView body, QByteArrayView fields)
 {
     if (auto problem = path.isKnown() && !body.isEmpty() ? checkLevelFor(m_node, path) : std::nullopt)
+        return problem;
+    if (auto problem = body.isEmpty() ? std::nullopt : m_node.schemaChecker->checkDialect(path, body))
         return problem;
     m_hasWrites = true;
     const RecordPointer current = m_node.store.findIncludingTombstone(path);
