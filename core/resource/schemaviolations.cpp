@@ -77,17 +77,30 @@ size_t stepsToCopy(const ConfigValue &value)
     return steps;
 }
 
+/// Returns the format of an application's file, or Json.
+ConfigFormat formatOfApplication(const ConfigValue &application)
+{
+    const ConfigValue &file = application.at("config_file");
+    return hasFileMarker(file) ? parseFormat(file.at("format").text).value_or(ConfigFormat::Json) : ConfigFormat::Json;
+}
+
 /// The check of one application.
 struct ApplicationCheck {
     const JsonSchema &schema;
     SchemaBudget &budget;
+    bool hasOnlyStrings = false;
     FindingList violations{"/config"};
     FindingList unfinished{"/config"};
     bool hasWrongType = false;
 
+    SchemaReport check(const ConfigValue &value)
+    {
+        return hasOnlyStrings ? schema.checkUntyped(value, budget) : schema.check(value, budget);
+    }
+
     void run(const ConfigValue &config, const ConfigValue *patches)
     {
-        const SchemaReport base = schema.check(config, budget);
+        const SchemaReport base = check(config);
         note(base, {}, nullptr);
         if (!patches || patches->type != ConfigValue::Type::Object || patches->children.empty())
             return;
@@ -99,7 +112,7 @@ struct ApplicationCheck {
                 return note({.unfinished = {{"", "", "there are too many patches for its size"}}}, {}, &patch);
             ConfigValue patched = config;
             applyMergePatch(patched, patch);
-            note(schema.check(patched, budget), base.violations, &patch);
+            note(check(patched), base.violations, &patch);
         }
     }
 
@@ -116,17 +129,6 @@ struct ApplicationCheck {
             unfinished.add(*report.unfinished, patch);
     }
 };
-
-/// Returns a sentence if the file of an application cannot have numbers or booleans.
-QByteArray hintAboutStrings(const ConfigValue &application)
-{
-    const ConfigValue *file = application.find("config_file");
-    const ConfigValue *name = file && hasFileMarker(*file) ? file->find("format") : nullptr;
-    const ConfigFormat format = name ? parseFormat(name->text).value_or(ConfigFormat::Json) : ConfigFormat::Json;
-    if (format != ConfigFormat::Env && format != ConfigFormat::Properties && format != ConfigFormat::Ini)
-        return {};
-    return " The format " + toByteArray(name->text) + " has only strings: check them with `pattern` or `enum`.";
-}
 
 } // namespace
 
@@ -156,11 +158,16 @@ std::optional<Problem> findViolations(const JsonSchema &schema, const ResourcePa
     if (!config)
         return Problem{422, "check-unfinished", subject + " cannot be read by this node: write it again."};
 
-    ApplicationCheck check{schema, budget};
+    const ConfigFormat format = formatOfApplication(*application);
+    ApplicationCheck check{schema, budget,
+                           format == ConfigFormat::Env || format == ConfigFormat::Properties
+                               || format == ConfigFormat::Ini};
     check.run(*config, application->find("for"));
     if (!check.violations.isEmpty()) {
         Problem problem = check.violations.toProblem(422, "schema-violation", subject + " violates the schema");
-        problem.detail += check.hasWrongType ? hintAboutStrings(*application) : QByteArray();
+        if (check.hasWrongType && check.hasOnlyStrings)
+            problem.detail += " The format " + toByteArray(formatName(format))
+                + " has only strings. They count as numbers and booleans if written as in JSON, such as 80 or true.";
         return problem;
     }
     if (!check.unfinished.isEmpty())

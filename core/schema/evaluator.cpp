@@ -4,6 +4,7 @@
 #include "schema/evaluator.h"
 
 #include "config/encoding.h"
+#include "config/format.h"
 #include "schema/compiledschema.h"
 #include "schema/equalitykey.h"
 #include "schema/place.h"
@@ -43,6 +44,23 @@ std::string describeTypes(unsigned types)
     return text;
 }
 
+/// Returns the type of the number or boolean that a string spells as in JSON, or else String.
+Type spelledType(const std::string &text)
+{
+    constexpr std::size_t maxNumberBytes = 100;
+    if (text == "true" || text == "false")
+        return Type::Boolean;
+    if (text.size() > maxNumberBytes || text.find_first_not_of("0123456789+-.eE") != std::string::npos)
+        return Type::String;
+    return parseStrictJson(text) && Decimal::parse(text) ? Type::Number : Type::String;
+}
+
+/// Returns whether `type` allows some value of a type.
+bool allowsType(const Subschema &schema, Type type)
+{
+    return (schema.types & (typeBit(type) | (type == Type::Number ? integerBit : 0))) != 0;
+}
+
 bool satisfies(const Decimal &number, const NumberRule &rule)
 {
     switch (rule.kind) {
@@ -66,12 +84,18 @@ bool satisfies(const Decimal &number, const NumberRule &rule)
 class Evaluator
 {
 public:
-    explicit Evaluator(SchemaBudget &budget)
+    /// mayRetype: the check may change the types of strings, so the value must not be a constant object.
+    Evaluator(SchemaBudget &budget, bool mayRetype)
         : m_budget(budget)
+        , m_mayRetype(mayRetype)
     {
     }
 
-    SchemaReport run(const Subschema &schema, const ConfigValue &value) &&
+    /// Returns whether run() has changed the value. Then its report is void, because some keywords have seen the
+    /// string.
+    [[nodiscard]] bool hasRetyped() const { return !m_retyped.empty(); }
+
+    SchemaReport run(const Subschema &schema, const ConfigValue &value)
     {
         apply(schema, {&value});
         return std::move(m_report);
@@ -93,6 +117,8 @@ private:
             return giveUp(place, {}, "the schema and the value are nested too deeply");
         if (!schema.falseKeyword.empty())
             return violate(place, schema.falseKeyword, [] { return "is not allowed"; });
+        if (m_mayRetype && place.value->type == Type::String && !retypeIfNeeded(schema, place))
+            return false;
         ++m_depth;
         const bool hasScope = schema.dynamicAnchors || schema.unevaluatedItems || schema.unevaluatedMembers;
         const bool goesOn = hasScope ? checkInScope(schema, place) : checkKeywords(schema, place);
@@ -149,15 +175,46 @@ private:
 
     /// Returns whether a value is valid, and reports no violation. After a limit the result means nothing, but then
     /// spend() and violate() stop the check.
-    bool matches(const Subschema &schema, const Place &place, Mode mode = Mode::Test)
+    bool matches(const Subschema &schema, const Place &place, Mode mode = Mode::Test, bool mayRetype = false)
     {
         const Mode outer = std::exchange(m_mode, mode);
+        const bool outerMayRetype = std::exchange(m_mayRetype, mayRetype);
         const std::size_t evaluated = m_evaluated.size();
+        const std::size_t retyped = m_retyped.size();
         const bool isValid = apply(schema, place);
         m_mode = outer;
-        if (!isValid)
+        m_mayRetype = outerMayRetype;
+        if (!isValid) {
             m_evaluated.resize(evaluated);
+            undoRetyping(retyped);
+        }
         return isValid;
+    }
+
+    /// Turns a string into the number or boolean that it spells, if the schema refuses the string but not that type.
+    [[gnu::noinline]] bool retypeIfNeeded(const Subschema &schema, const Place &place)
+    {
+        if (allowsType(schema, Type::String) && schema.choices.empty())
+            return true;
+        const Type type = spelledType(place.value->text);
+        if (type == Type::String || !allowsType(schema, type))
+            return spend(1, place);
+        std::string key;
+        if (!spend(20 + place.value->text.size(), place) || !appendKey(key, place))
+            return false;
+        const auto needsType = [&](const ChoiceRule &rule) {
+            return (rule.types & typeBit(type)) != 0 && !std::ranges::binary_search(rule.keys, key);
+        };
+        if (!allowsType(schema, Type::String) || std::ranges::any_of(schema.choices, needsType))
+            m_retyped.emplace_back(const_cast<ConfigValue *>(place.value))->type = type;
+        return true;
+    }
+
+    /// count: of the values that keep their new types.
+    void undoRetyping(std::size_t count)
+    {
+        for (; m_retyped.size() > count; m_retyped.pop_back())
+            m_retyped.back()->type = Type::String;
     }
 
     [[gnu::noinline]] bool checkType(const Subschema &schema, const Place &place)
@@ -421,6 +478,11 @@ private:
             }
             first = number;
         }
+        // Strings stay strings if any alternative accepts that.
+        for (std::size_t index = 0; m_mayRetype && first == 0 && index < alternatives.size(); ++index) {
+            if (matches(*alternatives[index], place, Mode::Test, true) || m_report.unfinished)
+                first = index + 1;
+        }
         if (first != 0 || m_mode == Mode::Test)
             return first != 0 && !m_report.unfinished;
         if (const Subschema *intended = findIntended(alternatives, place))
@@ -443,9 +505,10 @@ private:
     bool isSameKind(const Subschema &schema, const Place &place)
     {
         const Type type = place.value->type;
-        const unsigned bits = typeBit(type) | (type == Type::Number ? integerBit : 0);
-        if ((schema.types & bits) == 0 || type != Type::Object)
-            return (schema.types & bits) != 0;
+        if (m_mayRetype && type == Type::String && allowsType(schema, spelledType(place.value->text)))
+            return true;
+        if (!allowsType(schema, type) || type != Type::Object)
+            return allowsType(schema, type);
         return std::ranges::all_of(place.value->children, [&](const ConfigValue &member) {
             if (!spendOnSearch(member.key, schema.members.size(), place))
                 return false;
@@ -453,7 +516,11 @@ private:
             if (entry == schema.members.end() || !entry->second.schema)
                 return true;
             const Subschema &rule = entry->second.schema->resolved();
-            return rule.choices.empty() || rule.choices.front().keys.size() != 1 || matches(rule, {&member, &place});
+            const std::size_t retyped = m_retyped.size();
+            const bool fits = rule.choices.empty() || rule.choices.front().keys.size() != 1
+                || matches(rule, {&member, &place}, Mode::Test, m_mayRetype);
+            undoRetyping(retyped);
+            return fits;
         });
     }
 
@@ -465,7 +532,7 @@ private:
             return reason;
         const std::size_t prefix = place.pointer().size();
         for (std::size_t index = 0; index < std::min(alternatives.size(), maxExplainedAlternatives); ++index) {
-            if (matches(*alternatives[index], place, Mode::Explain) || m_report.unfinished)
+            if (matches(*alternatives[index], place, Mode::Explain, m_mayRetype) || m_report.unfinished)
                 break;
             reason += (index == 0 ? ": (" : "; (") + std::to_string(index + 1) + ") ";
             if (m_explanation.pointer.size() > prefix)
@@ -554,6 +621,8 @@ private:
     }
 
     SchemaBudget &m_budget;
+    bool m_mayRetype;
+    std::vector<ConfigValue *> m_retyped; ///< The strings that have become numbers or booleans.
     PatternMatcher m_matcher;
     Mode m_mode = Mode::Report;
     std::size_t m_depth = 0;
@@ -569,7 +638,20 @@ private:
 
 SchemaReport evaluate(const Subschema &schema, const ConfigValue &value, SchemaBudget &budget)
 {
-    return Evaluator(budget).run(schema, value);
+    return Evaluator(budget, false).run(schema, value);
+}
+
+SchemaReport evaluateUntyped(const Subschema &schema, ConfigValue &value, SchemaBudget &budget)
+{
+    // A new type can select another branch of `if`, which can retype more. The first run without a change decides.
+    while (true) {
+        Evaluator evaluator(budget, true);
+        SchemaReport report = evaluator.run(schema, value);
+        if (!evaluator.hasRetyped())
+            return report;
+        if (report.unfinished)
+            return {.unfinished = std::move(report.unfinished)};
+    }
 }
 
 } // namespace nesoi::json_schema

@@ -13,4 +13,7 @@ struct Subschema;
 /// Checks a value. All work is paid from the budget, and the depth of recursion is limited.
 [[nodiscard]] SchemaReport evaluate(const Subschema &schema, const ConfigValue &value, SchemaBudget &budget);
 
+/// Like evaluate(), but turns strings into numbers and booleans where only these satisfy the schema.
+[[nodiscard]] SchemaReport evaluateUntyped(const Subschema &schema, ConfigValue &value, SchemaBudget &budget);
+
 } // namespace nesoi::json_schema

@@ -101,6 +101,12 @@ SchemaReport JsonSchema::check(const ConfigValue &value, SchemaBudget &budget) c
     return json_schema::evaluate(m_compiled->subschemas.front(), value, budget);
 }
 
+SchemaReport JsonSchema::checkUntyped(const ConfigValue &value, SchemaBudget &budget) const
+{
+    ConfigValue retyped = value;
+    return json_schema::evaluateUntyped(m_compiled->subschemas.front(), retyped, budget);
+}
+
 bool JsonSchema::isPlainDraft7() const
 {
     return m_compiled->isPlainDraft7;

@@ -67,6 +67,9 @@ public:
 
     /// Checks a value, and subtracts the work from the budget. The deepest recursion needs less than 2 MiB of stack.
     [[nodiscard]] SchemaReport check(const ConfigValue &value, SchemaBudget &budget) const;
+    /// Checks a value from a format that has only strings. A string that spells a JSON number or boolean counts as that
+    /// if `type`, `enum` or `const` allows it only so. Whatever check() accepts is also accepted here.
+    [[nodiscard]] SchemaReport checkUntyped(const ConfigValue &value, SchemaBudget &budget) const;
 
     /// Returns whether the schema has nothing of a later draft, and no `$schema` without a version.
     [[nodiscard]] bool isPlainDraft7() const;
