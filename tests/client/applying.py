@@ -175,6 +175,20 @@ class Applying(FolderTest):
             self.assertEqual((writes, set(refusals)), (order, {422}))
             self.assertEqual((self.node.get(SHOP)["config"], self.node.get(SCHEMA)), (config, schema))
 
+    def test_schemas_of_different_drafts_keep_their_meaning_while_they_change(self):
+        def anchored(member: str) -> dict:
+            return {"$ref": "#shop", "unevaluatedProperties": False,
+                    "$defs": {"shop": {"$anchor": "shop", "properties": {member: {"$ref": "#/$defs/any"}}}, "any": {}}}
+
+        def of_draft_7(member: str) -> dict:  # It ignores the keyword beside $ref.
+            return {"$ref": "#/definitions/shop", "type": "null",
+                    "definitions": {"shop": {"propertyNames": {"const": member}}}}
+
+        for member, schema in zip("abcd", (of_draft_7, anchored, anchored, of_draft_7)):
+            self.write({"shop.json": {member: 1}, "shop.schema.json": schema(member)})
+            self.expect(0, "apply")
+            self.assertEqual((self.node.get(SHOP)["config"], self.node.get(SCHEMA)), ({member: 1}, schema(member)))
+
     def test_a_change_after_the_comparison_is_not_overwritten(self):
         self.write({"shop.json": {"a": 1}, "shop.schema.json": requiring("a")})
         self.expect(0, "apply")

@@ -153,6 +153,33 @@ class Upgrades(ReleaseTest):
                 self.assertIn(b"problem:old-member", new.ask(*request).body)
             self.assertIn(b"problem:bad-export", old.ask("POST", "/import", export).body)
 
+    @for_each_release(lambda release: release.level == 1)
+    def test_a_schema_beyond_draft_7_waits_for_all_nodes(self, release: Build):
+        path, schema = "/app/shop/schema", {"$defs": {}, "type": "object"}
+        text = json.dumps(schema).encode()
+        with self.cluster(self.present, 1) as cluster:
+            [new] = cluster.nodes
+            new.put(path, schema)
+            export, backup = new.get("/export"), cluster.folder / "backup.db"
+            self.assertEqual(new.stop(), 0)
+            new.copy_data_file(backup)
+            self.restart(self.present, new)
+
+            old = cluster.add()
+            self.restart(release, old)
+            cluster.await_meeting()
+            cluster.await_equality()
+            self.assertEqual(get_json(old, path), schema)
+            self.assertIn(b"problem:unusable-schema", old.ask("PUT", "/app/shop/config", b"{}").body)
+            new.put("/app/shop/config", b"{}")
+            new.put(path, schema)
+            new.put(path, {"properties": {"$defs": {}}})
+            batch = json.dumps({"requests": [{"method": "PUT", "path": path, "body": text.decode()}]}).encode()
+            for request in (("PUT", path, text), ("POST", "/app/shop/check?part=schema", text),
+                            ("POST", "/batch", batch), ("POST", "/import", export),
+                            ("POST", "/restore", backup.read_bytes())):
+                self.assertIn(b"problem:old-member", new.ask(*request).body)
+
     @for_each_release(lambda release: release.joins_at_later_level)
     def test_a_mixed_cluster_stores_all_that_the_release_knows(self, release: Build):
         with self.cluster(release, 2, has_key=True) as cluster:

@@ -243,12 +243,12 @@ private Q_SLOTS:
         QCOMPARE(client.put("/app/z/web-hooks/h", hookBody("h", receiver.url("/ok?z"))).status, 201);
         QCOMPARE(client.get("/web-hooks").status, 200);
         FuturePeer peer;
-        QVERIFY(peer.send(node, {record("/app/a/schema", R"("prefixItems": [true],)")}));
+        QVERIFY(peer.send(node, {record("/app/a/schema", R"("$schema": "https://json-schema.org/v2",)")}));
         QTRY_COMPARE(client.get("/app/a/schema").status, 200);
 
         const RawResponse refusal = client.put("/app/a", applicationBody("a"));
         QCOMPARE(problemType(refusal), "unusable-schema");
-        QVERIFY2(refusal.body.contains("prefixItems"), refusal.body);
+        QVERIFY2(refusal.body.contains("supported draft"), refusal.body);
         QCOMPARE(client.put("/app/z", applicationBody("z")).status, 201);
         QVERIFY(receiver.waitFor(1));
         QCOMPARE(receiver.received().front().target, "/ok?z");

@@ -32,6 +32,10 @@ void fuzzPair(const ConfigValue &source, const ConfigValue &value)
     const SchemaReport early = schema->check(value, little);
     require(early.unfinished || early.violations == report.violations, "the budget changes no verdict");
     require(early.violations.empty() || !report.violations.empty(), "a violation is certain");
+    SchemaBudget again{100'000};
+    const SchemaReport untyped = schema->checkUntyped(value, again);
+    requireReadable(untyped);
+    require(!report.isValid() || untyped.violations.empty(), "what is valid with its strings stays valid");
 }
 
 /// The input is an array of a schema and a value.

@@ -74,12 +74,12 @@ class Resource(SchemaTest):
         self.assertEqual(self.ask(200, "GET", SCHEMA).body, b"false\n")
         self.assertIn(b'nesoi_store_resources{kind="schema"} 1\n', self.ask(200, "GET", "/metrics").body)
 
-    def test_what_is_no_schema_of_draft_7_is_refused(self) -> None:
+    def test_what_is_no_supported_schema_is_refused(self) -> None:
         for body, kind in ((b"[]", "not-an-object"), (b"null", "not-an-object"), (b"true x", "not-an-object"),
                            (b"", "bad-json"), (b'{"a": 1, "a": 2}', "duplicate-key")):
             self.refused(kind, 400, "PUT", SCHEMA, body)
         for schema, pointer in (({"type": "text"}, "/type"), ({"$ref": "http://127.0.0.1:1/other"}, "/$ref"),
-                                ({"items": {"unevaluatedItems": False}}, "/items/unevaluatedItems")):
+                                ({"items": {"$recursiveRef": "#"}}, "/items/$recursiveRef")):
             errors = self.refused("bad-schema", 400, "PUT", SCHEMA, schema).json()["errors"]
             self.assertEqual([error["pointer"] for error in errors], [pointer])
 
@@ -141,8 +141,20 @@ class Writes(SchemaTest):
         [error] = self.refused("check-unfinished", 422, "PUT", SHOP, document).json()["errors"]
         self.assertIn("for", error)
 
-    def test_format_without_numbers_is_explained(self) -> None:
-        self.assertIn("only strings", self.violates("PUT", f"{SHOP}/config?format=env", b"pool=1").json()["detail"])
+    def test_formats_with_only_strings_have_numbers_and_booleans(self) -> None:
+        for target in (f"{SHOP}/config?format={name}" for name in ("env", "properties", "ini")):
+            self.ask(200, "PUT", target, b"pool=100")
+            self.assertEqual(self.node.get(SHOP)["config"], {"pool": "100"})
+            self.assertEqual(places(self.violates("PUT", target, b"pool=101")), ["/config/pool maximum"])
+            self.assertIn("only strings", self.violates("PUT", target, b"pool=010").json()["detail"])
+        self.violates("PUT", SCHEMA, {"properties": {"pool": {"type": "boolean"}}})
+        self.violates("PUT", f"{SHOP}/config?format=yaml", b"pool: '100'")
+
+    def test_schema_of_draft_2020_applies(self) -> None:
+        self.ask(200, "PUT", SCHEMA, {"$schema": "https://json-schema.org/draft/2020-12/schema", "$ref": "#/$defs/shop",
+                                      "$defs": {"shop": POOL}, "unevaluatedProperties": False})
+        self.assertEqual(places(self.violates("PUT", SHOP, shop(101, **{"for": {"canary": {"pol": 1}}}))),
+                         ["/config/pol unevaluatedProperties canary", "/config/pool maximum"])
 
     def test_schema_must_fit_the_configuration_and_its_patches(self) -> None:
         self.ask(200, "PUT", SHOP, shop(20, **{"for": {"canary": {"pool": 40}}}))

@@ -29,7 +29,14 @@ private Q_SLOTS:
     void extensionsOfPatternsAreRefused();
     void formatsAreChecked();
     void wrongKeywordsAreRefused();
-    void laterDraftsAreRefused();
+    void theDialectDecidesAboutReferencesAndFormats();
+    void keywordsOutsideOfTheirDialectAreRefused();
+    void laterKeywordsNameTheirViolations();
+    void unevaluatedKeywordsSeeOnlyWhatMatches();
+    void anchorsAndDynamicReferencesAreResolved();
+    void laterKeywordsStayWithinTheLimits();
+    void untypedStringsCountAsWhatTheSchemaNeeds();
+    void untypedStringsStayStringsIfTheyAreValid();
     void referencesAreResolved();
     void loopsAreRefused();
     void simplePatternsWorkOnLongStrings();
@@ -84,6 +91,12 @@ QByteArray errors(const std::string &schema)
 {
     const auto compiled = JsonSchema::compile(json(schema));
     return compiled ? QByteArray() : print(compiled.error());
+}
+
+QByteArray checkUntyped(const std::string &schema, const std::string &value)
+{
+    SchemaBudget budget;
+    return print(JsonSchema::compile(json(schema))->checkUntyped(json(value), budget));
 }
 
 bool has(const QByteArray &text, const char *part)
@@ -189,7 +202,7 @@ void JsonSchemaTest::theListOfViolationsIsLimited()
     const SchemaReport longNames = report(R"({"additionalProperties": {"items": false}})",
                                           "{" + asJson(repeated("k", 100'000)) + ": [" + numbered("1", 50) + "]}");
     QVERIFY(longNames.hasMore && longNames.violations.size() < 5);
-    const auto wrong = JsonSchema::compile(json(R"({"allOf": [)" + numbered(R"({"$defs": {}})", 101) + "]}"));
+    const auto wrong = JsonSchema::compile(json(R"({"allOf": [)" + numbered(R"({"$ref": "#/x"})", 101) + "]}"));
     QVERIFY(!wrong && wrong.error().hasMore);
 }
 
@@ -274,20 +287,153 @@ void JsonSchemaTest::wrongKeywordsAreRefused()
     QCOMPARE(errors(R"({"x-note": {"type": 1}, "deprecated": true, "default": {"$ref": "other.json"}})"), "");
 }
 
-void JsonSchemaTest::laterDraftsAreRefused()
+void JsonSchemaTest::theDialectDecidesAboutReferencesAndFormats()
 {
-    QCOMPARE(errors(R"({"items": {"$defs": {}}})"),
-             "/items/$defs [$defs] is a keyword of a later draft than 7: use \"definitions\"");
-    for (const char *keyword : {"$anchor", "$dynamicAnchor", "$dynamicRef", "$recursiveAnchor", "$recursiveRef",
-                                "$vocabulary", "contentSchema", "dependentRequired", "dependentSchemas", "maxContains",
-                                "minContains", "prefixItems", "unevaluatedItems", "unevaluatedProperties"})
-        QVERIFY2(has(errors(R"({"definitions": {"unused": {)" + asJson(keyword) + ": 1}}}"), "later draft"), keyword);
-    QVERIFY(has(errors(R"({"$ref": "#/$defs/a", "$defs": {"a": {}}})"), "later draft"));
-    QVERIFY(has(errors(R"({"$ref": "#/x", "x": {"prefixItems": []}})"), "/x/prefixItems"));
-    QVERIFY(has(errors(R"({"$schema": "https://json-schema.org/draft/2020-12/schema"})"), "only draft 7"));
-    QCOMPARE(errors(R"({"$schema": "http://json-schema.org/draft-07/schema#", "properties": {"$defs": {}},
-                        "const": {"$anchor": 1}})"),
+    struct Row {
+        std::string beginning;
+        bool isPlain, checksBesideReference, checksFormat;
+    };
+    const std::string draft7 = R"("$schema": "http://json-schema.org/draft-07/schema#",)";
+    for (const Row &row : std::vector<Row>{
+             {"", true, false, true},
+             {R"("deprecated": true, "const": ["a", "b"], "default": {"$defs": 1}, "properties": {"$defs": {}},)", true,
+              false, true},
+             {draft7, true, false, true},
+             {draft7 + R"("$defs": {},)", false, false, true},
+             {R"("$defs": {},)", false, true, true},
+             {R"("$schema": "http://json-schema.org/schema#",)", false, true, true},
+             {R"("$schema": "https://json-schema.org/draft/2020-12/schema",)", false, true, false},
+             {R"("$schema": "https://json-schema.org/draft/2019-09/schema",)", false, true, false},
+         }) {
+        const std::string schema = "{" + row.beginning + R"("definitions": {"any": {}},
+                "items": [{"$ref": "#/definitions/any", "maxLength": 0}, {"format": "uri"}]})";
+        const QByteArray violations = check(schema, R"(["a", "b"])");
+        QVERIFY2(JsonSchema::compile(json(schema))->isPlainDraft7() == row.isPlain, schema.c_str());
+        QVERIFY2(has(violations, "maxLength") == row.checksBesideReference, schema.c_str());
+        QVERIFY2(has(violations, "format") == row.checksFormat, schema.c_str());
+    }
+    const std::string nested = R"({"$defs": {"any": {}}, "prefixItems": [{)" + draft7
+        + R"("not": {"$ref": "#/$defs/any", "type": "null"}}, {"not": {"$ref": "#/$defs/any", "type": "null"}}]})";
+    QCOMPARE(check(nested, "[1, 1]"), "/0 [not] must not match the schema of \"not\"");
+}
+
+void JsonSchemaTest::keywordsOutsideOfTheirDialectAreRefused()
+{
+    QVERIFY(has(errors(R"({"$schema": "http://json-schema.org/draft-07/schema#", "not": {"prefixItems": [true]}})"),
+                "/not/prefixItems [prefixItems] is a keyword of a later draft than 7: set \"$schema\" to"));
+    QVERIFY(has(errors(R"({"$schema": "http://json-schema.org/draft-04/schema#"})"), "must name a supported draft"));
+    QVERIFY(has(errors(R"({"$recursiveRef": "#"})"), "only in draft 2019-09"));
+    QVERIFY(has(errors(R"({"prefixItems": [true], "items": [true]})"), "cannot stand beside"));
+    for (const char *keyword :
+         {"$anchor", "$defs", "$dynamicAnchor", "$dynamicRef", "$vocabulary", "contentSchema", "dependentRequired",
+          "dependentSchemas", "maxContains", "minContains", "prefixItems", "unevaluatedItems", "unevaluatedProperties"})
+        QVERIFY2(has(errors(R"({"$ref": "#/x", "x": {)" + asJson(keyword) + ": -1}}"), "] must be "), keyword);
+    QVERIFY(has(errors(R"({"$defs": {"a": {"$anchor": "x"}, "b": {"$dynamicAnchor": "x"}}})"), "must differ"));
+    QVERIFY(has(errors(R"({"$anchor": "/a"})"), "must match the pattern"));
+}
+
+void JsonSchemaTest::laterKeywordsNameTheirViolations()
+{
+    const char *list = R"({"prefixItems": [{"type": "string"}], "items": {"type": "integer"},
+        "contains": {"const": 1}, "minContains": 2, "maxContains": 3})";
+    QCOMPARE(check(list, R"(["a", 1, 1])"), "");
+    QCOMPARE(check(list, R"([1, "a"])"),
+             "/0 [type] must be a string, not a number\n/1 [type] must be an integer, not a string\n"
+             "[minContains] must have at least 2 matching items");
+    QCOMPARE(check(list, R"(["a", 1, 1, 1, 1])"), "[maxContains] must have at most 3 matching items");
+    QVERIFY(isValid(R"({"contains": false, "minContains": 0})", "[1]"));
+    QCOMPARE(
+        check(R"({"dependentRequired": {"a": ["b"]}, "dependentSchemas": {"a": {"minProperties": 2}}})", R"({"a": 1})"),
+        "[dependentRequired] must have the key \"b\", because it has \"a\"\n"
+        "[minProperties] must have at least 2 members");
+    const char *letters = R"({"$defs": {}, "pattern": "^\\p{Letter}\\P{General_Category=Decimal_Number}\\\\p{Mark}$"})";
+    QVERIFY(isValid(letters, R"("ä-\\p{Mark}")") && !isValid(letters, R"("ä1\\p{Mark}")"));
+}
+
+void JsonSchemaTest::unevaluatedKeywordsSeeOnlyWhatMatches()
+{
+    const char *object = R"({"unevaluatedProperties": false, "$ref": "#/$defs/base",
+        "$defs": {"base": {"properties": {"a": {"properties": {"x": true}, "unevaluatedProperties": true}}}},
+        "anyOf": [true, {"properties": {"b": {"const": 1}}}], "if": {"properties": {"c": {"const": 1}}}})";
+    QCOMPARE(check(object, R"({"a": {"x": 1, "y": 1}, "b": 1, "c": 1})"), "");
+    QCOMPARE(check(object, R"({"a": {"x": 1}, "b": 2, "c": 2, "x": 1})"),
+             "/b [unevaluatedProperties] is not allowed\n/c [unevaluatedProperties] is not allowed\n"
+             "/x [unevaluatedProperties] is not allowed");
+    QCOMPARE(check(R"({"allOf": [{"prefixItems": [true]}], "contains": {"const": 1}, "unevaluatedItems": false})",
+                   "[0, 1, 2, 1]"),
+             "/2 [unevaluatedItems] is not allowed");
+    QVERIFY(!isValid(R"({"properties": {"a": true}, "allOf": [{"unevaluatedProperties": false}]})", R"({"a": 1})"));
+    QVERIFY(isValid(R"({"allOf": [{"unevaluatedProperties": true}], "unevaluatedProperties": false})", R"({"a": 1})"));
+}
+
+void JsonSchemaTest::anchorsAndDynamicReferencesAreResolved()
+{
+    const char *schema = R"({"prefixItems": [{"$ref": "ports"}, {"$ref": "list"}, {"$ref": "#flag"}], "$defs": {
+        "flag": {"$anchor": "flag", "type": "boolean"},
+        "list": {"$id": "list", "items": {"$dynamicRef": "#item"},
+                 "$defs": {"item": {"$dynamicAnchor": "item", "type": "string"}}},
+        "ports": {"$id": "ports", "$ref": "list", "$defs": {"item": {"$dynamicAnchor": "item", "type": "integer"}}}}})";
+    QCOMPARE(check(schema, R"([[1], ["a"], true])"), "");
+    QCOMPARE(report(schema, R"([["a"], [1], 1])").violations.size(), 3U);
+    const char *meta = R"({"$ref": "https://json-schema.org/draft/2020-12/schema"})";
+    QVERIFY(isValid(meta, R"({"$defs": {"a": {}}})") && !isValid(meta, R"({"$defs": {"a": 1}})"));
+    QVERIFY(isValid(R"({"$ref": "http://json-schema.org/draft-07/schema#"})", R"({"$defs": 1})"));
+}
+
+void JsonSchemaTest::laterKeywordsStayWithinTheLimits()
+{
+    for (const char *schema : {R"({"$ref": "#", "minContains": 1})", R"({"$dynamicRef": "#"})",
+                               R"({"dependentSchemas": {"a": {"$ref": "#"}}})"})
+        QVERIFY2(has(errors(schema), "endless loop"), schema);
+    QVERIFY(has(check(R"({"$dynamicAnchor": "a", "$dynamicRef": "#a", "unevaluatedItems": true})", "[1]"),
+                "nested too deeply"));
+    QVERIFY(isValid(R"({"$dynamicAnchor": "a", "unevaluatedItems": {"$dynamicRef": "#a"}})",
+                    repeated("[", 1000) + repeated("]", 1000)));
+    constexpr int count = 5000;
+    QCOMPARE(check(R"({"unevaluatedProperties": false, "allOf": [{"properties": {)" + numbered(R"("%1": true)", count)
+                       + "}}]}",
+                   "{" + numbered(R"("%1": 1)", count) + "}", {count * 30}),
              "");
+}
+
+void JsonSchemaTest::untypedStringsCountAsWhatTheSchemaNeeds()
+{
+    const auto checkValue = [](const std::string &rule, const std::string &text) {
+        return checkUntyped(R"({"$defs": {"n": {"type": "integer"}}, "items": )" + rule + "}",
+                            "[" + asJson(text) + "]");
+    };
+    for (const char *rule : {R"({"type": "integer", "maximum": 100})", R"({"$ref": "#/$defs/n", "maximum": 100})",
+                             R"({"allOf": [{"maximum": 100}, {"$ref": "#/$defs/n"}]})",
+                             R"({"anyOf": [{"type": "null"}, {"type": "number", "maximum": 100}]})"}) {
+        QCOMPARE(checkValue(rule, "80"), "");
+        QCOMPARE(checkValue(rule, "101"), "/0 [maximum] must be at most 100");
+        for (const char *text : {"", "080", "+80", " 80", "80.", "0x50", "true", "8 0", "-", "1e9999999999999999"})
+            QVERIFY2(has(checkValue(rule, text), "not a string"), text);
+    }
+    QCOMPARE(checkValue(R"({"type": "integer"})", "1.5"), "/0 [type] must be an integer, not a fraction");
+    QCOMPARE(checkValue(R"({"type": "boolean", "const": false})", "false"), "");
+    QCOMPARE(checkValue(R"({"type": "boolean"})", "1"), "/0 [type] must be a boolean, not a string");
+    QCOMPARE(checkValue(R"({"enum": ["auto", 4]})", "4"), "");
+    QCOMPARE(checkValue(R"({"oneOf": [{"type": "string", "const": "auto"}, {"type": "integer"}]})", "4"), "");
+
+    const char *conditional = R"({"allOf": [
+        {"if": {"properties": {"TLS": {"const": true}}}, "then": {"properties": {"PORT": {"type": "integer"}}}},
+        {"properties": {"TLS": {"type": "boolean"}, "PORT": {"minimum": 443}}}]})";
+    QCOMPARE(checkUntyped(conditional, R"({"PORT": "80", "TLS": "true"})"), "/PORT [minimum] must be at least 443");
+    const char *tagged = R"({"oneOf": [
+        {"properties": {"KIND": {"const": "a"}, "V": {"type": "integer"}}},
+        {"properties": {"KIND": {"const": "b"}, "V": {"type": "string"}, "N": {"type": "integer", "maximum": 1}}}]})";
+    QCOMPARE(checkUntyped(tagged, R"({"V": "5", "N": "1", "KIND": "b"})"), "");
+    QCOMPARE(checkUntyped(tagged, R"({"V": "5", "N": "2", "KIND": "b"})"), "/N [maximum] must be at most 1");
+}
+
+void JsonSchemaTest::untypedStringsStayStringsIfTheyAreValid()
+{
+    for (const char *schema :
+         {R"({"type": ["integer", "string"], "maximum": 1})", R"({"not": {"type": "integer"}})",
+          R"({"oneOf": [{"type": "integer"}, {"type": "string"}]})", R"({"if": {"type": "integer"}, "then": false})",
+          R"({"anyOf": [{"type": "integer"}, {"pattern": "^8"}], "maximum": 1})", R"({"enum": [1, "80"]})"})
+        QVERIFY2(checkUntyped(schema, R"("80")").isEmpty(), schema);
 }
 
 void JsonSchemaTest::referencesAreResolved()

@@ -8,6 +8,8 @@
 #include <QFile>
 #include <QTest>
 
+#include <algorithm>
+
 namespace tst_schemasuite
 {
 
@@ -20,6 +22,7 @@ class SchemaSuiteTest : public QObject
 
 private Q_SLOTS:
     void initTestCase();
+    void requiredCasesPass_data();
     void requiredCasesPass();
     void remoteReferencesAreRefused();
 
@@ -33,8 +36,8 @@ private:
 void SchemaSuiteTest::initTestCase()
 {
     m_folder.setPath(qEnvironmentVariable("NESOI_SCHEMA_SUITE", QStringLiteral("/usr/share/json-schema-test-suite")));
-    if (!m_folder.cd(QStringLiteral("tests/draft7"))) {
-        QVERIFY2(!qEnvironmentVariableIsSet("NESOI_SCHEMA_SUITE"), "NESOI_SCHEMA_SUITE has no folder tests/draft7.");
+    if (!m_folder.cd(QStringLiteral("tests"))) {
+        QVERIFY2(!qEnvironmentVariableIsSet("NESOI_SCHEMA_SUITE"), "NESOI_SCHEMA_SUITE has no folder tests.");
         QSKIP("The package json-schema-test-suite is not installed.");
     }
 }
@@ -46,21 +49,47 @@ std::vector<ConfigValue> SchemaSuiteTest::groupsOf(const QString &name) const
     return groups ? groups->children : std::vector<ConfigValue>{};
 }
 
+/// Returns whether a schema was refused because it needs one of the documents that the suite serves.
+bool needsRemoteDocument(const ConfigValue &source, const Result<JsonSchema, SchemaReport> &schema)
+{
+    if (schema || printCompact(source).find("http://localhost:1234/") == std::string::npos)
+        return false;
+    const SchemaFinding &error = schema.error().violations.front();
+    return error.keyword == "$schema" || error.reason.starts_with("refers to another document");
+}
+
+void SchemaSuiteTest::requiredCasesPass_data()
+{
+    QTest::addColumn<QString>("draft");
+    QTest::newRow("draft7") << QStringLiteral("draft7");
+    if (m_folder.exists(QStringLiteral("draft2020-12"))) // Debian's copy is older.
+        QTest::newRow("draft2020-12") << QStringLiteral("draft2020-12");
+}
+
 void SchemaSuiteTest::requiredCasesPass()
 {
-    QStringList names = m_folder.entryList({QStringLiteral("*.json")}, QDir::Files);
-    names.removeOne(QStringLiteral("refRemote.json"));
+    QFETCH(QString, draft);
+    const QStringList names = QDir(m_folder.filePath(draft)).entryList({QStringLiteral("*.json")}, QDir::Files);
     int count = 0;
     int passed = 0;
+    std::size_t remote = 0;
+    std::uint64_t maxSteps = 0;
     for (const QString &name : names) {
-        const auto groups = groupsOf(name);
+        const auto groups = groupsOf(draft + u'/' + name);
         QVERIFY2(!groups.empty(), qPrintable(name));
         for (const ConfigValue &group : groups) {
             const auto schema = JsonSchema::compile(*group.find("schema"));
+            if (needsRemoteDocument(group.at("schema"), schema)) {
+                qInfo() << "Needs a remote document:" << name << group.at("description").text.c_str();
+                remote += group.at("tests").children.size();
+                continue;
+            }
+            QVERIFY(draft != u"draft7" || !schema || schema->isPlainDraft7());
             for (const ConfigValue &test : group.find("tests")->children) {
                 SchemaBudget budget;
                 const SchemaReport report = schema ? schema->check(*test.find("data"), budget) : SchemaReport{};
                 ++count;
+                maxSteps = std::max(maxSteps, SchemaBudget().steps - budget.steps);
                 if (schema && !report.unfinished && report.isValid() == (test.find("valid")->text == "true"))
                     ++passed;
                 else
@@ -68,14 +97,14 @@ void SchemaSuiteTest::requiredCasesPass()
             }
         }
     }
-    qInfo("%d of %d cases pass", passed, count);
+    qInfo() << passed << "of" << count << "cases pass, in at most" << maxSteps << "steps;" << remote << "are remote";
     QVERIFY(count > 300);
     QCOMPARE(passed, count);
 }
 
 void SchemaSuiteTest::remoteReferencesAreRefused()
 {
-    const auto groups = groupsOf(QStringLiteral("refRemote.json"));
+    const auto groups = groupsOf(QStringLiteral("draft7/refRemote.json"));
     QVERIFY(!groups.empty());
     for (const ConfigValue &group : groups) {
         const auto schema = JsonSchema::compile(*group.find("schema"));
