@@ -5,11 +5,13 @@
 
 #include "config/configfile.h"
 #include "config/encoding.h"
+#include "config/outline.h"
 #include "resource/canonicaljson.h"
 
 #include <QByteArrayList>
 
 #include <algorithm>
+#include <map>
 
 namespace nesoi
 {
@@ -27,15 +29,15 @@ public:
     {
     }
 
-    /// patch: the member of `for` that has caused it; may be null.
-    void add(const SchemaFinding &finding, const ConfigValue *patch = nullptr)
+    /// patch: the member of `for` that has caused it; may be null. prefix: follows the root in its pointer.
+    void add(const SchemaFinding &finding, const ConfigValue *patch = nullptr, const std::string &prefix = {})
     {
         constexpr qsizetype maxInDetail = 3;
         constexpr qsizetype maxBytes = 512 * 1024;
         m_hasMore = m_hasMore || m_count == qsizetype(SchemaReport::maxViolations) || m_errors.size() > maxBytes;
         if (m_hasMore)
             return;
-        const std::string pointer = m_root + finding.pointer;
+        const std::string pointer = m_root + prefix + finding.pointer;
         m_errors += (m_count > 0 ? "," : "") + ("\n    {\n      \"detail\": " + jsonString(finding.reason));
         if (patch)
             m_errors += ",\n      \"for\": " + jsonString(patch->key);
@@ -84,6 +86,44 @@ ConfigFormat formatOfApplication(const ConfigValue &application)
     return hasFileMarker(file) ? parseFormat(file.at("format").text).value_or(ConfigFormat::Json) : ConfigFormat::Json;
 }
 
+/// Returns whether `config` is an array only because its YAML file has several documents.
+bool hasYamlDocuments(const ConfigValue &application)
+{
+    if (formatOfApplication(application) != ConfigFormat::Yaml
+        || application.at("config").type != ConfigValue::Type::Array)
+        return false;
+    const auto effective = effectiveFile(application);
+    const auto source = parseSource(effective->file.format, effective->file.text);
+    return source && source->outline.form == SourceEntry::Form::Documents;
+}
+
+/// Returns whether a schema may have refused a value as a whole, because of its type.
+bool refusesRootType(const SchemaReport &report)
+{
+    return std::ranges::any_of(report.violations, [](const SchemaFinding &finding) {
+        return finding.pointer.empty()
+            && (finding.keyword == "type" || finding.keyword == "anyOf" || finding.keyword == "oneOf");
+    });
+}
+
+/// Lets a later document override values, as a profile of Spring does. Unlike in a merge patch, null is a value.
+void overlayDocument(ConfigValue &base, const ConfigValue &later)
+{
+    if (base.type != ConfigValue::Type::Object || later.type != ConfigValue::Type::Object) {
+        base = later;
+        return;
+    }
+    std::map<std::string, std::size_t> indexes;
+    for (const ConfigValue &member : base.children)
+        indexes.emplace(member.key, indexes.size());
+    for (const ConfigValue &member : later.children) {
+        if (const auto index = indexes.find(member.key); index != indexes.end())
+            overlayDocument(base.children[index->second], member);
+        else
+            base.children.push_back(member);
+    }
+}
+
 /// The check of one application.
 struct ApplicationCheck {
     const JsonSchema &schema;
@@ -98,9 +138,13 @@ struct ApplicationCheck {
         return hasOnlyStrings ? schema.checkUntyped(value, budget) : schema.check(value, budget);
     }
 
-    void run(const ConfigValue &config, const ConfigValue *patches)
+    void run(const ConfigValue &application)
     {
+        const ConfigValue &config = application.at("config");
+        const ConfigValue *patches = application.find("for");
         const SchemaReport base = check(config);
+        if (refusesRootType(base) && hasYamlDocuments(application))
+            return runOnDocuments(config.children);
         note(base, {}, nullptr);
         if (!patches || patches->type != ConfigValue::Type::Object || patches->children.empty())
             return;
@@ -116,17 +160,40 @@ struct ApplicationCheck {
         }
     }
 
-    /// known: the violations without the patch, which are not repeated.
-    void note(const SchemaReport &report, const std::vector<SchemaFinding> &known, const ConfigValue *patch)
+    /// Checks the first document that is not empty. Each later one must be valid alone, or laid over the first.
+    void runOnDocuments(const std::vector<ConfigValue> &documents)
+    {
+        const auto hasContent = [](const ConfigValue &document) { return document.type != ConfigValue::Type::Null; };
+        const auto first = std::ranges::find_if(documents, hasContent);
+        if (first == documents.end())
+            return note(check({}), {}, nullptr);
+        const auto pointerOf = [&](auto document) { return '/' + std::to_string(document - documents.begin()); };
+        const SchemaReport base = check(*first);
+        note(base, {}, nullptr, pointerOf(first));
+        const size_t stepsOfCopy = stepsToCopy(*first);
+        for (auto later = first + 1; later != documents.end() && !violations.hasMore(); ++later) {
+            if (!hasContent(*later) || check(*later).isValid())
+                continue;
+            if (!budget.spend(stepsOfCopy))
+                return note({.unfinished = {{"", "", "has too many documents for its size"}}}, {}, nullptr);
+            ConfigValue combined = *first;
+            overlayDocument(combined, *later);
+            note(check(combined), base.violations, nullptr, pointerOf(later));
+        }
+    }
+
+    /// known: the violations without the patch or the document, which are not repeated. prefix: of the pointers.
+    void note(const SchemaReport &report, const std::vector<SchemaFinding> &known, const ConfigValue *patch,
+              const std::string &prefix = {})
     {
         for (const SchemaFinding &finding : report.violations) {
             hasWrongType = hasWrongType || finding.keyword == "type";
             if (std::ranges::find(known, finding) == known.end())
-                violations.add(finding, patch);
+                violations.add(finding, patch, prefix);
         }
         violations.noteMore(report.hasMore || report.unfinished);
         if (report.unfinished)
-            unfinished.add(*report.unfinished, patch);
+            unfinished.add(*report.unfinished, patch, prefix);
     }
 };
 
@@ -154,15 +221,14 @@ std::optional<Problem> findViolations(const JsonSchema &schema, const ResourcePa
     const QByteArray subject = (isCandidate ? "The candidate in " : "The configuration of ") + path.text();
     const auto document = parseStrictJson(asStd(text), {.maxDepth = ParseLimits().maxDepth + 1});
     const ConfigValue *application = !document ? nullptr : isCandidate ? document->find("application") : &*document;
-    const ConfigValue *config = application ? application->find("config") : nullptr;
-    if (!config)
+    if (!application || !application->find("config"))
         return Problem{422, "check-unfinished", subject + " cannot be read by this node: write it again."};
 
     const ConfigFormat format = formatOfApplication(*application);
     ApplicationCheck check{schema, budget,
                            format == ConfigFormat::Env || format == ConfigFormat::Properties
                                || format == ConfigFormat::Ini};
-    check.run(*config, application->find("for"));
+    check.run(*application);
     if (!check.violations.isEmpty()) {
         Problem problem = check.violations.toProblem(422, "schema-violation", subject + " violates the schema");
         if (check.hasWrongType && check.hasOnlyStrings)

@@ -150,6 +150,24 @@ class Writes(SchemaTest):
         self.violates("PUT", SCHEMA, {"properties": {"pool": {"type": "boolean"}}})
         self.violates("PUT", f"{SHOP}/config?format=yaml", b"pool: '100'")
 
+    def test_each_yaml_document_is_checked_if_the_schema_wants_an_object(self) -> None:
+        target = f"{SHOP}/config?format=yaml"
+        self.ask(200, "PUT", SCHEMA, POOL | {"type": "object"})
+        for text in (b"pool: 1\n---\n", b"---\n---\npool: 1\n---\nmode: a\n---\npool: 2\n"):
+            self.assertNotIn("schema's rules", self.ask(200, "PUT", target, text).fields.get("Nesoi-Warning", ""))
+        for text, expected in ((b"pool: 101\n---\n", ["/config/0/pool maximum"]),
+                               (b"pool: 1\n---\n---\npool: 101\n", ["/config/2/pool maximum"]),
+                               (b"pool: 1\n---\npool:\n", ["/config/1/pool type"]),
+                               (b"mode: a\n---\nmode: b\n", ["/config/0 required"]),
+                               (b"---\n---\n", ["/config type"]), (b"- pool: 1\n- pool: 2\n", ["/config type"])):
+            self.assertEqual(places(self.violates("PUT", target, text)), expected)
+
+    def test_schema_of_an_array_gets_all_yaml_documents(self) -> None:
+        target = f"{SHOP}/config?format=yaml"
+        self.ask(200, "PUT", SCHEMA, {"type": ["array", "object"], "maxItems": 2, "items": POOL})
+        self.ask(200, "PUT", target, b"pool: 1\n---\npool: 2\n")
+        self.assertEqual(places(self.violates("PUT", target, b"pool: 1\n---\nmode: a\n")), ["/config/1 required"])
+
     def test_schema_of_draft_2020_applies(self) -> None:
         self.ask(200, "PUT", SCHEMA, {"$schema": "https://json-schema.org/draft/2020-12/schema", "$ref": "#/$defs/shop",
                                       "$defs": {"shop": POOL}, "unevaluatedProperties": False})
