@@ -6,12 +6,15 @@
 #include "config/configfile.h"
 #include "config/encoding.h"
 #include "config/outline.h"
+#include "config/schemalinks.h"
 #include "resource/canonicaljson.h"
 
 #include <QByteArrayList>
 
 #include <algorithm>
+#include <array>
 #include <map>
+#include <set>
 
 namespace nesoi
 {
@@ -197,6 +200,40 @@ struct ApplicationCheck {
     }
 };
 
+/// What a schema says about the top level of `config`, in any of its branches.
+struct TopLevelRules {
+    bool areForKeys = false;
+    std::set<std::string> types;
+
+    explicit TopLevelRules(const ConfigValue &schema)
+    {
+        constexpr std::size_t maxSubschemas = 200;
+        const SchemaLinks links(schema);
+        SchemaLinks::Subschemas seen;
+        for (SchemaLinks::Subschemas pending{&schema}; !pending.empty() && seen.size() < maxSubschemas;) {
+            const ConfigValue *next = pending.extract(pending.begin()).value();
+            if (!seen.insert(next).second)
+                continue;
+            links.addAppliedInPlace(pending, *next);
+            for (const ConfigValue &keyword : next->children)
+                add(keyword);
+        }
+    }
+
+    void add(const ConfigValue &keyword)
+    {
+        const std::string &name = keyword.key;
+        areForKeys = areForKeys || name == "properties" || name == "required" || name == "propertyNames"
+            || name.ends_with("Properties") || name.starts_with("dependen");
+        if (name != "type")
+            return;
+        if (keyword.type == ConfigValue::Type::String)
+            types.insert(keyword.text);
+        for (const ConfigValue &type : keyword.children)
+            types.insert(type.text);
+    }
+};
+
 } // namespace
 
 Result<JsonSchema, Problem> compileSchemaText(QByteArrayView text)
@@ -240,6 +277,29 @@ std::optional<Problem> findViolations(const JsonSchema &schema, const ResourcePa
         return check.unfinished.toProblem(422, "check-unfinished",
                                           subject + " could not be checked against the schema");
     return std::nullopt;
+}
+
+std::optional<std::string> warnOfSkippedRules(QByteArrayView schemaText, QByteArrayView applicationText)
+{
+    if (schemaText.isEmpty() || applicationText.isEmpty() || topLevelMember(applicationText, "config").startsWith('{'))
+        return std::nullopt;
+    const auto schema = parseStrictJson(asStd(schemaText));
+    const auto application = parseStrictJson(asStd(applicationText), {.maxDepth = ParseLimits().maxDepth + 1});
+    if (!schema || !application)
+        return std::nullopt;
+    constexpr std::array names{"null", "boolean", "number", "string", "array", "object"};
+    const std::string type = names.at(static_cast<std::size_t>(application->at("config").type));
+    const TopLevelRules rules(*schema);
+    if (!rules.areForKeys || type == "object" || rules.types.contains(type))
+        return std::nullopt;
+    const std::string beginning = "The schema's rules for keys did not apply, because `config` is ";
+    if (!hasYamlDocuments(*application)) {
+        const char *article = type == "null" ? "" : type == "array" ? "an " : "a ";
+        return beginning + article + type + R"(. To refuse such a configuration, add "type": "object" to the schema.)";
+    }
+    if (!rules.types.empty()) // Then each document is checked.
+        return std::nullopt;
+    return beginning + R"(an array of YAML documents. To check each document, add "type": "object" to the schema.)";
 }
 
 } // namespace nesoi

@@ -11,6 +11,7 @@
 #include <QByteArrayView>
 
 #include <optional>
+#include <string>
 
 // Applies schemas to applications, and words the results for clients (docs/reference/schemas.md).
 
@@ -24,5 +25,9 @@ namespace nesoi
 /// `check-unfinished` if a limit ends the check first. path, text: of an application, or of a rollout with a candidate.
 [[nodiscard]] std::optional<Problem> findViolations(const JsonSchema &schema, const ResourcePath &path,
                                                     QByteArrayView text, SchemaBudget &budget);
+
+/// Returns a warning if a schema has rules for keys that do not apply, because `config` is no object. It compiles
+/// nothing, and is quick. The result means nothing if the application violates the schema. Texts may be empty.
+[[nodiscard]] std::optional<std::string> warnOfSkippedRules(QByteArrayView schemaText, QByteArrayView applicationText);
 
 } // namespace nesoi

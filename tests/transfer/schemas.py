@@ -162,6 +162,29 @@ class Writes(SchemaTest):
                                (b"---\n---\n", ["/config type"]), (b"- pool: 1\n- pool: 2\n", ["/config type"])):
             self.assertEqual(places(self.violates("PUT", target, text)), expected)
 
+    def test_rules_that_do_not_apply_cause_a_warning(self) -> None:
+        def warning(*request) -> str:
+            return self.ask(200, *request).fields.get("Nesoi-Warning", "")
+
+        file = f"{SHOP}/config?format="
+        for request, what in ((("PUT", file + "yaml", b""), "null."), (("PUT", SHOP, shop(1, config=[1])), "an array."),
+                              (("PATCH", SHOP, {"config": 1}), "a number."),
+                              (("PUT", file + "yaml", b"pool: 101\n---\n"), "an array of YAML documents."),
+                              (("POST", f"{CHECK}?format=text", b"pool=1"), "a string."),
+                              (("PUT", file + "text", b"pool=1"), "a string."),
+                              (("PUT", SCHEMA, {"$ref": "#/$defs/a", "$defs": {"a": POOL}}), "a string.")):
+            self.assertIn(f"rules for keys did not apply, because `config` is {what}", warning(*request))
+        for resources in ({SHOP: shop(1, config="other")}, {SCHEMA: POOL}):
+            for target in ("/import?dry_run=true", "/import"):
+                self.assertIn(f"did not apply to {SHOP},",
+                              warning("POST", target, {"nesoi_export": 1, "resources": resources}))
+        for schema in ({"maxLength": 100}, POOL | {"type": ["object", "string"]}):
+            self.assertEqual(warning("PUT", SCHEMA, schema), "")
+        pair = [{"method": "PUT", "path": path, "body": json.dumps(body)}
+                for path, body in ((SHOP, shop(1)), (SCHEMA, POOL))]
+        self.assertEqual(warning("POST", "/batch", {"requests": pair}), "")
+        self.assertEqual(warning("PUT", SHOP, shop(2)), "")
+
     def test_schema_of_an_array_gets_all_yaml_documents(self) -> None:
         target = f"{SHOP}/config?format=yaml"
         self.ask(200, "PUT", SCHEMA, {"type": ["array", "object"], "maxItems": 2, "items": POOL})

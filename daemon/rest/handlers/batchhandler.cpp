@@ -266,6 +266,7 @@ void RequestBatches::submitAll(std::map<ResourcePath, Write> &&writes)
 /// Writes an application and its schema in such a way that only the state after both has to be valid.
 void RequestBatches::submitPair(Write &&application, Write &&schema)
 {
+    schema.request.warning.clear(); // It is about the stored application.
     if (application.request.isDeletion())
         return submitInOrder(std::move(application), std::move(schema));
     if (schema.request.isDeletion())

@@ -107,9 +107,8 @@ Response responseToCheck(const Document &document, const QByteArray &warning, co
 {
     if (problem)
         return Response::refusal(*problem);
-    if (document.path.kind() == ResourceKind::Schema)
-        return {.body = document.text};
-    Response response{.body = withoutUpdatedAt(document.text)};
+    const bool isSchema = document.path.kind() == ResourceKind::Schema;
+    Response response{.body = isSchema ? document.text : withoutUpdatedAt(document.text)};
     if (!warning.isEmpty())
         response.addField("Nesoi-Warning", warning);
     return response;

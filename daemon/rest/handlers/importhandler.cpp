@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "resource/application.h"
+#include "resource/schemaviolations.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/schemas/schemachecker.h"
 #include "rest/transfer/transfers.h"
@@ -53,12 +54,13 @@ using ImportedSchemas = std::map<ResourcePath, Document>; ///< Those that differ
 class Import
 {
 public:
-    /// schemas: the first pass fills it.
-    Import(const NodeContext &node, TokenPointer access, Pass &pass, ImportedSchemas &schemas)
+    /// The first pass fills `schemas` and `unchecked`.
+    Import(const NodeContext &node, TokenPointer access, Pass &pass, ImportedSchemas &schemas, SomePaths &unchecked)
         : m_node(node)
         , m_access(std::move(access))
         , m_pass(pass)
         , m_schemas(schemas)
+        , m_unchecked(unchecked)
     {
     }
 
@@ -80,6 +82,7 @@ private:
     const TokenPointer m_access;
     Pass &m_pass;
     ImportedSchemas &m_schemas;
+    SomePaths &m_unchecked; ///< Applications to which the rules of their schemas do not apply.
     bool m_changesCheckedApplication = false; ///< One that has a stored schema.
     SomePaths m_mismatches; // Compat(0.1.0): Applications whose `config` disagrees with their file.
     SomePaths m_unsigned;
@@ -99,9 +102,13 @@ std::optional<Problem> Import::read(const Spool &file)
 {
     if (auto problem = readResources(file))
         return problem;
-    if (m_pass.isWriting())
-        return writeSchemas();
-    return m_changesCheckedApplication || !m_schemas.empty() ? checkSchemas(file) : std::nullopt;
+    const bool needsCheck = m_changesCheckedApplication || !m_schemas.empty();
+    if (auto problem = m_pass.isWriting() ? writeSchemas() : needsCheck ? checkSchemas(file) : std::nullopt)
+        return problem;
+    if (!m_unchecked.isEmpty())
+        m_pass.warn("The schema's rules for keys did not apply to " + m_unchecked.toText()
+                    + R"(, because `config` is no object. Add "type": "object" to the schema.)");
+    return std::nullopt;
 }
 
 /// interruption: receives why the reader gets no more input.
@@ -186,6 +193,11 @@ std::optional<Problem> Import::checkSchema(const SchemaCheck &check, const Resou
     const auto problem = m_node.schemaChecker->run(check, SchemaChecker::Effort::Full);
     if (problem)
         return inFile(*problem, problem->type == "bad-schema" ? check.path.text() : inFileAt.text());
+    if (!check.counterparts.empty()) {
+        const QByteArrayView other = check.counterparts.front()->body();
+        if (check.isOfSchema() ? warnOfSkippedRules(check.text, other) : warnOfSkippedRules(other, check.text))
+            m_unchecked.add((check.isOfSchema() ? check.path.subject() : check.path).text());
+    }
     return m_pass.checkCancelled();
 }
 
@@ -273,7 +285,8 @@ bool Import::hasWarnings(Document &application) const
             application.parsedFile
                 = std::make_shared<const ParsedFile>(ParsedFile{std::move(stored->file), *std::move(source)});
     }
-    return !takeWarningHeader(m_node.store, application).isEmpty();
+    const RecordPointer schema = m_node.store.find(application.path.part(ResourceKind::Schema));
+    return !takeWarnings(application, schema ? schema->body() : QByteArrayView()).empty();
 }
 
 bool Import::isStored(const Document &document) const
@@ -294,8 +307,10 @@ std::optional<Response> postImport(const ApiCall &call)
             return Response::of({400, "bad-query",
                                  "An import takes the whole file, and its only parameters are ?dry_run and ?copies."});
     }
-    const auto read = [&node = call.node, access = call.access, schemas = std::make_shared<ImportedSchemas>()](
-                          Spool &file, Pass &pass) { return Import(node, access, pass, *schemas).read(file); };
+    const auto read = [&node = call.node, access = call.access, schemas = std::make_shared<ImportedSchemas>(),
+                       unchecked = std::make_shared<SomePaths>()](Spool &file, Pass &pass) {
+        return Import(node, access, pass, *schemas, *unchecked).read(file);
+    };
     return call.worker.transfers.begin(call, read);
 }
 

@@ -7,6 +7,7 @@
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "resource/application.h"
+#include "resource/schemaviolations.h"
 #include "rest/read.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/writeentrance.h"
@@ -68,11 +69,19 @@ Result<QByteArray, Problem> parseRecordFields(const Request &request)
 
 QByteArray takeWarningHeader(const Store &store, Document &document, QByteArrayView newSchema)
 {
+    if (document.path.kind() == ResourceKind::Schema) {
+        const RecordPointer application = store.find(document.path.subject());
+        return toByteArray(application ? warnOfSkippedRules(document.text, application->body()).value_or("") : "");
+    }
     if (document.path.kind() != ResourceKind::Application)
         return {};
     const RecordPointer stored
         = newSchema.isEmpty() ? store.find(document.path.part(ResourceKind::Schema)) : RecordPointer();
-    return toByteArray(joinWarnings(takeWarnings(document, stored ? stored->body() : newSchema)));
+    const QByteArrayView schema = stored ? stored->body() : newSchema;
+    std::vector<std::string> warnings = takeWarnings(document, schema);
+    if (auto warning = warnOfSkippedRules(schema, document.text))
+        warnings.insert(warnings.begin(), *std::move(warning));
+    return toByteArray(joinWarnings(warnings));
 }
 
 Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
