@@ -44,6 +44,19 @@ bool isApplicationDocument(std::string_view body, const std::string &name)
         && (json.find("config") != nullptr || hasFileMarker(memberOf(json, "config_file")));
 }
 
+/// Returns a schema as the strict JSON that nodes need. Its file may have comments or be YAML, as for `nesoi apply`.
+Result<std::string, Error> strictSchemaText(const std::string &file, const std::string &bytes)
+{
+    const std::string text = decodeText(bytes).text;
+    const bool isYaml = formatOfFileName(file) == ConfigFormat::Yaml;
+    const auto schema = parseConfig(isYaml ? ConfigFormat::Yaml : ConfigFormat::Json, text);
+    if (schema)
+        return printCompact(*schema);
+    if (isYaml)
+        return Error{file + ": " + schema.error().message() + '.'};
+    return bytes; // The node says what is wrong.
+}
+
 /// format: that of a configuration file. If there is none, the name of the file or else the node decides.
 int putFile(CommonOptions &common, const std::string &path, const std::string &file, std::optional<ConfigFormat> format)
 {
@@ -52,6 +65,12 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
     if (!body) {
         log(body.error().text);
         return WrongUsage;
+    }
+    if (isSchemaPath(path))
+        body = strictSchemaText(file, *body);
+    if (!body) {
+        log(body.error().text);
+        return Failure;
     }
     const bool lacksFormat = isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format");
     ConfigValue current;

@@ -292,6 +292,16 @@ class Violations(ChangeTest):
         self.expect(1, "get", SCHEMA)
         self.assertEqual(self.config(), 5)
 
+    def test_a_schema_may_have_comments_or_be_yaml(self):
+        self.expect(0, "put", SCHEMA, text='// The pool\n{"maximum": 1, /* or less */}')
+        self.assertEqual(self.node.get(SCHEMA), {"maximum": 1})
+        file = self.folder / "shop.schema.yaml"
+        file.write_text("maximum: 2 # or less\n")
+        self.expect(0, "put", SCHEMA, str(file))
+        file.write_text("maximum: [\n")
+        self.assertIn("shop.schema.yaml: line ", self.expect(1, "put", SCHEMA, str(file)).stderr)
+        self.assertEqual(self.node.get(SCHEMA), {"maximum": 2})
+
     def test_a_schema_comes_back_in_any_layout(self):
         for text in ('{\n  "type": "object"\n}', '{\n  "type": "object"}\n\n', "true"):
             self.expect(0, "put", SCHEMA, text=text)
