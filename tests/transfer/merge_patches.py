@@ -127,6 +127,12 @@ class MergePatches(TransferTest):
                   json.dumps(self.node.get(SHOP) | {"config": {"A": 2}}).encode())
         self.assertEqual(self.problem(409, {"config": {"B": 1}}), "config-is-file")
 
+    def test_refuses_a_file_for_the_client_of_0_2_0(self) -> None:
+        old = {"User-Agent": "nesoi/0.2.0"}
+        self.patch(200, {"config": {"version": 1.1}}, fields=old)
+        self.store("yaml", b"version: '1.9'\n")
+        self.assertEqual(self.problem(409, {"config": {"version": 1.1}}, fields=old), "config-is-file")
+
     def test_replaces_or_gives_up_a_file(self) -> None:
         self.send(200, self.node, "PUT", f"{SHOP}/config?format=yaml", FILE)
         self.assertEqual(self.patch(200, {"config_file": {"text": "a: 1\n"}}).json()["config"], {"a": 1})

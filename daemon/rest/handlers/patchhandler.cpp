@@ -4,6 +4,7 @@
 #include "rest/handlers/patchhandler.h"
 
 #include "config/encoding.h"
+#include "resource/application.h"
 #include "resource/mergepatch.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
@@ -36,10 +37,22 @@ Result<WriteRequest::Derivation, Problem> parsePatchRequest(const ApiCall &call)
     const DocumentLimits limits = documentLimits(call.node);
     if (auto problem = checkMergePatch(patch, limits))
         return *std::move(problem);
-    const auto derive = [path = *call.resource, patch, limits](const RecordPointer &base) -> Result<Document, Problem> {
+    // Compat(0.2.0): Its `nesoi set` expects a refusal for a file, so its patch ignores the file's keys and types.
+    const bool refusesFile
+        = call.resource->kind() == ResourceKind::Application && call.request.field("User-Agent") == "nesoi/0.2.0";
+    const auto derive
+        = [path = *call.resource, patch, limits, refusesFile](const RecordPointer &base) -> Result<Document, Problem> {
         if (!base)
             return Problem{404, "not-found",
                            path.text() + " does not exist, so it cannot be patched: create it with PUT."};
+        const auto stored = refusesFile ? storedFile(base->body()) : std::nullopt;
+        if (stored && stored->source != EffectiveFile::Source::Config)
+            return Problem{
+                409, "config-is-file",
+                "The configuration of " + path.text()
+                    + " is a file, which this release of nesoi cannot change: upgrade nesoi, or use `nesoi edit "
+                    + path.text() + "`.",
+                "/config"};
         return patchDocument(path, base->body(), patch, limits);
     };
     return WriteRequest::Derivation{{}, derive};
