@@ -111,7 +111,8 @@ bool haveSameValues(const ConfigValue &a, const ConfigValue &b)
         return false;
     if (a.type == Type::Number)
         return isSameNumber(a.text, b.text);
-    if (a.type != Type::Object)
+    // Objects usually have their keys in the same order, and then need no maps.
+    if (a.type != Type::Object || std::ranges::equal(a.children, b.children, {}, &ConfigValue::key, &ConfigValue::key))
         return a.text == b.text && std::ranges::equal(a.children, b.children, haveSameValues);
     return std::ranges::equal(membersByKey(a), membersByKey(b), [](const auto &x, const auto &y) {
         return x.first == y.first && haveSameValues(*x.second, *y.second);

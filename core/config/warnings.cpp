@@ -273,10 +273,14 @@ private:
         std::map<std::string_view, const SourceEntry *> lastOfKeys;
         std::map<const SourceEntry *, const SourceEntry *> repeats; // The last entry of a key, and an earlier one
         std::optional<std::size_t> previousEnd;
+        const bool hasNoRepeats // This saves a map of all keys of a large file.
+            = &section == &m_source.outline && section.children.size() == m_source.values.children.size();
         for (const SourceEntry &entry : section.children) {
             if (previousEnd && beginsProfile(*previousEnd, entry.begin))
                 lastOfKeys.clear();
             previousEnd = entry.end;
+            if (hasNoRepeats)
+                continue;
             const SourceEntry *earlier
                 = entry.form == Form::NoValue ? nullptr : std::exchange(lastOfKeys[entry.key], &entry);
             const auto earlierRepeat = repeats.extract(earlier);
