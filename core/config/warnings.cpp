@@ -193,9 +193,11 @@ public:
         if (!m_dottedKeys.empty())
             addDottedKeys(m_source.values);
         std::ranges::stable_sort(m_warnings, {}, &FileWarning::line);
-        for (auto warning = m_warnings.rbegin(); warning != m_warnings.rend(); ++warning)
-            warning->more = std::max(std::exchange(m_counts[warning->kind], 0), FileWarning::maxPerKind)
-                - FileWarning::maxPerKind;
+        std::map<Kind, FileWarning *> lastOfKinds;
+        for (FileWarning &warning : m_warnings)
+            lastOfKinds[warning.kind] = &warning;
+        for (const auto &[kind, warning] : lastOfKinds)
+            warning->more = std::max(m_counts[kind], FileWarning::maxPerKind) - FileWarning::maxPerKind;
         return std::move(m_warnings);
     }
 
