@@ -217,8 +217,7 @@ void UndoCommand::printResult(const HttpResponse &response, bool isNew)
         printLines({"Its new token, which is shown only now: " + memberOf(stored, "token").text});
     if (isNew && matchesPath(m_path, {"/*/*/web-hooks/*"}))
         log("Warning: a web-hook is restored without its secret. If it had one, set a new one.");
-    if (!response.warning.empty())
-        log("Warning: " + response.warning);
+    logWarnings(response.warning);
 }
 
 } // namespace
