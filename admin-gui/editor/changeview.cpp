@@ -105,6 +105,8 @@ public:
         }
         const QString &before = showsSecrets ? change.before : change.maskedBefore;
         const QString &after = showsSecrets ? change.after : change.maskedAfter;
+        if (before.isNull() && after.isNull())
+            return {};
         if (before.isNull() || after.isNull())
             return before.isNull() ? u"+ "_s + shortValue(after, {}) : u"− "_s + shortValue(before, {});
         return shorten(shortValue(before, after)) + u" → "_s + shortValue(after, before);
@@ -209,8 +211,8 @@ void ChangeView::showCurrent()
     const QList<ChangeSet::Change> &all = changes().changes();
     const bool isNew = changes().before().isEmpty();
     LineRange lines = isNew ? all[current.row()].lines.after : all[current.row()].lines.before;
-    for (qsizetype i = 0; isNew && i < current.row(); ++i)
-        lines.begin -= all[i].isChosen ? 0 : all[i].lines.after.size;
+    for (const int begin = lines.begin; const ChangeSet::Change &other : all)
+        lines.begin -= isNew && !other.isChosen && other.lines.after.end() <= begin ? other.lines.after.size : 0;
     m_diff->goToLines(lines, !isNew);
 }
 

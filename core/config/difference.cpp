@@ -290,20 +290,9 @@ std::vector<ConfigValue> applyToElements(const ValueChange &change, const Change
     return elements;
 }
 
-/// Notes the key of each line. If several values begin in a line, it is that of their container.
-void collectKeysOfLines(const ConfigValue &value, const std::string &key, const Secrets &secrets,
-                        std::map<std::size_t, std::string> &keys)
+bool haveSameSpelling(const ConfigValue &a, const ConfigValue &b)
 {
-    for (std::size_t i = 0; i < value.children.size() && !secrets.contains(value); ++i) {
-        const ConfigValue &child = value.children[i];
-        const std::string childKey = value.type == ConfigValue::Type::Object
-            ? keyOfMember(key, secrets.maskedKey(child), false)
-            : keyOfElement(key, {i, i});
-        if (i + 1 < value.children.size() && value.children[i + 1].line == child.line)
-            keys.try_emplace(child.line, key);
-        collectKeysOfLines(child, childKey, secrets, keys);
-        keys.try_emplace(child.line, childKey);
-    }
+    return a.spelling == b.spelling && std::ranges::equal(a.children, b.children, haveSameSpelling);
 }
 
 } // namespace
@@ -312,7 +301,7 @@ std::optional<ConfigValue> applyChosenChanges(const ValueChange &change, const C
 {
     const ConfigValue *before = change.before;
     const ConfigValue *after = change.after;
-    if (before && after && areIdentical(*before, *after))
+    if (before && after && areIdentical(*before, *after) && haveSameSpelling(*before, *after))
         return *before;
     const bool hasParts = after && (!before || before->type == after->type)
         && (!after->children.empty() || (before && !before->children.empty()));
@@ -360,13 +349,6 @@ std::string keyOfMember(std::string key, const std::string &name, bool masksSecr
         return key + shown;
     appendJsonString(key, shown);
     return key;
-}
-
-std::map<std::size_t, std::string> keysOfLines(const ConfigValue &values, const Secrets &secrets)
-{
-    std::map<std::size_t, std::string> keys;
-    collectKeysOfLines(values, {}, secrets, keys);
-    return keys;
 }
 
 std::vector<ConfigDifference> findDifferences(const ConfigValue *before, const ConfigValue *after,

@@ -41,9 +41,6 @@ enum class LineEnds : std::uint8_t { None, Lf, CrLf, Mixed };
 /// Appends the name of a member to a key. Quotes it unless it is plain. Dots are plain at the top, as in properties.
 [[nodiscard]] std::string keyOfMember(std::string key, const std::string &name, bool masksSecrets);
 
-/// Returns the keys that the lines of a file set, with secrets masked. Lines count from 1. values: from parseConfig().
-[[nodiscard]] std::map<std::size_t, std::string> keysOfLines(const ConfigValue &values, const Secrets &secrets);
-
 /// Returns the differences by key. The order of members and the spelling of numbers do not count. Strings with several
 /// lines are compared line by line. A secret is compared as a whole, because keys below it can be secrets, too.
 ///
@@ -87,7 +84,7 @@ struct ChangeChoice {
 };
 
 /// Returns `change.before` with the chosen parts of the change, or nothing if there is no value then. Unlike in
-/// findDifferences(), the order of members and the spelling of numbers count.
+/// findDifferences(), the order of members and all spelling count.
 [[nodiscard]] std::optional<ConfigValue> applyChosenChanges(const ValueChange &change, const ChangeChoice &choice);
 
 } // namespace nesoi

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "config/editing.h"
 #include "editor/text/changeset.h"
 #include "editor/text/jsontext.h"
 #include "editor/text/masking.h"
@@ -29,7 +30,15 @@ private Q_SLOTS:
     void leavesOutSecretsAndPatches();
     void leavesSecretsOutOfANewResource();
     void aKeptSecretStaysWithItsElement();
-    void refusesToMoveALineToAnotherSection();
+    void copiesFilesWithoutSecrets_data();
+    void copiesFilesWithoutSecrets();
+    void aLineThatIsLeftOutKeepsItsComment();
+    void aKeyStaysInItsSection();
+    void choosesAmongRepeatedKeys();
+    void saysWhyAChoiceCannotBeWritten();
+    void masksOnlyTheSecretOfALine();
+    void ignoresAForgedChecksum();
+    void randomFilesSurviveAnyChoice();
     void deletionIsOneChange();
     void keepsTheLineEndsThatAreChosen();
     void changesOfFormatKeepFileAndValuesTogether();
@@ -153,15 +162,21 @@ void ChangeSetTest::listsChangesOfFiles_data()
     add("list", "yaml", "s:\n- h: a\n- h: b\n", "s:\n- h: a\n- h: c\n", "s[1].h: b > c");
     add("comment", "yaml", "# a\nb: 1\n", "# c\nb: 1\n", "Line 1: # a > # c");
     add("block scalar", "yaml", "key: |\n  a\n  b\nc: 1\n", "key: |\n  x\n  y\n  z\nc: 2\n",
-        "Line 2:   ***\n  *** >   ***\n  ***\n  *** (secret) | c: 1 > 2");
-    add("secret replaced by another key", "env", "TOKEN=a\n", "PORT=1\n",
-        "TOKEN: TOKEN=*** >  (secret) | PORT:  > PORT=1");
+        "key: *** > *** (secret) | c: 1 > 2");
+    add("secret replaced by another key", "env", "TOKEN=a\n", "PORT=1\n", "TOKEN: *** >  (secret) | PORT:  > 1");
     add("table", "toml", "[db]\nmax = 1\n", "[db]\nmax = 2\nmin = 0\nx = 0\n",
-        "db.max: 1 > 2 | db.min, db.x:  > min = 0\nx = 0");
+        "db.max: 1 > 2 | db.min:  > 0 | db.x:  > 0");
     add("section", "ini", "[db]\nmax = 1\n", "[db]\nmax = 2\n", "db.max: 1 > 2");
     add("dots", "properties", "db.max=1\n", "db.max=2\n", "db.max: 1 > 2");
-    add("comma", "json", "{\n\"token\": 1\n}", "{\n\"token\": 1,\n\"b\": 2\n}",
-        "b: \"token\": *** > \"token\": ***,\n\"b\": 2");
+    add("comma", "json", "{\n\"token\": 1\n}", "{\n\"token\": 1,\n\"b\": 2\n}", "b:  > 2");
+    add("one line", "json", R"({"a":[1],"token":"t","b":1})", R"({"a":[1,2],"token":"t"})", "a[1]:  > 2 | b: 1 > ");
+    add("layout", "json", "{\n\"a\": 1,\n\"b\": 1,\n\"c\": 1 // x\n}", "{\n\"a\": 2,\n\"b\": 1,\n\"c\": 1\n}",
+        R"(a: 1 > 2 | Comments, order and layout: "c": 1 // x > "c": 1)");
+    add("spelling", "yaml", "a: 010\nb: 'no'\n", "a: 10\nb: no\n", "a: 010 > 10 | b: 'no' > no");
+    add("blank line", "yaml", "a: 1\n", "a: 1\n\nb: 2\n", "b:  > 2");
+    add("repeated", "ini", "[PHP]\nextension=curl\nextension=gd\nmax=1\n", "[PHP]\nextension=gd\nmax=2\n",
+        "PHP.max: 1 > 2 | PHP.extension: extension=curl > ");
+    add("profile", "properties", "a=1\n#---\na=3\n", "a=2\n#---\na=3\n", "a: a=1 > a=2");
     add("text", "text", "a\nb\n", "a\nc\nd\n", "Line 2: b > c\nd");
     add("CRLF", "yaml", "a: 1\nb: 2\n", "a: 1\r\nb: 2\r\n", R"(Line breaks: "LF" > "CRLF")");
     add("last line", "yaml", "a: 1\n", "a: 1", "Line break at the end: true > false");
@@ -223,22 +238,172 @@ void ChangeSetTest::aKeptSecretStaysWithItsElement()
     QCOMPARE(*set.result(), withConfig(R"({"users": [{"name": "al"}, {"name": "bob", "password": "prod"}]})"));
 }
 
-void ChangeSetTest::refusesToMoveALineToAnotherSection()
+void ChangeSetTest::copiesFilesWithoutSecrets_data()
+{
+    QTest::addColumn<QByteArray>("format");
+    QTest::addColumn<QByteArray>("before");
+    QTest::addColumn<QByteArray>("after");
+    QTest::addColumn<QByteArray>("result");
+    const auto add = [](const char *name, const QByteArray &format, const QByteArray &before, const QByteArray &after,
+                        const QByteArray &result) {
+        QTest::newRow(name) << format << before << after << result;
+        const auto crLf = [](QByteArray text) { return text.isNull() ? text : text.replace("\n", "\r\n"); };
+        QTest::addRow("%s, CRLF", name) << format << crLf(before) << crLf(after) << crLf(result);
+    };
+    const QByteArray lastIsSecret = "{\n  \"prefetch\": 20,\n  \"password\": \"p\"\n}\n";
+    add("comma", "json", "{\n  \"prefetch\": 10\n}\n", lastIsSecret, "{\n  \"prefetch\": 20\n}\n");
+    add("comma in a new file", "json", {}, lastIsSecret, "{\n  \"prefetch\": 20\n}\n");
+    add("comma before a kept secret", "json", lastIsSecret, "{\n  \"prefetch\": 3\n}\n",
+        "{\n  \"prefetch\": 3,\n  \"password\": \"p\"\n}\n");
+    add("other layout", "json", lastIsSecret, "{\n\t\"password\": \"s\",\n\t\"prefetch\": 3\n}\n",
+        "{\n\t\"password\": \"p\",\n\t\"prefetch\": 3\n}\n");
+    add("one line", "json", R"({"password":"p","shards":4})", R"({"password":"s","shards":4e1})",
+        R"({"password":"p","shards":4e1})");
+    add("one new line", "json", {}, R"({"index":{"password":"s","shards":40}})", R"({"index":{"shards":40}})");
+    add("comments in JSON", "json", {}, "{\n// Why\n\"a\": 1, // b\n// \"token\": \"s\",\n\"c\": 2\n}\n",
+        "{\n// Why\n\"a\": 1, // b\n\"c\": 2\n}\n");
+    add("secret comment", "json", "{\n\"a\": 1\n}\n", "{\n\"a\": 2 // token: s\n}\n", "{\n\"a\": 2\n}\n");
+    add("comments", "yaml", "a: 1\ntoken: p # prod\n", "# Head\na: 010 # octal\n\n# New\nb:\n    - 'no'\ntoken: s\n",
+        "# Head\na: 010 # octal\n\n# New\nb:\n    - 'no'\ntoken: p # prod\n");
+    add("new sections", "yaml", {}, "# Head\ndb:\n  # token: s\n  host: h\n  password: s\nmail:\n  password: s\nz: 1\n",
+        "# Head\ndb:\n  host: h\nz: 1\n");
+    add("first key of an element", "yaml", {}, "users:\n- name: a\n- password: s\n  name: b\n",
+        "users:\n- name: a\n- name: b\n");
+    add("brackets", "yaml", "db: {max: 1, token: p} # prod\n", "db: {max: 02, token: s}\n",
+        "db: {max: 02, token: p} # prod\n");
+    add("other indentation", "yaml", "db:\n  a: 1\n  token: p\n  b: 1\n", "db:\n    a: 2\n    token: s\n    b: 1\n",
+        "db:\n    a: 2\n    token: p\n    b: 1\n");
+    add("block scalars", "yaml", "a: |\n  x\nkey: |\n  p\n", "a: |\n  y\n  z\nkey: s\n",
+        "a: |\n  y\n  z\nkey: |\n  p\n");
+    add("anchor", "yaml", "base: &b\n  max: 1\n  token: p\nweb: *b\n", "base: &b\n  max: 2\n  token: s\nweb: *b\n",
+        "base: &b\n  max: 2\n  token: p\nweb: *b\n");
+    add("only comments", "yaml", "# Soon\n", "a: 1\ntoken: s\n", "a: 1\n");
+    add("inline table", "toml", {}, "db = { max = 0x10, token = 's' }\n[t]\na.b = 1\na.token = 's'\n",
+        "db = { max = 0x10 }\n[t]\na.b = 1\n");
+    add("repeated", "env", "A=1\nA=2\nTOKEN=p\n", "A=2\nA=3\nTOKEN=s\n", "A=2\nA=3\nTOKEN=p\n");
+    add("text", "text", "a\ntoken p\n", "b\ntoken s\n", "b\ntoken p\n");
+}
+
+void ChangeSetTest::copiesFilesWithoutSecrets()
+{
+    QFETCH(QByteArray, format);
+    QFETCH(QByteArray, before);
+    QFETCH(QByteArray, after);
+    ChangeSet set(pathOf(), before.isNull() ? before : withFile(format, before), withFile(format, after));
+    QCOMPARE(resultingFile(set), after);
+    QVERIFY(set.leaveOutSecrets() > 0);
+    QTEST(resultingFile(set), "result");
+}
+
+void ChangeSetTest::aLineThatIsLeftOutKeepsItsComment()
+{
+    ChangeSet set(pathOf(), withFile("yaml", "max: 200 # Sale\n# Old\nmin: 1\n"),
+                  withFile("yaml", "max: 30\n# New\nmin: 2 # Why\n"));
+    QCOMPARE(describe(set), u"max: 200 > 30 | min: 1 > 2 | Line 2: # Old > # New"_s);
+    set.setChosen(0, false);
+    set.setChosen(2, false);
+    QCOMPARE(resultingFile(set), "max: 200 # Sale\n# Old\nmin: 2 # Why\n");
+}
+
+void ChangeSetTest::aKeyStaysInItsSection()
 {
     ChangeSet yaml(pathOf(), withFile("yaml", "log:\n  level: 1\nmail:\n  password: p\n"),
                    withFile("yaml", "log:\n  level: 2\n"));
     QCOMPARE(yaml.leaveOutSecrets(), 1);
-    QVERIFY(resultingFile(yaml).contains("moves line 3 of the file into another section"));
-    yaml.setChosen(1, false);
     QCOMPARE(resultingFile(yaml), "log:\n  level: 2\nmail:\n  password: p\n");
 
-    ChangeSet ini(pathOf(), {}, withFile("ini", "[log]\ntoken = t\n[mail]\npassword = p\nhost = h\n"));
-    ini.setChosen(2, false);
-    QVERIFY(resultingFile(ini).contains("another section"));
+    ChangeSet renamed(pathOf(), withFile("ini", "[a]\nx = 1\n"), withFile("ini", "[b]\nx = 1\n"));
+    renamed.setChosen(0, false);
+    QCOMPARE(resultingFile(renamed), "[a]\nx = 1\n[b]\nx = 1\n");
 
     ChangeSet list(pathOf(), withFile("yaml", "- a: 1\n- b: 2\n"), withFile("yaml", "- b: 2\n- c: 3\n"));
     list.setChosen(0, false);
     QCOMPARE(resultingFile(list), "- a: 1\n- b: 2\n- c: 3\n");
+}
+
+void ChangeSetTest::choosesAmongRepeatedKeys()
+{
+    ChangeSet set(pathOf(), withFile("ini", "[PHP]\nextension=curl\nextension=gd\n"),
+                  withFile("ini", "[PHP]\nextension=gd\nextension=intl\n"));
+    QCOMPARE(describe(set), u"PHP.extension: extension=curl >  | PHP.extension:  > extension=intl"_s);
+    set.setChosen(0, false);
+    QCOMPARE(resultingFile(set), "[PHP]\nextension=curl\nextension=gd\nextension=intl\n");
+    set.setChosen(0, true);
+    set.setChosen(1, false);
+    QCOMPARE(resultingFile(set), "[PHP]\nextension=gd\n");
+}
+
+void ChangeSetTest::saysWhyAChoiceCannotBeWritten()
+{
+    const auto problemWithoutLast = [](const QByteArray &before, const QByteArray &after) {
+        ChangeSet set(pathOf(), before, after);
+        set.setChosen(set.changes().size() - 1, false);
+        return set.preview().problem;
+    };
+    QVERIFY(problemWithoutLast(withFile("env", "A=1\n"), withConfig(R"({"A": [1]})"))
+                .contains(u"cannot hold the chosen value of “A”"_s));
+    QVERIFY(problemWithoutLast(withFile("ini", "A=1\nA=2\n"), withConfig(R"({"A": "3"})"))
+                .contains(u"sets “A” several times"_s));
+    QVERIFY(problemWithoutLast(withFile("env", "A=\xE4\n"), withFile("env", "A=€\n")).contains(u"Latin-1"_s));
+    QVERIFY(problemWithoutLast(withFile("yaml", "a: &x {k: 1}\nb:\n  <<: *x\n"),
+                               withFile("yaml", "a: &x {k: 1, n: 2}\nb:\n  <<: *x\n"))
+                .contains(u"anchor"_s));
+}
+
+void ChangeSetTest::masksOnlyTheSecretOfALine()
+{
+    const QByteArray after = withFile("json", R"({"index": {"password": "HIDE", "shards": 40}})");
+    const ChangeSet set(pathOf(), withFile("json", R"({"index": {"password": "HIDE", "shards": 4}})"), after);
+    QCOMPARE(describe(set), u"index.shards: 4 > 40"_s);
+    QCOMPARE(maskedShownText(pathOf(), after).text, R"({"index": {"password": "***", "shards": 40}})");
+}
+
+void ChangeSetTest::ignoresAForgedChecksum()
+{
+    const QByteArray before = withFile("yaml", "max: 1\n");
+    ConfigValue forged = *parseStrictJson(asStd(before));
+    forged.set("config_file",
+               ConfigFile{.format = ConfigFormat::Yaml, .text = "max: 999\n"}.toMember(forged.at("config")));
+    const ChangeSet set(pathOf(), before, toByteArray(printIndented(forged)));
+    QVERIFY2(describe(set).contains(u"max: 999"_s), qPrintable(describe(set)));
+}
+
+void ChangeSetTest::randomFilesSurviveAnyChoice()
+{
+    std::mt19937 random(47); // NOLINT(cert-msc32-c,cert-msc51-cpp)
+    for (int round = 0; round < 900; ++round) {
+        const bool isJson = round % 3 != 0;
+        std::array<ConfigValue, 2> values;
+        std::array<QByteArray, 2> files;
+        for (size_t i = 0; i < files.size(); ++i) {
+            values[i] = {ConfigValue::Type::Object};
+            for (const char *key : {"x", "y"})
+                values[i].set(key, randomValue(random, 2));
+            const auto yaml = editFile({ConfigFormat::Yaml}, [&](ConfigValue &root) { root = values[i]; });
+            const std::string json = round % 3 == 1 ? printCompact(values[i]) : printIndented(values[i]);
+            files[i] = toByteArray(isJson ? json : yaml->file.text);
+        }
+        const QByteArray format = isJson ? "json" : "yaml";
+        const bool isNew = round % 5 == 0;
+        ChangeSet set(pathOf(), isNew ? QByteArray() : withFile(format, files[0]), withFile(format, files[1]));
+        ChangeSet plain(pathOf(), isNew ? QByteArray() : withConfig(toByteArray(printCompact(values[0]))),
+                        withConfig(toByteArray(printCompact(values[1]))));
+        const size_t seed = random();
+        for (ChangeSet *one : {&set, &plain}) {
+            for (qsizetype i = 0; i < one->changes().size(); ++i) {
+                const QString &label = one->changes().at(i).label;
+                one->setChosen(i, label.startsWith("name"_L1) || qHash(label, seed) % 2 == 0);
+            }
+        }
+        const QByteArray context
+            = files[0] + '\n' + files[1] + '\n' + describe(set).toUtf8() + '\n' + resultingFile(set);
+        QVERIFY2(set.result(), context.constData());
+        if (!isJson)
+            continue;
+        const auto written = parseStrictJson(asStd(resultingFile(set)));
+        QVERIFY2(written && haveSameValues(*written, parseStrictJson(asStd(*plain.result()))->at("config")),
+                 context.constData());
+    }
 }
 
 void ChangeSetTest::deletionIsOneChange()
@@ -273,14 +438,18 @@ void ChangeSetTest::changesOfFormatKeepFileAndValuesTogether()
     ChangeSet toFile(pathOf(), json, yaml);
     QCOMPARE(describe(toFile), uR"(a: 1 > 2 | token: *** > *** (secret) | File:  > "yaml" (secret))"_s);
     toFile.setChosen(1, false);
-    QVERIFY(!toFile.result());
-    QVERIFY(!toFile.preview().text.contains("new"));
+    QCOMPARE(resultingFile(toFile), "a: 2\ntoken: old\n");
     toFile.leaveOutSecrets();
     QCOMPARE(*toFile.result(), withConfig(R"({"a": 2, "token": "old"})"));
 
     ChangeSet toJson(pathOf(), yaml, json);
     toJson.leaveOutSecrets();
     QCOMPARE(*toJson.result(), withConfig(R"({"a": 1, "token": "new"})"));
+
+    ChangeSet keepsFormat(pathOf(), withFile("toml", "a = 1 # why\ntoken = 'old'\n"),
+                          withFile("yaml", "a: 0x2\ntoken: new\n"));
+    keepsFormat.leaveOutSecrets();
+    QCOMPARE(resultingFile(keepsFormat), "a = 2 # why\ntoken = 'old'\n");
 
     ChangeSet toToml(pathOf(), withFile("yaml", "a: 1\n"),
                      withFile("toml", "a = 1\n").replace("{\n  \"config\"", "{\"b\": 1, \"config\""));
@@ -410,6 +579,7 @@ void ChangeSetTest::masksFiles_data()
     add("quoted", "env", "dsn=\"HIDE\nHIDE\"\nshown=1\n");
     add("section", "ini", "[db]\ndsn = HIDE\nshown = 1\n");
     add("PEM", "text", "shown\n-----BEGIN PRIVATE KEY-----\nHIDE\n-----END PRIVATE KEY-----\n");
+    add("PEM as keys", "properties", "shown=1\na=-----BEGIN PRIVATE KEY-----\nHIDE\n-----END PRIVATE KEY-----\n");
     add("CR", "yaml", "shown: 1\ra: 1\ndsn: HIDE\nb: 1\n");
 }
 

@@ -522,14 +522,15 @@ void DiffViewTest::showsTheSelectedChangeInTheText()
 void DiffViewTest::saysWhyAChoiceIsInvalid()
 {
     ChangeView view;
-    view.setChanges({shop(), withYaml("a: [1,\n  2,\n  3]\n"), withYaml("a: {x: 1,\n  2,\n  y: 3}\n")});
+    view.setChanges(
+        {shop(), withYaml("a: &x\n  k: 1\nb:\n  <<: *x\n"), withYaml("a: &x\n  k: 1\n  n: 2\nb:\n  <<: *x\n")});
     auto *problem = view.findChild<QLabel *>(u"choiceProblem"_s);
     QVERIFY(problem->isHidden());
     QAbstractItemModel &model = *view.findChild<QTreeView *>(u"changes"_s)->model();
-    model.setData(model.index(0, 0), Qt::Unchecked, Qt::CheckStateRole);
+    model.setData(model.index(1, 0), Qt::Unchecked, Qt::CheckStateRole);
     QVERIFY(!problem->isHidden());
-    QVERIFY2(problem->text().contains(u"line 3"_s), qPrintable(problem->text()));
-    QCOMPARE(paneOf(view, u"after"_s).bytes(), "a: [1,\n  2,\n  y: 3}");
+    QVERIFY2(problem->text().contains(u"anchor"_s), qPrintable(problem->text()));
+    QCOMPARE(paneOf(view, u"after"_s).bytes(), "a: &x\n  k: 1\n  n: 2\nb:\n  <<: *x");
 }
 
 void DiffViewTest::listsTenThousandChanges()

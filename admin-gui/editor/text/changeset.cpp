@@ -4,13 +4,12 @@
 #include "editor/text/changeset.h"
 
 #include "config/difference.h"
-#include "editor/text/fileblocks.h"
+#include "editor/text/filechanges.h"
 #include "editor/text/jsontext.h"
 #include "resource/document.h"
 
 #include <algorithm>
 #include <functional>
-#include <map>
 #include <set>
 #include <span>
 #include <unordered_map>
@@ -25,15 +24,7 @@ namespace
 
 using enum VersionPair::Side;
 
-/// Returns whether the configuration is compared by lines. Otherwise, it is compared by key.
-bool comparesLines(const VersionPair &versions)
-{
-    const ParsedVersion &before = versions.version(Before);
-    const std::optional<ConfigFile> &file = versions.version(After).file;
-    return file && (!before.exists || (before.file && before.file->format == file->format));
-}
-
-/// Returns the old document with the chosen changes, apart from those to the lines of a file.
+/// Returns the old document with the chosen changes, apart from those that FileChanges has.
 /// isChosen: also gets the name of the document's member. It is empty for the whole document.
 ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &versions,
                             const std::function<bool(const std::string &member, const ValueChange &)> &isChosen)
@@ -41,13 +32,13 @@ ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &version
     const ParsedVersion &before = versions.version(Before);
     const ParsedVersion &after = versions.version(After);
     const Secrets &secrets = versions.masker().secrets();
-    const bool isByLines = comparesLines(versions);
+    const bool comparesFiles = versions.comparesFiles();
     std::string member;
     const auto isWhole = [&](const ValueChange &change) {
         if (secrets.contains(*change.after) || (change.before && secrets.contains(*change.before)))
             return true;
         if (change.key == "config_file" && member == "config_file")
-            return !isByLines;
+            return !comparesFiles;
         // What is added is split as far as it has secrets, so that these can be left out.
         return !change.before && !change.key.empty() && change.key != "for"
             && printCompact(secrets.masked(*change.after)) == printCompact(*change.after);
@@ -71,10 +62,10 @@ ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &version
         member = name;
         const bool isConfig = name == "config" && path.kind() == ResourceKind::Application;
         const ConfigValue *value = after.document.find(name);
-        const bool isImplied = !before.exists && isByLines && name == "config_file";
+        const bool isImplied = !before.exists && comparesFiles && name == "config_file";
         const ValueChange change{isConfig ? "" : keyOfMember({}, name, true),
                                  isImplied ? value : before.document.find(name), value, &before.document, previous};
-        if (auto result = isConfig && isByLines ? std::nullopt : applyChosenChanges(change, choice))
+        if (auto result = isConfig && comparesFiles ? std::nullopt : applyChosenChanges(change, choice))
             document.children.push_back(*std::move(result));
         previous = change.before ? change.before : previous;
     }
@@ -152,7 +143,7 @@ private:
 
     [[nodiscard]] QString labelOf(const std::string &member, const ValueChange &change) const
     {
-        QString key = QString::fromStdString(change.key.empty() ? member : change.key);
+        QString key = change.key.empty() ? QString::fromStdString(member) : m_versions.masker().maskedKey(change);
         if (change.isOrder)
             return key.isEmpty() ? ChangeSet::tr("Order of the keys") : ChangeSet::tr("Order in %1").arg(key);
         if (key.isEmpty())
@@ -174,71 +165,61 @@ private:
     std::unordered_map<const ConfigValue *, LineRange> m_lines;
 };
 
-/// Gives a document the file of a version. Returns why this is not possible, or nothing.
-QString setWholeFile(ConfigValue &document, const ParsedVersion &source)
+QString editErrorText(const EditError &error)
 {
-    const ConfigValue *values = source.document.find("config");
-    if (source.file && values && haveSameValues(*values, *document.find("config"))) {
-        document.set("config", *values);
-        document.set("config_file", source.file->toMember(*values));
-        return {};
+    using Cause = EditError::Cause;
+    const QString key = error.key.empty() ? u"config"_s : QString::fromStdString(error.key);
+    switch (error.cause) {
+    case Cause::InvalidFile:
+        return ChangeSet::tr("This choice makes the file invalid. Choose adjacent changes together.");
+    case Cause::Unsupported:
+        return ChangeSet::tr("The format of the file cannot hold the chosen value of “%1”. Leave out that change, or "
+                             "choose the change of the file, too.")
+            .arg(key);
+    case Cause::Unencodable:
+        return ChangeSet::tr("This choice has a character that the file's encoding, Latin-1, cannot represent. Leave "
+                             "out that change, or choose the change of the encoding, too.");
+    case Cause::Repeated:
+        return ChangeSet::tr("The file sets “%1” several times, so it is not clear which line to change. Leave out "
+                             "that change, and edit the file.")
+            .arg(key);
+    case Cause::Shared:
+        return ChangeSet::tr("A YAML anchor shares the value of “%1” with other keys. Choose their changes together.")
+            .arg(key);
+    case Cause::Documents:
+        return ChangeSet::tr("This choice adds or removes only a part of a document of the file. Choose the changes "
+                             "around its line “---” together.");
+    case Cause::Layout:
+        break;
     }
-    document.remove("config_file");
-    return ChangeSet::tr("A file and its values must match. Choose either all of their changes or none.");
+    return ChangeSet::tr("The layout of the file leaves no place for the chosen value of “%1”. Choose all changes of "
+                         "the file, or edit it.")
+        .arg(key);
 }
 
-/// Notes the line of each key below a value. All elements of an array count as the same key.
-void collectLinesOfKeys(const ConfigValue &value, const std::string &key, std::map<std::string, size_t> &lines)
+/// Returns a file with other values. Its comments and layout stay.
+FileChanges::Outcome withValues(const ConfigFile &file, const ConfigValue &wanted)
 {
-    for (const ConfigValue &child : value.children)
-        collectLinesOfKeys(child, lines.emplace(key + '\n' + child.key, child.line).first->first, lines);
+    const auto edited = editFile(file, [&wanted](ConfigValue &values) { values = wanted; });
+    return edited ? FileChanges::Outcome{edited->file} : FileChanges::Outcome{file, edited.error()};
 }
 
-/// Returns a problem if a key is in neither version. This happens to a line that stays without the heading above it.
-QString findStrayKey(const ConfigValue &values, const VersionPair &versions)
+/// Gives a document this file and its values. Returns why it cannot be sent, or nothing.
+QString setFile(ConfigValue &document, const FileChanges::Outcome &outcome)
 {
-    std::map<std::string, size_t> known;
-    for (const VersionPair::Side side : {Before, After}) {
-        if (const ConfigValue *config = versions.version(side).document.find("config"))
-            collectLinesOfKeys(*config, {}, known);
-    }
-    std::map<std::string, size_t> lines;
-    collectLinesOfKeys(values, {}, lines);
-    for (const auto &[key, line] : lines) {
-        if (!known.contains(key))
-            return ChangeSet::tr("This choice moves line %L1 of the file into another section. Choose the changes "
-                                 "around that line together.")
-                .arg(line);
-    }
-    return {};
-}
-
-/// Gives a document the old file with the chosen blocks, and its values. Returns why it is invalid, or nothing.
-QString setChosenLines(ConfigValue &document, const VersionPair &versions, std::span<const ChangeSet::Change> blocks)
-{
-    const Lines before = splitLines(versions.configuration(Before).plain);
-    const Lines after = splitLines(versions.configuration(After).plain);
-    Lines lines;
-    int next = 0;
-    for (const ChangeSet::Change &block : blocks) {
-        if (!block.isChosen)
-            continue;
-        lines.insert(lines.end(), before.begin() + next, before.begin() + block.lines.before.begin);
-        lines.insert(lines.end(), after.begin() + block.lines.after.begin, after.begin() + block.lines.after.end());
-        next = block.lines.before.end();
-    }
-    lines.insert(lines.end(), before.begin() + next, before.end());
-    const ConfigFile file = VersionPair::joinFile(lines, *document.find("config_file"));
+    const ConfigFile &file = outcome.file;
     const auto values = parseConfig(file.format, file.text);
     document.set("config_file", file.toMember(values ? *values : ConfigValue()));
-    if (values) {
-        document.set("config", *values);
-        return findStrayKey(*values, versions);
+    if (!values) {
+        document.remove("config"); // The cause is not shown, because it may quote a secret.
+        return ChangeSet::tr(
+                   "This choice makes line %L1 of the file invalid. Choose the changes around that line together.")
+            .arg(values.error().line);
     }
-    document.remove("config"); // The cause is not shown, because it may quote a secret.
-    return ChangeSet::tr(
-               "This choice makes line %L1 of the file invalid. Choose the changes around that line together.")
-        .arg(values.error().line);
+    document.set("config", *values);
+    if (!encodeText(file.text, file.encoding))
+        return editErrorText({EditError::Cause::Unencodable});
+    return outcome.error ? editErrorText(*outcome.error) : QString();
 }
 
 } // namespace
@@ -253,9 +234,10 @@ ChangeSet::ChangeSet(const ResourcePath &path, const QByteArray &before, const Q
     if (before == after)
         return;
     m_versions = std::make_shared<VersionPair>(path, before, after, schemaText);
-    if (comparesLines(*m_versions))
-        m_changes = findChangedBlocks(*m_versions);
-    m_blockCount = m_changes.size();
+    if (m_versions->comparesFiles()) {
+        m_file = std::make_shared<FileChanges>(*m_versions);
+        m_changes = m_file->changes();
+    }
     ChangeDescriber describer(path, *m_versions);
     applyToDocument(path, *m_versions, [&](const std::string &member, const ValueChange &change) {
         m_changes.append(describer.describe(member, change));
@@ -286,7 +268,8 @@ ChangeSet::Preview ChangeSet::preview() const
 {
     if (const qsizetype chosen = chosenCount(); chosen == m_changes.size() || chosen == 0)
         return {chosen == m_changes.size() ? m_after : m_before};
-    qsizetype next = m_blockCount;
+    const qsizetype fileCount = m_file ? m_file->changes().size() : 0;
+    qsizetype next = fileCount;
     const ParsedVersion *source = &m_versions->version(Before); // Of the file
     ConfigValue document = applyToDocument(m_path, *m_versions, [&](const std::string &member, const ValueChange &) {
         if (member == "config_file" && m_changes[next].isChosen)
@@ -298,16 +281,15 @@ ChangeSet::Preview ChangeSet::preview() const
     if (m_path.kind() == ResourceKind::Application && !document.find("config"))
         document.set("config", {ConfigValue::Type::Object});
 
-    const bool isByLines = comparesLines(*m_versions);
-    const std::span blocks(m_changes.constData(), static_cast<size_t>(m_blockCount));
+    const std::span fileChoice(m_changes.constData(), static_cast<size_t>(fileCount));
     Preview preview;
-    if (isByLines)
-        preview.problem = setChosenLines(document, *m_versions, blocks);
+    if (m_file)
+        preview.problem = setFile(document, m_file->apply(fileChoice, document.at("config_file")));
     else if (source->file)
-        preview.problem = setWholeFile(document, *source);
+        preview.problem = setFile(document, withValues(*source->file, document.at("config")));
     preview.text = canonicalJson(toByteArray(printIndented(document)), m_path.text());
     if (preview.problem.isEmpty() && m_path.kind() != ResourceKind::Token) {
-        const DocumentLimits limits{.maxDepth = maxStoredDepth, .acceptsMismatch = !isByLines && !source->file};
+        const DocumentLimits limits{.maxDepth = maxStoredDepth, .acceptsMismatch = !m_file && !source->file};
         if (const auto parsed = parseDocument(m_path, preview.text, limits, {.currentSecret = "unknown"}); !parsed)
             preview.problem = tr("This choice is not valid: %1").arg(QString::fromUtf8(parsed.error().detail));
     }

@@ -18,12 +18,13 @@
 namespace nesoi
 {
 
+class FileChanges;
 class VersionPair;
 
 /// The changes between two versions of a resource, each of which can be left out.
 ///
-/// JSON is compared by key, and a file by blocks of lines. Whatever else a node would store differently, such as the
-/// order of members or the ends of lines, is a change, too. `updated_at` is none. Copies of a set are cheap.
+/// Values are compared by key. Whatever else a node would store differently, such as comments, the order of members or
+/// the ends of lines, is a change, too. `updated_at` is none. Copies of a set are cheap.
 class ChangeSet
 {
     Q_DECLARE_TR_FUNCTIONS(nesoi::ChangeSet)
@@ -75,8 +76,8 @@ private:
     QByteArray m_after;
     QByteArray m_schemaText;
     std::shared_ptr<const VersionPair> m_versions;
+    std::shared_ptr<const FileChanges> m_file; ///< Null unless VersionPair::comparesFiles(). Its changes come first.
     QList<Change> m_changes;
-    qsizetype m_blockCount = 0; ///< The first changes are blocks of lines.
 };
 
 } // namespace nesoi

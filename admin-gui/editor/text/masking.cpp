@@ -39,12 +39,15 @@ ParsedVersion::ParsedVersion(const ResourcePath &path, const QByteArray &text)
     const auto stored = ConfigFile::fromMember(*member);
     if (!stored)
         return;
-    auto values = parseConfig(stored->format, stored->text);
-    if (const ConfigValue *config = document.find("config"); config && !(values && haveSameValues(*values, *config)))
+    auto source = parseSource(stored->format, stored->text);
+    const ConfigValue *config = document.find("config");
+    if (config && !(source && haveSameValues(source->values, *config))) // Any writer can forge the checksum.
         return;
     file = *stored;
-    if (values)
-        document.set("config", *std::move(values));
+    if (!source)
+        return;
+    document.set("config", std::move(source->values));
+    outline = std::move(source->outline);
 }
 
 VersionMasker::VersionMasker(const ResourcePath &path, std::initializer_list<const ParsedVersion *> versions,
@@ -76,9 +79,19 @@ ConfigValue VersionMasker::maskedDocument(const ParsedVersion &version) const
     return copy;
 }
 
+QString VersionMasker::maskedKey(const ValueChange &change) const
+{
+    const std::string name = m_secrets.maskedKey(change.after ? *change.after : *change.before);
+    return QString::fromStdString(name == secretMask ? name : change.key);
+}
+
 std::string VersionMasker::maskedFile(const ParsedVersion &version) const
 {
-    return version.file ? m_secrets.maskedFile(version.file->text, version.document.find("config"), m_schemas) : "";
+    if (!version.file)
+        return {};
+    const ConfigValue *values = version.document.find("config");
+    return values ? m_secrets.maskedFile(*version.file, *values)
+                  : m_secrets.maskedFile(version.file->text, nullptr, m_schemas);
 }
 
 QString maskedText(const QString &text)

@@ -4,6 +4,8 @@
 #pragma once
 
 #include "config/configfile.h"
+#include "config/difference.h"
+#include "config/outline.h"
 #include "config/secrets.h"
 #include "resource/resourcepath.h"
 
@@ -46,6 +48,7 @@ struct ParsedVersion {
     bool isValid = false;
     ConfigValue document; ///< If it has a valid file, `config` has the values and lines of this file.
     std::optional<ConfigFile> file; ///< Nothing if it disagrees with `config`, because only `config` counts then.
+    SourceEntry outline; ///< Of a valid file.
 };
 
 /// Masks the secrets of some versions of a resource. A secret of one version is masked in the others, too.
@@ -59,6 +62,8 @@ public:
     [[nodiscard]] const Secrets &secrets() const { return m_secrets; }
     /// Returns the version's document with its secrets masked. As indented JSON, it has the same lines.
     [[nodiscard]] ConfigValue maskedDocument(const ParsedVersion &version) const;
+    /// Returns the key of a change. It is a mask if it is a part of a secret, such as a line of a private key.
+    [[nodiscard]] QString maskedKey(const ValueChange &change) const;
     /// Returns the text of the version's file with its secrets masked.
     [[nodiscard]] std::string maskedFile(const ParsedVersion &version) const;
 

@@ -21,6 +21,13 @@ bool hasOnlyCrLf(const QByteArray &text)
         && !text.endsWith('\r');
 }
 
+void changeSpellings(ConfigValue &value, void (*change)(std::string &spelling))
+{
+    change(value.spelling);
+    for (ConfigValue &child : value.children)
+        changeSpellings(child, change);
+}
+
 ParsedVersion parseForComparing(const ResourcePath &path, const QByteArray &text)
 {
     ParsedVersion version(path, canonicalJson(text, path.text()));
@@ -46,17 +53,28 @@ VersionPair::VersionPair(const ResourcePath &path, const QByteArray &before, con
     , m_masker(path, {&m_versions[Before], &m_versions[After]}, schemaText)
 {
     for (const Side side : {Before, After}) {
-        const ParsedVersion &version = m_versions[side];
+        ParsedVersion &version = m_versions[side];
         MaskedText &text = m_configurations[side];
         if (version.file) {
             text = {toByteArray(version.file->text), toByteArray(m_masker.maskedFile(version))};
-            if (hasOnlyCrLf(text.plain))
+            if (hasOnlyCrLf(text.plain)) {
                 text = {text.plain.replace("\r\n", "\n"), text.masked.replace("\r\n", "\n")};
+                changeSpellings(version.document, [](std::string &spelling) { std::erase(spelling, '\r'); });
+            }
+            if (!comparesFiles())
+                changeSpellings(version.document, [](std::string &spelling) { spelling.clear(); });
         } else if (const ConfigValue *config = hasFile() ? version.document.find("config") : nullptr) {
             text = {toByteArray(printIndented(*config)),
                     toByteArray(printIndented(m_masker.secrets().maskedWithSameLines(*config)))};
         }
     }
+}
+
+bool VersionPair::comparesFiles() const
+{
+    const ParsedVersion &before = m_versions[Before];
+    const std::optional<ConfigFile> &file = m_versions[After].file;
+    return file && (!before.exists || (before.file && before.file->format == file->format));
 }
 
 std::array<MaskedText, 2> VersionPair::shownTexts() const

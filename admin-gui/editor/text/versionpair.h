@@ -36,6 +36,9 @@ public:
     [[nodiscard]] const ParsedVersion &version(Side side) const { return m_versions[side]; }
     [[nodiscard]] const VersionMasker &masker() const { return m_masker; }
     [[nodiscard]] bool hasFile() const { return m_versions[Before].file || m_versions[After].file; }
+    /// Returns whether the new version has a file, and the old one has a file of the same format or does not exist.
+    /// Only then do the values have their spelling, in which all lines end with LF unless a file mixes line ends.
+    [[nodiscard]] bool comparesFiles() const;
     /// Returns the file, or `config` if only the other version has a file. It is empty unless hasFile().
     [[nodiscard]] const MaskedText &configuration(Side side) const { return m_configurations[side]; }
     /// Returns what a DiffView shows: the configuration, and the rest of the documents as JSON if it differs.
