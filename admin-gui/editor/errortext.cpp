@@ -55,6 +55,65 @@ QString memberProblemText(const Problem &problem)
     return {};
 }
 
+QString readingsText(const FileWarning &warning)
+{
+    using Kind = FileWarning::Kind;
+    const QString reading = QString::fromStdString(warning.reading);
+    const QString other = QString::fromStdString(warning.otherReading);
+    switch (warning.kind) {
+    case Kind::YamlVersions:
+        if (reading.isEmpty())
+            return ErrorText::tr("Nesoi reads YAML 1.2. Programs that read YAML 1.1, such as Spring and PyYAML, get "
+                                 "another value. Write strings in quotes, and numbers as plain decimals.");
+        //: %1, %2: two values, such as 10 and 8.
+        return ErrorText::tr("Nesoi and YAML 1.2 read %1, but programs that read YAML 1.1, such as Spring and PyYAML, "
+                             "get %2. Write strings in quotes, and numbers as plain decimals.")
+            .arg(reading, other);
+    case Kind::TagWithoutValue:
+        return ErrorText::tr("A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. "
+                             "Put the value in quotes.");
+    case Kind::EmptyDocument:
+        return ErrorText::tr("This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores "
+                             "the empty one. Remove the line.");
+    case Kind::Profiles:
+        return ErrorText::tr("Spring can limit the document that begins here to a profile, but Nesoi always reads it. "
+                             "Use a separate application for each profile.");
+    case Kind::DottedKey:
+        return ErrorText::tr("Nesoi reads one key with dots, so the schema's rules for that path do not apply. Spring "
+                             "reads nested keys. Write them nested.");
+    case Kind::CutComment:
+        return ErrorText::tr("Nesoi cuts the comment from this value, but systemd and Python's configparser keep it. "
+                             "Move the comment to a line of its own.");
+    case Kind::KeptComment:
+        return ErrorText::tr("Nesoi keeps the “#” in this value, but the dotenv of Node.js ends the value there. Put "
+                             "the value in quotes.");
+    case Kind::Backticks:
+        return ErrorText::tr(
+            "Nesoi keeps the backticks around this value, but the dotenv of Node.js removes them. Use quotes instead.");
+    case Kind::RepeatedKey:
+        return ErrorText::tr("Nesoi reads only this value of the key. Other programs also read the one in line %L1, or "
+                             "refuse the file.")
+            .arg(warning.otherLine);
+    case Kind::RepeatedSection:
+        return ErrorText::tr("Nesoi merges this section with the one in line %L1. Other programs keep them apart, or "
+                             "refuse the file.")
+            .arg(warning.otherLine);
+    case Kind::ContinuedLine:
+        return ErrorText::tr("Nesoi keeps the backslash at the end of this line, but systemd continues the value in "
+                             "the next line. Write the value in one line.");
+    case Kind::NoBreakSpace:
+        return ErrorText::tr("This line has a no-break space (U+00A0). It looks like a space, but Nesoi reads it as a "
+                             "part of the key or the value. Replace it with a space.");
+    case Kind::NotLatin1:
+        return ErrorText::tr("Nesoi reads this file as Unicode, but Java programs may read it as Latin-1. Write the "
+                             "characters outside of ASCII as \\uXXXX.");
+    case Kind::ByteOrderMark:
+        return ErrorText::tr("Nesoi skips the byte order mark of this file, but Java, Python's configparser and shells "
+                             "read it as text. Store the file without it.");
+    }
+    return {};
+}
+
 } // namespace
 
 QString jsonErrorText(const JsonError &error)
@@ -140,6 +199,16 @@ QString findingText(const QJsonObject &finding, std::optional<ConfigFormat> form
         return ErrorText::tr("Schema: %1. In this format, all values are strings.").arg(rule);
     //: %1: in English, such as "pool.max must be at most 100".
     return ErrorText::tr("Schema: %1.").arg(rule);
+}
+
+QString warningText(const FileWarning &warning)
+{
+    QStringList parts{readingsText(warning)};
+    if (!warning.key.empty())
+        parts.prepend(QString::fromStdString(warning.key) + u':');
+    if (warning.more > 0)
+        parts << ErrorText::tr("Further places of this kind: %L1.").arg(warning.more);
+    return parts.join(u' ');
 }
 
 QString formatTitle(ConfigFormat format)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "config/format.h"
+#include "config/warnings.h"
 #include "editor/text/jsontokenizer.h"
 #include "resource/problem.h"
 
@@ -28,6 +29,9 @@ namespace nesoi
 /// Returns the sentence for an entry in the `errors` of a problem (docs/reference/schemas.md). format: of the
 /// application's file.
 [[nodiscard]] QString findingText(const QJsonObject &finding, std::optional<ConfigFormat> format);
+
+/// Returns sentences that name both readings of a warning, and say what to do. They do not name its line.
+[[nodiscard]] QString warningText(const FileWarning &warning);
 
 /// Returns the name of a format for the user, such as "YAML".
 [[nodiscard]] QString formatTitle(ConfigFormat format);

@@ -18,6 +18,7 @@
 #include <QLabel>
 #include <QLocale>
 #include <QMenu>
+#include <QTextDocument>
 #include <QToolTip>
 
 #include <algorithm>
@@ -160,12 +161,13 @@ void JsonEditor::connectPane()
     connect(m_pane, &QsciScintilla::cursorPositionChanged, this, &JsonEditor::showPosition);
     connect(m_pane, &QsciScintillaBase::SCN_DWELLSTART, this, [this](int position, int x, int y) {
         QStringList texts;
-        for (const TextError &error : std::as_const(m_errors)) {
+        for (const TextError &error : marked()) {
             if (error.begin >= 0 && position >= error.begin && position <= error.begin + error.size)
                 texts << error.text;
         }
         if (!texts.isEmpty())
-            QToolTip::showText(m_pane->viewport()->mapToGlobal(QPoint(x, y)), texts.join(u'\n'), m_pane);
+            QToolTip::showText(m_pane->viewport()->mapToGlobal(QPoint(x, y)),
+                               Qt::convertFromPlainText(texts.join(u'\n'), Qt::WhiteSpaceNormal), m_pane);
     });
     connect(m_message, &QLabel::linkActivated, this, &JsonEditor::goToError);
 }
@@ -302,7 +304,8 @@ void JsonEditor::enableActions()
     action(Action::Paste)->setEnabled(canEdit);
     action(Action::Replace)->setEnabled(canEdit);
     action(Action::Format)->setEnabled(canEdit && m_pane->format() == ConfigFormat::Json);
-    action(Action::GoToError)->setEnabled(!m_errors.isEmpty());
+    const auto hasMarks = [](const JsonEditor *editor) { return !editor->marked().isEmpty(); };
+    action(Action::GoToError)->setEnabled(hasMarks(this) || std::ranges::any_of(m_standIns, hasMarks));
 }
 
 // ---- Checking
@@ -351,35 +354,42 @@ void JsonEditor::showProblem(const Problem &problem)
 void JsonEditor::showErrors(QList<TextError> errors)
 {
     m_errors = std::move(errors);
-    m_pane->clearMarks(CodePane::ErrorMark);
-    m_pane->markerDeleteAll(CodePane::ErrorSign);
-    for (const TextError &error : std::as_const(m_errors)) {
+    const bool warns = m_errors.isEmpty() && m_isChecking && m_warningCheck;
+    m_warnings = warns ? locateWarnings(m_warningCheck(), *m_pane) : QList<TextError>();
+    for (const CodePane::Indicator mark : {CodePane::ErrorMark, CodePane::WarningMark})
+        m_pane->clearMarks(mark);
+    for (const CodePane::Marker sign : {CodePane::ErrorSign, CodePane::WarningSign})
+        m_pane->markerDeleteAll(sign);
+    for (const TextError &error : marked()) {
         if (error.begin < 0)
             continue;
-        m_pane->mark(CodePane::ErrorMark, {error.begin, error.size});
-        m_pane->markerAdd(m_pane->lineAt(error.begin), CodePane::ErrorSign);
+        m_pane->mark(warns ? CodePane::WarningMark : CodePane::ErrorMark, {error.begin, error.size});
+        m_pane->markerAdd(m_pane->lineAt(error.begin), warns ? CodePane::WarningSign : CodePane::ErrorSign);
     }
     showMessage();
     enableActions();
 }
 
-/// Returns the error in the line of the caret, or else the first one. There must be one.
+/// Returns the error or warning in the line of the caret, or else the first one. There must be one.
 const TextError &JsonEditor::currentError() const
 {
-    const auto found = std::ranges::find(m_errors, m_pane->lineAt(m_pane->caret()),
+    const auto found = std::ranges::find(marked(), m_pane->lineAt(m_pane->caret()),
                                          [this](const TextError &error) { return m_pane->lineAt(error.begin); });
-    return found == m_errors.end() ? m_errors.first() : *found;
+    return found == marked().end() ? marked().first() : *found;
 }
 
 QString JsonEditor::message() const
 {
-    if (m_errors.isEmpty())
+    if (marked().isEmpty())
         return {};
     const TextError &error = currentError();
     QString text = error.text;
     if (m_errors.size() > 1)
         //: %1: the description of one error.
         text = tr("%1 (%Ln more error(s))", nullptr, static_cast<int>(m_errors.size() - 1)).arg(text);
+    else if (m_warnings.size() > 1)
+        //: %1: the description of one warning. %2: the number of all.
+        text = tr("%1 (Warnings: %2)").arg(text, locale().toString(m_warnings.size()));
     if (error.begin < 0)
         return text;
     const int line = m_pane->lineAt(error.begin) + 1;
@@ -391,7 +401,7 @@ QString JsonEditor::message() const
 void JsonEditor::showMessage()
 {
     const QString text = message().toHtmlEscaped();
-    const QString colour = m_pane->theme().error.name();
+    const QString colour = (m_warnings.isEmpty() ? m_pane->theme().error : m_pane->theme().conflict).name();
     const qsizetype place = text.indexOf(u' ');
     if (text.isEmpty())
         m_message->clear();
@@ -411,12 +421,13 @@ void JsonEditor::goTo(qsizetype offset)
 
 void JsonEditor::goToError()
 {
-    if (m_errors.isEmpty())
+    const QList<TextError> &errors = marked();
+    if (errors.isEmpty())
         return;
     const qsizetype caret = m_pane->caret();
-    const auto next = std::ranges::upper_bound(m_errors, caret, {}, &TextError::begin);
-    const bool isAtError = next != m_errors.begin() && std::prev(next)->begin == caret;
-    goTo(isAtError && next != m_errors.end() ? next->begin : m_errors.first().begin);
+    const auto next = std::ranges::upper_bound(errors, caret, {}, &TextError::begin);
+    const bool isAtError = next != errors.begin() && std::prev(next)->begin == caret;
+    goTo(isAtError && next != errors.end() ? next->begin : errors.first().begin);
     showMessage();
     m_pane->setFocus();
 }
@@ -457,7 +468,7 @@ void JsonEditor::findAgain(void (FindBar::*step)())
 
 void JsonEditor::showPosition()
 {
-    if (m_errors.size() > 1 && !m_isCheckDue)
+    if (marked().size() > 1 && !m_isCheckDue)
         showMessage();
     const qsizetype caret = m_pane->caret();
     //: The position of the text cursor.

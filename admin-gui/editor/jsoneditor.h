@@ -11,6 +11,8 @@
 
 #include <functional>
 #include <optional>
+#include <utility>
+#include <vector>
 
 class QAction;
 class QHBoxLayout;
@@ -25,7 +27,7 @@ struct TextEdit;
 struct TextRange;
 
 /// Edits a JSON text or a configuration file (UTF-8) and marks errors: first syntax errors, then those that a check
-/// reports. It checks the text when the user stops typing, and in isValid().
+/// reports. If there are none, it marks warnings. It checks the text when the user stops typing, and in isValid().
 ///
 /// QWidget::actions() returns the actions (undo, format, find, …) for use in menus. Their shortcuts work while the
 /// editor has the keyboard focus.
@@ -82,6 +84,8 @@ public:
     /// Sets the check for syntactically valid texts. The default check finds what nodes refuse in any resource
     /// (parseCanonicalObject()).
     void setCheck(Check check);
+    /// Sets the function that returns the warnings about a text without errors. They do not make it invalid.
+    void setWarningCheck(std::function<std::vector<FileWarning>()> check) { m_warningCheck = std::move(check); }
     /// Switches all checks on or off. If they are off, no errors are marked, and isValid() returns false. Useful while
     /// the text is not JSON yet.
     void setChecking(bool on);
@@ -91,7 +95,7 @@ public:
     [[nodiscard]] bool isValid();
     /// Marks a problem that a node has reported. The mark stays until the text changes.
     void showProblem(const Problem &problem);
-    /// Returns the position and description of the error. Empty if none is known.
+    /// Returns the position and description of the error or warning. Empty if none is known.
     [[nodiscard]] QString message() const;
     /// Returns the first of the errors that are marked; null if there is none.
     [[nodiscard]] const TextError *error() const { return m_errors.isEmpty() ? nullptr : &m_errors.first(); }
@@ -108,7 +112,7 @@ public:
     void find();
     void askForLine();
     void goTo(qsizetype offset); ///< offset: in bytes.
-    /// Goes to the first error, or to the next one if the caret is at an error.
+    /// Goes to the first error or warning, or to the next one if the caret is at one.
     void goToError();
     /// Selects the match of a text that is closest to a line, which counts from 0.
     void selectNear(const QString &match, int line);
@@ -134,6 +138,7 @@ private:
     void connectPane();
     void retranslate();
     void showErrors(QList<TextError> errors);
+    [[nodiscard]] const QList<TextError> &marked() const { return m_errors.isEmpty() ? m_warnings : m_errors; }
     [[nodiscard]] const TextError &currentError() const;
     void showMessage();
     void showPosition();
@@ -149,9 +154,11 @@ private:
     bool m_isConfiguration = false;
     QTimer m_checkTimer;
     Check m_check;
+    std::function<std::vector<FileWarning>()> m_warningCheck;
     bool m_isChecking = true;
     bool m_isCheckDue = true; ///< The text has changed since the last check.
     QList<TextError> m_errors; ///< In the order of the text.
+    QList<TextError> m_warnings; ///< The same. Empty if there are errors.
     std::optional<Problem> m_problem;
 };
 

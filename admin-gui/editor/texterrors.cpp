@@ -109,4 +109,14 @@ QList<TextError> locateProblem(const Problem &problem, const CodePane &pane, std
     return errors;
 }
 
+QList<TextError> locateWarnings(const std::vector<FileWarning> &warnings, const CodePane &pane)
+{
+    QList<TextError> located;
+    for (const FileWarning &warning : warnings) {
+        const TextRange place = restOfLine(pane, warning.line, 1);
+        located.append({warningText(warning), place.begin, place.size});
+    }
+    return located;
+}
+
 } // namespace nesoi

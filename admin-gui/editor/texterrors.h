@@ -4,12 +4,14 @@
 #pragma once
 
 #include "config/format.h"
+#include "config/warnings.h"
 #include "resource/problem.h"
 
 #include <QList>
 #include <QString>
 
 #include <optional>
+#include <vector>
 
 // Finds the places of errors in the text of a pane. format: that of a file, or nothing for strict JSON.
 
@@ -18,7 +20,7 @@ namespace nesoi
 
 class CodePane;
 
-/// An error and its place.
+/// An error or a warning, and its place.
 struct TextError {
     QString text;
     qsizetype begin; ///< In bytes, like size. −1: it is in a part of the document that the pane does not show.
@@ -33,5 +35,7 @@ struct TextError {
 /// Returns all places of a problem of a document. isConfiguration: the pane shows only its `config`, or its file.
 [[nodiscard]] QList<TextError> locateProblem(const Problem &problem, const CodePane &pane,
                                              std::optional<ConfigFormat> format, bool isConfiguration);
+
+[[nodiscard]] QList<TextError> locateWarnings(const std::vector<FileWarning> &warnings, const CodePane &pane);
 
 } // namespace nesoi

@@ -83,6 +83,20 @@ std::optional<Problem> checkFileChange(const ResourcePath &path, QByteArrayView 
     return std::nullopt;
 }
 
+std::vector<FileWarning> warningsOfFile(const ConfigFile &file, QByteArrayView schemaText)
+{
+    const auto source = parseSource(file.format, file.text);
+    const ConfigValue schema = parseValue(schemaText);
+    const std::span schemas = schema.type == ConfigValue::Type::Object ? std::span(&schema, 1) : schema.children;
+    return source ? findWarnings(file, *source, schemas) : std::vector<FileWarning>();
+}
+
+std::vector<FileWarning> warningsOfFile(const ResourcePath &path, QByteArrayView text, QByteArrayView schemaText)
+{
+    const auto file = mayHaveFile(path, text) && !hasFileMismatch(text) ? configFileOf(text) : std::nullopt;
+    return file ? warningsOfFile(*file, schemaText) : std::vector<FileWarning>();
+}
+
 ApiRequest makeWriteRequest(const ResourcePath &path, const QByteArray &text, const QByteArray &etag)
 {
     ApiRequest request = etag.isEmpty() ? ApiRequest::create(path, text) : ApiRequest::replace(path, text, etag);

@@ -5,6 +5,7 @@
 
 #include "client/transport/apirequest.h"
 #include "config/configfile.h"
+#include "config/warnings.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"
 #include "result.h"
@@ -12,6 +13,7 @@
 #include <QByteArray>
 
 #include <optional>
+#include <vector>
 
 namespace nesoi
 {
@@ -33,6 +35,13 @@ namespace nesoi
 /// edited or copied. It is empty if there is none.
 [[nodiscard]] std::optional<Problem> checkFileChange(const ResourcePath &path, QByteArrayView text,
                                                      QByteArrayView stored);
+
+/// Returns the places that not all programs read as Nesoi does. An invalid file has none.
+/// schemaText: a JSON Schema, a JSON array of several, or empty.
+[[nodiscard]] std::vector<FileWarning> warningsOfFile(const ConfigFile &file, QByteArrayView schemaText);
+/// Does the same for the file that programs get from the text of a resource, if there is one.
+[[nodiscard]] std::vector<FileWarning> warningsOfFile(const ResourcePath &path, QByteArrayView text,
+                                                      QByteArrayView schemaText);
 
 /// Returns the PUT for a text that a node has stored, or that checkFileChange() accepts. The node accepts it even if
 /// file and values disagree. etag: of the version to replace. If it is empty, the resource is created.

@@ -86,6 +86,7 @@ struct ApiResponse {
     NodeAddress node{}; ///< The node that received the request.
     bool hasNext = false; ///< The response is a page of a collection, and more pages follow.
     bool didWait = false; ///< The node supports the `Prefer: wait` of the request.
+    QByteArray warning{}; ///< The header Nesoi-Warning.
 
     [[nodiscard]] bool ok() const { return status >= 200 && status < 300; }
     [[nodiscard]] bool isConflict() const { return status == 412 || status == 409; }

@@ -225,6 +225,7 @@ void PendingRequest::finished()
         return;
     }
     response.etag = m_reply->rawHeader("ETag");
+    response.warning = m_reply->rawHeader("Nesoi-Warning");
     response.didWait = m_reply->hasRawHeader("Preference-Applied");
     response.hasNext = m_reply->rawHeader("Link").contains("rel=\"next\"");
     response.body = std::move(m_body);

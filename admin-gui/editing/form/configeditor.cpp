@@ -15,6 +15,7 @@
 #include "shell/look/label.h"
 #include "shell/window/navigator.h"
 
+#include <QAction>
 #include <QComboBox>
 #include <QScopedValueRollback>
 
@@ -55,9 +56,19 @@ ConfigEditor::ConfigEditor(JsonEditor &document)
         flush();
         return m_document.problem();
     });
+    m_json->setWarningCheck([this] {
+        const std::optional<ConfigFormat> format = m_json->fileFormat();
+        return format ? warningsOfFile({*format, m_encoding, m_json->text().toStdString()}, m_schema)
+                      : std::vector<FileWarning>();
+    });
     document.addStandIn(m_json);
     connect(&document, &JsonEditor::checked, this, &ConfigEditor::refresh);
     connect(m_json, &JsonEditor::checked, this, &ConfigEditor::flush);
+    connect(m_json, &JsonEditor::checked, this, [this] {
+        // Menus have the actions of the document, which has no warnings of its own.
+        const bool hasMarks = m_document.error() || !m_json->message().isEmpty();
+        m_document.action(JsonEditor::Action::GoToError)->setEnabled(hasMarks);
+    });
     connect(m_json, &JsonEditor::textChanged, this, [this] {
         if (m_isBusy)
             return;

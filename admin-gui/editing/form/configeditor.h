@@ -33,6 +33,8 @@ public:
     [[nodiscard]] JsonEditor &json() const { return *m_json; }
     /// Makes the text a file of this format. Nothing: the application gives up its file, and keeps the values.
     void setFormat(std::optional<ConfigFormat> format);
+    /// Sets the schema that tells further secrets and warnings. It counts from the next check. Empty: there is none.
+    void setSchema(const QByteArray &text) { m_schema = text; }
     void flush();
     void refresh(); ///< Shows the present document, its errors, and whether it can be changed.
     /// Returns the line of a hit in this editor, from 0. Returns nothing if only the document has it.
@@ -54,6 +56,7 @@ private:
     QByteArray m_known; ///< The document that is shown.
     QByteArray m_before; ///< Its text before the value of `config`.
     QByteArray m_after;
+    QByteArray m_schema;
     Encoding m_encoding = Encoding::Utf8;
     bool m_isReadable = false; ///< The configuration was found in the document.
     bool m_isMismatch = false; ///< The stored file disagrees with `config`, which counts and is shown.

@@ -4,6 +4,7 @@
 #include "editing/plan/plan.h"
 
 #include "editing/plan/plandialog.h"
+#include "editing/plan/planeffects.h"
 #include "editing/resource/secretdialog.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/window/mainwindow.h"
@@ -27,15 +28,21 @@ Banner resultBanner(const PlanTarget &target, const QString &text)
             .key = u"plan:%1"_s.arg(quintptr(&target.client))};
 }
 
+/// Posts a banner that disappears when the client leaves its cluster.
+void postForCluster(const PlanTarget &target, const Banner &banner)
+{
+    target.banners.post(banner);
+    const auto remove = [&banners = target.banners, key = banner.key] { banners.remove(key); };
+    QObject::connect(&target.client, &ClusterClient::clusterLeft, &target.banners, remove, Qt::SingleShotConnection);
+    QObject::connect(&target.client, &QObject::destroyed, &target.banners, remove);
+}
+
 void postWithUndo(const PlanTarget &target, Banner banner, const Plan &undo)
 {
     // The banner stays if the user cancels the review.
     banner.actions = {{undo.isUndo ? PlanDialog::tr("Undo…") : PlanDialog::tr("Redo…"),
                        [target, undo] { review(target, undo, *target.banners.window()); }, false}};
-    target.banners.post(banner);
-    const auto remove = [&banners = target.banners, key = banner.key] { banners.remove(key); };
-    QObject::connect(&target.client, &ClusterClient::clusterLeft, &target.banners, remove, Qt::SingleShotConnection);
-    QObject::connect(&target.client, &QObject::destroyed, &target.banners, remove);
+    postForCluster(target, banner);
 }
 
 /// Returns the plan that takes back all that was written, or may have been. It needs no history.
@@ -80,6 +87,12 @@ void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &
         target.banners.post(resultBanner(target, keptText));
     if (done == 0)
         return;
+    QStringList warnings;
+    for (const PlanItem &item : items) {
+        for (const QString &warning : item.isDone() ? item.outcome->warnings : QStringList())
+            warnings << QString::fromLatin1(item.path.text()) + u": "_s + warning;
+    }
+    reportWarnings(target, warnings);
     Banner banner = resultBanner(
         target, hasOwnText ? plan.doneText(done) : PlanDialog::tr("%Ln resource(s) changed", nullptr, done));
     QStringList details{banner.reason, keptText};
@@ -127,6 +140,19 @@ QDialog &review(const PlanTarget &target, Plan plan, QWidget &parent)
         Qt::SingleShotConnection);
     dialog->open();
     return *dialog;
+}
+
+void reportWarnings(const PlanTarget &target, const QStringList &warnings)
+{
+    constexpr qsizetype maxShown = 5;
+    const QString key = u"warnings:%1"_s.arg(quintptr(&target.client));
+    if (warnings.isEmpty())
+        return target.banners.remove(key);
+    postForCluster(target,
+                   {.severity = Banner::Severity::Warning,
+                    .text = PlanDialog::tr("The node has accepted the change with warnings"),
+                    .reason = joinFirst(warnings, u"\n"_s, maxShown),
+                    .key = key});
 }
 
 void offerUndo(const PlanTarget &target, const QString &text, const Plan &undo)

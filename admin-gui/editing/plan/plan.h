@@ -42,6 +42,7 @@ struct PlanItem {
     std::shared_ptr<ChangeSet> changes{}; ///< Made when it is first needed.
     QString problem{}; ///< Why it was not sent, or cannot be sent as it is.
     QStringList warnings{};
+    QStringList fileWarnings{}; ///< About `text`. Those that the stored file does not have come first.
     std::optional<WriteOutcome> outcome{}; ///< Of the last attempt to send it.
 
     [[nodiscard]] bool isDone() const { return state == State::Done; }
@@ -131,6 +132,9 @@ struct UndoableChange {
 
 /// Posts a banner with this text that offers to review the undo plan, for changes that were made without review().
 void offerUndo(const PlanTarget &target, const QString &text, const Plan &undo);
+
+/// Posts a banner with the warnings of the node about the last write. If there are none, removes the previous banner.
+void reportWarnings(const PlanTarget &target, const QStringList &warnings);
 
 /// Brings back what was there before these changes. Resources that have been changed since stay as they are.
 [[nodiscard]] Plan undoPlan(const QList<UndoableChange> &changes);

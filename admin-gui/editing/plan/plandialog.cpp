@@ -21,6 +21,7 @@
 #include <QRegularExpression>
 #include <QShortcut>
 #include <QSplitter>
+#include <QTextDocument>
 #include <QTreeView>
 
 namespace nesoi
@@ -272,7 +273,10 @@ void PlanDialog::showNotices()
             if (!text.isEmpty())
                 m_notices->post({.severity = severity, .text = text, .dismissible = false});
         };
-        post(Banner::Severity::Warning, joinFirst(m_effects.warningsOf(item), u"\n"_s, maxNoticeLines));
+        const QStringList warnings = m_effects.warningsOf(item);
+        post(Banner::Severity::Warning, joinFirst(warnings, u"\n"_s, maxNoticeLines));
+        const QString all = Qt::convertFromPlainText(warnings.join(u'\n'), Qt::WhiteSpaceNormal);
+        m_notices->setToolTip(warnings.size() > maxNoticeLines ? all : QString());
         if (!item.changes || item.changes->result()) // Otherwise, the list of changes says what is wrong.
             post(Banner::Severity::Error, item.problem);
         notes << joinFirst(m_effects.patchTexts(item), u"\n"_s, maxNoticeLines);

@@ -221,6 +221,7 @@ QStringList PlanEffects::warningsOf(const PlanItem &item) const
         return warnings;
     if (hasPatches(item))
         warnings << patchWarnings(item);
+    warnings << item.fileWarnings;
     const QByteArray &before = item.before.text;
     if (item.path.kind() == ResourceKind::Hook && hasHiddenSecret(before) && !hasHiddenSecret(item.text))
         warnings << tr("The current secret of the web-hook will be lost. Undo cannot restore it.");

@@ -3,6 +3,7 @@
 
 #include "editing/plan/planrun.h"
 
+#include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "editor/errortext.h"
 #include "editor/text/changeset.h"
@@ -11,6 +12,8 @@
 
 #include <QDeadlineTimer>
 #include <QTimer>
+
+#include <algorithm>
 
 namespace nesoi
 {
@@ -161,15 +164,44 @@ void PlanRun::finishItem(qsizetype index)
             copyChoice(*earlier, *changesOf(index));
         applyChoice(index);
     } else if (item.state == State::Ready) {
-        item.problem = problemOf(item);
+        checkText(item);
     }
     endStep();
 }
 
-const PlanItem *PlanRun::plannedSchemaOf(const PlanItem &item) const
+const QByteArray &PlanRun::schemaOf(const PlanItem &item) const
 {
-    const qsizetype index = m_indexes.value(item.path.part(ResourceKind::Schema), -1);
-    return index >= 0 && m_items.at(index).isToSend() ? &m_items.at(index) : nullptr;
+    const bool isApplication = item.path.kind() == ResourceKind::Application;
+    const qsizetype index = isApplication ? m_indexes.value(item.path.part(ResourceKind::Schema), -1) : -1;
+    return index >= 0 && m_items.at(index).isToSend() ? m_items.at(index).text : item.schema;
+}
+
+QByteArray PlanRun::maskingSchemasOf(const PlanItem &item) const
+{
+    const bool isApplication = item.path.kind() == ResourceKind::Application;
+    const qsizetype planned = isApplication ? m_indexes.value(item.path.part(ResourceKind::Schema), -1) : -1;
+    QByteArrayList own{item.schema, planned < 0 ? QByteArray() : m_items.at(planned).planned}; // Also if left out
+    own.removeAll(QByteArray());
+    return m_plan.schemas.value(item.path, own.size() > 1 ? '[' + own.join(',') + ']' : own.value(0));
+}
+
+void PlanRun::checkText(PlanItem &item) const
+{
+    item.problem = problemOf(item);
+    const QByteArray schemas = maskingSchemasOf(item);
+    std::vector<FileWarning> warnings = warningsOfFile(item.path, item.text, schemas);
+    if (warnings.size() > 1) {
+        const std::vector<FileWarning> stored = warningsOfFile(item.path, item.before.text, schemas);
+        std::ranges::stable_partition(warnings, [&stored](const FileWarning &warning) {
+            return std::ranges::none_of(stored, [&warning](const FileWarning &old) {
+                return old.kind == warning.kind && old.key == warning.key && old.reading == warning.reading;
+            });
+        });
+    }
+    item.fileWarnings.clear();
+    for (const FileWarning &warning : warnings)
+        //: %1: the number of a line. %2: a warning about it.
+        item.fileWarnings << tr("Line %L1: %2").arg(warning.line).arg(warningText(warning));
 }
 
 QString PlanRun::problemOf(const PlanItem &item) const
@@ -180,8 +212,7 @@ QString PlanRun::problemOf(const PlanItem &item) const
         return tr("Your token has no write permission on this resource.");
     if (item.path.kind() != ResourceKind::Application || item.text.isNull() || item.text == item.before.text)
         return {};
-    const PlanItem *planned = plannedSchemaOf(item);
-    const QByteArray &schema = planned ? planned->text : item.schema;
+    const QByteArray &schema = schemaOf(item);
     const auto violation = schema.isNull() ? std::nullopt : findSchemaViolation(item.path, item.text, schema);
     return violation ? problemText(*violation) : QString();
 }
@@ -191,15 +222,9 @@ QString PlanRun::problemOf(const PlanItem &item) const
 std::shared_ptr<ChangeSet> PlanRun::changesOf(qsizetype index)
 {
     PlanItem &item = m_items[index];
-    if (item.changes)
-        return item.changes;
-    const bool isApplication = item.path.kind() == ResourceKind::Application;
-    const qsizetype planned = isApplication ? m_indexes.value(item.path.part(ResourceKind::Schema), -1) : -1;
-    QByteArrayList own{item.schema, planned < 0 ? QByteArray() : m_items.at(planned).planned}; // Also if left out
-    own.removeAll(QByteArray());
-    const QByteArray schema
-        = m_plan.schemas.value(item.path, own.size() > 1 ? '[' + own.join(',') + ']' : own.value(0));
-    return item.changes = std::make_shared<ChangeSet>(item.path, item.before.text, item.planned, schema);
+    if (!item.changes)
+        item.changes = std::make_shared<ChangeSet>(item.path, item.before.text, item.planned, maskingSchemasOf(item));
+    return item.changes;
 }
 
 void PlanRun::setChosen(qsizetype index, bool isChosen)
@@ -215,7 +240,7 @@ void PlanRun::setChosen(qsizetype index, bool isChosen)
         return;
     PlanItem &checked = m_items[application];
     if (!checked.changes || checked.changes->result())
-        checked.problem = problemOf(checked);
+        checkText(checked);
 }
 
 void PlanRun::applyChoice(qsizetype index)
@@ -223,7 +248,9 @@ void PlanRun::applyChoice(qsizetype index)
     PlanItem &item = m_items[index];
     const Result<QByteArray, Problem> chosen = item.changes->result();
     item.text = chosen ? *chosen : item.changes->preview().text;
-    item.problem = chosen ? problemOf(item) : problemText(chosen.error());
+    checkText(item);
+    if (!chosen)
+        item.problem = problemText(chosen.error());
     setChosen(index, !isAllLeftOut(*item.changes));
 }
 
@@ -259,6 +286,7 @@ void PlanRun::write(qsizetype index)
 {
     const PlanItem &item = m_items.at(index);
     ResourceWrite write{item.path, item.text, item.before, m_reason, item.keepsRevived};
+    write.schema = schemaOf(item);
     if (m_plan.request) {
         const Result<ApiRequest, QString> request = m_plan.request(item);
         if (!request)

@@ -55,8 +55,12 @@ private:
     void decide(qsizetype index);
     void decided(qsizetype index, State state, const QString &problem = {});
     void finishItem(qsizetype index);
+    /// Returns all schemas that say what is secret in an application, as ChangeSet takes them.
+    [[nodiscard]] QByteArray maskingSchemasOf(const PlanItem &item) const;
+    void checkText(PlanItem &item) const;
     [[nodiscard]] QString problemOf(const PlanItem &item) const;
-    [[nodiscard]] const PlanItem *plannedSchemaOf(const PlanItem &item) const;
+    /// Returns the schema that an application has after sending. Null: it has none.
+    [[nodiscard]] const QByteArray &schemaOf(const PlanItem &item) const;
     void write(qsizetype index);
     void takeOutcome(qsizetype index, const WriteOutcome &outcome);
 

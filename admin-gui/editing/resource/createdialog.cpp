@@ -183,7 +183,7 @@ void CreateDialog::finished(const ResourcePath &path, const WriteOutcome &outcom
     m_document->restoreFocus();
     switch (outcome.kind) {
     case WriteOutcome::Kind::Written:
-        Q_EMIT created(path, outcome.now);
+        Q_EMIT created(path, outcome);
         accept();
         showSecret(path, outcome.secret, parentWidget());
         return;

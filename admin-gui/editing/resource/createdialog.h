@@ -51,7 +51,7 @@ public:
     void reject() override; ///< Asks first if the user has changed the content.
 
 Q_SIGNALS:
-    void created(const nesoi::ResourcePath &path, const nesoi::ResourceSnapshot &stored);
+    void created(const nesoi::ResourcePath &path, const nesoi::WriteOutcome &outcome);
 
 private:
     void addConfiguration();

@@ -3,6 +3,7 @@
 
 #include "editing/resource/editsession.h"
 
+#include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
@@ -76,6 +77,8 @@ void EditSession::open(const std::optional<ResourcePath> &path)
     Q_EMIT closing();
     static_cast<void>(m_document.text()); // Puts the last keys into the draft.
     m_partner = {};
+    if (ConfigEditor *configuration = m_document.configuration())
+        configuration->setSchema({});
     m_state = {.path = path};
     m_watch->follow(path);
     if (path && path->kind() == ResourceKind::Application)
@@ -139,6 +142,8 @@ void EditSession::setPartner(const QByteArray &text)
         return;
     if (m_propose && m_state.isGone)
         resourceGone(); // The proposal follows the application.
+    if (ConfigEditor *configuration = m_document.configuration())
+        configuration->setSchema(text);
     m_document.json().check();
     Q_EMIT partnerChanged();
 }

@@ -103,8 +103,9 @@ CreateDialog &ResourceOperations::openCreateDialog(const ResourcePath &collectio
     dialog->name().selectAll();
     if (isOfNewService)
         addServiceField(*dialog);
-    connect(dialog, &CreateDialog::created, this, [this](const ResourcePath &path, const ResourceSnapshot &stored) {
-        const Plan undo = undoPlan({{.path = path, .existed = false, .text = stored.text}});
+    connect(dialog, &CreateDialog::created, this, [this](const ResourcePath &path, const WriteOutcome &outcome) {
+        const Plan undo = undoPlan({{.path = path, .existed = false, .text = outcome.now.text}});
+        reportWarnings(PlanTarget::of(m_context), outcome.warnings);
         //: %1: name of a resource.
         offerUndo(PlanTarget::of(m_context), tr("%1 was created").arg(nameOf(path)), undo);
         Q_EMIT created(path);

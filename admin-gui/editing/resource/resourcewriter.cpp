@@ -43,7 +43,7 @@ void ResourceWriter::written(const ApiResponse &response)
         return;
     }
     if ((text().isNull() && (response.ok() || response.status == 404)) || (m_write.request && response.ok())) {
-        Q_EMIT finished({.kind = WriteOutcome::Kind::Written});
+        Q_EMIT finished({.kind = WriteOutcome::Kind::Written, .warnings = newWarningsOf(response)});
         return;
     }
     const std::optional<ResourceSnapshot> now = response.ok() ? parseSnapshot(path(), response) : std::nullopt;
@@ -53,7 +53,26 @@ void ResourceWriter::written(const ApiResponse &response)
     }
     const QByteArray secret
         = path().traits().hasIssuedSecret ? plainText(topLevelMember(response.body, "token")) : QByteArray();
-    Q_EMIT finished({.kind = WriteOutcome::Kind::Written, .now = *now, .secret = QString::fromLatin1(secret)});
+    Q_EMIT finished({.kind = WriteOutcome::Kind::Written,
+                     .now = *now,
+                     .secret = QString::fromLatin1(secret),
+                     .warnings = newWarningsOf(response)});
+}
+
+QStringList ResourceWriter::newWarningsOf(const ApiResponse &response) const
+{
+    if (response.warning.isEmpty())
+        return {};
+    const auto split = [](std::string_view header) {
+        QStringList texts;
+        for (const std::string &message : splitWarnings(header))
+            texts << QString::fromStdString(message);
+        return texts;
+    };
+    QStringList warnings = split(asStd(response.warning));
+    for (const FileWarning &known : warningsOfFile(path(), text(), m_write.schema)) // In the header's ASCII
+        warnings.removeOne(split(joinWarnings(std::vector{known.message()})).value(0));
+    return warnings;
 }
 
 void ResourceWriter::theirsRead(const ApiResponse &response)

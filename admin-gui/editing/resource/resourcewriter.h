@@ -8,6 +8,7 @@
 
 #include <QObject>
 #include <QString>
+#include <QStringList>
 
 #include <optional>
 
@@ -33,6 +34,7 @@ struct WriteOutcome {
     QString reason{}; ///< Refused and Unreached: a sentence for the user.
     /// Unreached: the connection failed after the request was sent, so the node may have processed it.
     bool mayBeWritten = false;
+    QStringList warnings{}; ///< Written: those of the node that the console does not find itself. They are in English.
 };
 
 /// What to write, and on which condition.
@@ -43,6 +45,7 @@ struct ResourceWrite {
     QByteArray reason{}; ///< See ApiRequest::reason.
     bool isExact = false; ///< A heartbeat is a conflict, too.
     std::optional<ApiRequest> request{}; ///< Sent once, instead of PUT or DELETE.
+    QByteArray schema{}; ///< With which the console has looked for warnings.
 };
 
 /// Writes or deletes a resource, but only if it still is the version that the user has seen.
@@ -77,6 +80,7 @@ private:
     void written(const ApiResponse &response);
     void theirsRead(const ApiResponse &response);
     void fail(const ApiResponse &response);
+    [[nodiscard]] QStringList newWarningsOf(const ApiResponse &response) const;
 
     static constexpr int maxAttempts = 5;
 

@@ -166,15 +166,17 @@ void CodePane::setUpMarks()
     setMarginType(NumberMargin, QsciScintilla::NumberMargin);
     setMarginType(SignMargin, QsciScintilla::SymbolMarginColor);
     setMarginMarkerMask(NumberMargin, 0);
-    setMarginMarkerMask(SignMargin, 1 << ErrorSign | 1 << CurrentSign);
+    setMarginMarkerMask(SignMargin, 1 << ErrorSign | 1 << CurrentSign | 1 << WarningSign);
     setMarginWidth(SignMargin, 0);
     setMarginWidth(FoldMargin, 0);
     for (const Marker marker : {AddedLine, RemovedLine, ConflictLine, FillerLine})
         markerDefine(QsciScintilla::Background, marker);
     markerDefine(QsciScintilla::Circle, ErrorSign);
+    markerDefine(QsciScintilla::RightTriangle, WarningSign);
     markerDefine(QsciScintilla::FullRectangle, CurrentSign);
     markerDefine(QsciScintilla::Invisible, PlaceSign); // Keeps the position of a line while the text changes.
     indicatorDefine(QsciScintilla::SquiggleIndicator, ErrorMark);
+    indicatorDefine(QsciScintilla::SquiggleIndicator, WarningMark);
     for (const Indicator indicator : {AddedMark, RemovedMark, MatchMark}) {
         indicatorDefine(QsciScintilla::FullBoxIndicator, indicator);
         setIndicatorDrawUnder(true, indicator);
@@ -214,9 +216,12 @@ void CodePane::applyTheme()
     setMarkerBackgroundColor(m_theme.filler, FillerLine);
     setMarkerBackgroundColor(m_theme.error, ErrorSign);
     setMarkerForegroundColor(m_theme.error, ErrorSign);
+    setMarkerBackgroundColor(m_theme.conflict, WarningSign);
+    setMarkerForegroundColor(m_theme.conflict, WarningSign);
     setMarkerBackgroundColor(m_theme.current, CurrentSign);
     setMarkerForegroundColor(m_theme.current, CurrentSign);
     setIndicatorForegroundColor(m_theme.error, ErrorMark);
+    setIndicatorForegroundColor(m_theme.conflict, WarningMark);
     setIndicatorForegroundColor(m_theme.addedWord, AddedMark);
     setIndicatorForegroundColor(m_theme.removedWord, RemovedMark);
     setIndicatorForegroundColor(m_theme.match, MatchMark);

@@ -26,9 +26,9 @@ class CodePane : public QsciScintilla
 
 public:
     /// Marks of whole lines.
-    enum Marker { AddedLine, RemovedLine, ConflictLine, FillerLine, ErrorSign, CurrentSign, PlaceSign };
+    enum Marker { AddedLine, RemovedLine, ConflictLine, FillerLine, ErrorSign, CurrentSign, PlaceSign, WarningSign };
     /// Marks of text ranges. The lexer uses the numbers below 8.
-    enum Indicator { ErrorMark = 8, AddedMark, RemovedMark, MatchMark };
+    enum Indicator { ErrorMark = 8, AddedMark, RemovedMark, MatchMark, WarningMark };
     enum Margin { NumberMargin, SignMargin, FoldMargin };
     /// Styles of line numbers.
     enum NumberStyle { PlainNumber = STYLE_LINENUMBER, AddedNumber = 40, RemovedNumber, ConflictNumber };

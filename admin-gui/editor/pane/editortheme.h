@@ -45,7 +45,7 @@ struct EditorTheme {
     QColor error;
     QColor added;
     QColor removed;
-    QColor conflict;
+    QColor conflict; ///< Also for warnings.
 
     // Lines and marks
     QColor guide; ///< Indentation guides. They need no high contrast.
