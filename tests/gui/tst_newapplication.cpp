@@ -72,6 +72,7 @@ private Q_SLOTS:
     void pastedTextBecomesTheFile();
     void pastingIntoTheListOpensTheDialog();
     void droppedFileKeepsItsEncoding();
+    void unknownExtensionKeepsTheFormatIfItFits();
     void syntaxErrorIsMarkedAtItsLine();
     void creationCanBeUndone();
     void escapeAsksBeforeTextIsLost();
@@ -153,6 +154,21 @@ void NewApplicationTest::droppedFileKeepsItsEncoding()
     QVERIFY(file.dropOn(*dialog));
     QCOMPARE(dialog->name().text(), u"till"_s);
     QCOMPARE(f.create(*dialog), latin1);
+}
+
+void NewApplicationTest::unknownExtensionKeepsTheFormatIfItFits()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    CreateDialog *dialog = f.openEmptyDialog();
+    QVERIFY(dialog);
+    dialog->findChild<ConfigEditor *>()->setFormat(ConfigFormat::Toml);
+    QVERIFY(DroppedFile(u"shop.toml.new"_s, "MAX=30\n").dropOn(*dialog));
+    QCOMPARE(editorOf(*dialog).fileFormat(), ConfigFormat::Toml);
+    QVERIFY(DroppedFile(u"shop.bak"_s, "max: 30\n").dropOn(*dialog));
+    QCOMPARE(editorOf(*dialog).fileFormat(), ConfigFormat::Yaml);
+    QVERIFY(DroppedFile(u"shop.json"_s, "{}").dropOn(*dialog));
+    QCOMPARE(editorOf(*dialog).fileFormat(), ConfigFormat::Json);
 }
 
 void NewApplicationTest::syntaxErrorIsMarkedAtItsLine()

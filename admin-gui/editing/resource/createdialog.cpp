@@ -110,7 +110,10 @@ void CreateDialog::setFile(const QString &fileName, const QByteArray &bytes)
 {
     DecodedText decoded = decodeText(asStd(bytes));
     const ConfigFormat named = formatOfFileName(fileName.toStdString());
-    const ConfigFormat format = named == ConfigFormat::Text ? guessFormat(decoded.text) : named;
+    const std::optional<ConfigFormat> present = m_document->configuration()->json().fileFormat();
+    const bool fits
+        = present && !fileName.endsWith(".txt"_L1, Qt::CaseInsensitive) && parseConfig(*present, decoded.text);
+    const ConfigFormat format = named != ConfigFormat::Text ? named : fits ? *present : guessFormat(decoded.text);
     const QByteArray document = m_document->isValid() ? m_document->text() : m_untouched;
     m_blank = {};
     m_document->replaceText(withFile(document, {format, decoded.encoding, std::move(decoded.text)}));
