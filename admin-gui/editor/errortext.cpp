@@ -183,7 +183,7 @@ QString syntaxErrorText(ConfigFormat format, const SyntaxError &error)
     return ErrorText::tr("Not valid as %1: %2.").arg(formatTitle(format), QString::fromStdString(error.cause));
 }
 
-QString findingText(const QJsonObject &finding, std::optional<ConfigFormat> format)
+QString findingText(const QJsonObject &finding)
 {
     QString key = finding["pointer"_L1].toString().mid(1);
     key = key.startsWith("config/"_L1) ? key.section(u'/', 1) : key;
@@ -192,11 +192,6 @@ QString findingText(const QJsonObject &finding, std::optional<ConfigFormat> form
     if (finding.contains("for"_L1))
         //: %1: name of a patch. %2: in English, such as "pool.max must be at most 100". Do not translate "for".
         return ErrorText::tr("Schema, with the patch “%1” in “for”: %2.").arg(finding["for"_L1].toString(), rule);
-    const bool hasOnlyStrings
-        = format == ConfigFormat::Env || format == ConfigFormat::Ini || format == ConfigFormat::Properties;
-    if (hasOnlyStrings && finding["keyword"_L1] == "type"_L1)
-        //: %1: in English, such as "port must be an integer".
-        return ErrorText::tr("Schema: %1. In this format, all values are strings.").arg(rule);
     //: %1: in English, such as "pool.max must be at most 100".
     return ErrorText::tr("Schema: %1.").arg(rule);
 }

@@ -10,8 +10,6 @@
 
 #include <QString>
 
-#include <optional>
-
 class QJsonObject;
 
 namespace nesoi
@@ -26,9 +24,8 @@ namespace nesoi
 
 [[nodiscard]] QString syntaxErrorText(ConfigFormat format, const SyntaxError &error);
 
-/// Returns the sentence for an entry in the `errors` of a problem (docs/reference/schemas.md). format: of the
-/// application's file.
-[[nodiscard]] QString findingText(const QJsonObject &finding, std::optional<ConfigFormat> format);
+/// Returns the sentence for an entry in the `errors` of a problem (docs/reference/schemas.md).
+[[nodiscard]] QString findingText(const QJsonObject &finding);
 
 /// Returns sentences that name both readings of a warning, and say what to do. They do not name its line.
 [[nodiscard]] QString warningText(const FileWarning &warning);

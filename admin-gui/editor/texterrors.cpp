@@ -53,7 +53,7 @@ size_t lineOfValue(const ConfigValue &root, const QByteArray &pointer)
 }
 
 /// Returns the entries of `errors`, or else the problem itself, without their places in the text.
-QList<TextError> listErrors(const Problem &problem, std::optional<ConfigFormat> format, bool isConfiguration)
+QList<TextError> listErrors(const Problem &problem, bool isConfiguration)
 {
     QList<TextError> errors;
     const QJsonArray entries = QJsonDocument::fromJson(problem.errors).array();
@@ -62,7 +62,7 @@ QList<TextError> listErrors(const Problem &problem, std::optional<ConfigFormat> 
         QByteArray pointer = finding["pointer"_L1].toString().toUtf8();
         if (finding.contains("for"_L1) && !isConfiguration)
             pointer.replace(0, configPointer.size(), "/for" + pointerStep(finding["for"_L1].toString().toUtf8()));
-        errors.append({findingText(finding, format), -1, 0, pointer});
+        errors.append({findingText(finding), -1, 0, pointer});
     }
     if (errors.isEmpty())
         errors.append({problemText(problem), -1, 0, problem.pointer});
@@ -93,7 +93,7 @@ QList<TextError> locateProblem(const Problem &problem, const CodePane &pane, std
 {
     const QByteArray text = pane.bytes();
     const auto values = parseConfig(format.value_or(ConfigFormat::Text), asStd(text));
-    QList<TextError> errors = listErrors(problem, format, isConfiguration);
+    QList<TextError> errors = listErrors(problem, isConfiguration);
     for (TextError &error : errors) {
         if (error.pointer.isNull())
             error.pointer = "";

@@ -100,6 +100,7 @@ private Q_SLOTS:
     void marksErrorsOfSyntaxAtTheirLine();
     void marksViolationsAtTheirLine();
     void marksViolationsThatAPatchCauses();
+    void checksNumbersOfEnvWithASchemaOf2020();
     void namesYamlAndCommentsInJson();
     void changesTheFormat();
     void showsTheValuesOfAStoredMismatch();
@@ -254,6 +255,38 @@ void ConfigEditorTest::marksViolationsThatAPatchCauses()
         "{\"config\": {\"pool\": {}},\n\"for\": {\"canary\":\n{\"pool\": {\"max\": 9}}},\n\"name\": \"shop\"}");
     QCOMPARE(markedLines(f.editor->json()), QList{3});
     QVERIFY(f.config().message().contains("canary"_L1));
+}
+
+void ConfigEditorTest::checksNumbersOfEnvWithASchemaOf2020()
+{
+    Fixture f;
+    QVERIFY(f.begin("env", "PORT=80\nPIN=4711\n"));
+    QWidget *tab = f.editor->addSchemaTab([](const QByteArray &) { return "{}"_ba; });
+    f.editor->showTab(tab);
+    JsonEditor &schema = *tab->findChild<JsonEditor *>();
+    QVERIFY(f.waitForBanner(u"This application has no schema yet"_s));
+    QByteArray text = R"({"$schema": "https://json-schema.org/draft/2020-12/schema", "unevaluatedProperties": false,
+        "properties": {"PORT": {"$ref": "#/$defs/port", "maximum": 79}, "PIN": {"$ref": "#/$defs/pin"}},
+        "$defs": {"port": {"type": "integer"}, "pin": {"writeOnly": true}}})";
+    schema.replaceText(text);
+    QVERIFY(waitFor([&] { return !schema.isValid(); }));
+    QCOMPARE(markedLines(schema), QList{2});
+    schema.replaceText(text.replace("79", "9000"));
+    QVERIFY(f.save());
+    QVERIFY(waitFor([&] { return !f.editor->schema().isNull(); }));
+
+    f.editor->views().setCurrentIndex(0);
+    for (const char *invalid : {"PORT=9001\n", "PORT=http\n", "OTHER=1\n"}) {
+        f.config().replaceText(invalid);
+        QVERIFY2(!f.config().isValid(), invalid);
+        QCOMPARE(markedLines(f.config()), QList{1});
+    }
+    f.config().replaceText("PORT=8080\nPIN=4712\n");
+    f.editor->save();
+    const PlanReview review(f.window);
+    QCOMPARE(review.child<QAbstractItemView>("changes").model()->index(1, 1).data().toString(), u"*** → ***"_s);
+    QVERIFY(review.send());
+    QCOMPARE(f.file(), "PORT=8080\nPIN=4712\n"_ba);
 }
 
 void ConfigEditorTest::namesYamlAndCommentsInJson()
