@@ -365,7 +365,14 @@ void ChangeSetTest::ignoresAForgedChecksum()
     forged.set("config_file",
                ConfigFile{.format = ConfigFormat::Yaml, .text = "max: 999\n"}.toMember(forged.at("config")));
     const ChangeSet set(pathOf(), before, toByteArray(printIndented(forged)));
-    QVERIFY2(describe(set).contains(u"max: 999"_s), qPrintable(describe(set)));
+    QCOMPARE(describe(set), uR"(max: 1 > 999 | config (differs from the file):  > {"max":1})"_s);
+
+    forged.set("config", *parseStrictJson(R"({"dsn": "HIDE", "max": 5})"));
+    forged.set("config_file",
+               ConfigFile{.format = ConfigFormat::Yaml, .text = "max: 1\n"}.toMember(forged.at("config")));
+    const QString values = describe({pathOf(), before, toByteArray(printIndented(forged)), marksDsn});
+    QVERIFY2(values.contains("config.max (differs from the file):  > 5"_L1) && !values.contains("HIDE"_L1),
+             qPrintable(values));
 }
 
 void ChangeSetTest::randomFilesSurviveAnyChoice()

@@ -53,12 +53,13 @@ struct Delivered {
         return found;
     }
 
+    /// Returns the file and its values. A forged checksum lets them differ independently.
     [[nodiscard]] std::string fileWith(const QList<const ConfigValue *> &applied) const
     {
         ConfigValue patched = config;
         for (const ConfigValue *patch : applied)
             applyMergePatch(patched, *patch);
-        return applied.isEmpty() ? file : printIndented(patched);
+        return (applied.isEmpty() ? file : printIndented(patched)) + printCompact(patched);
     }
 
     std::string file;

@@ -153,6 +153,9 @@ private:
         if (member != "config_file" || !m_versions.hasFile())
             //: A key that is in the document of an application, but not in its configuration.
             return ChangeSet::tr("%1 (document)").arg(key);
+        if (key.startsWith("config_file.config"_L1))
+            //: %1: a key such as "config.pool.max".
+            return ChangeSet::tr("%1 (differs from the file)").arg(key.section(u'.', 1));
         if (key.endsWith("encoding"_L1))
             return ChangeSet::tr("Encoding of the file");
         if (key.endsWith("last_line_end"_L1))

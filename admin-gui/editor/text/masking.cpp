@@ -41,8 +41,12 @@ ParsedVersion::ParsedVersion(const ResourcePath &path, const QByteArray &text)
         return;
     auto source = parseSource(stored->format, stored->text);
     const ConfigValue *config = document.find("config");
-    if (config && !(source && haveSameValues(source->values, *config))) // Any writer can forge the checksum.
-        return;
+    if (config && !(source && haveSameValues(source->values, *config))) {
+        if (effectiveFile(document)->source != EffectiveFile::Source::File)
+            return;
+        otherValues = *config;
+        document.remove("config");
+    }
     file = *stored;
     if (!source)
         return;
@@ -62,6 +66,8 @@ VersionMasker::VersionMasker(const ResourcePath &path, std::initializer_list<con
             m_secrets.findInApplication(version->document, m_schemas);
         else
             findSecretsOfRecord(m_secrets, path, version->document);
+        if (version->otherValues) // VersionPair shows them there.
+            m_secrets.findInConfig(version->document.at("config_file").at("config"), m_schemas);
     }
 }
 

@@ -47,7 +47,9 @@ struct ParsedVersion {
     bool exists = false;
     bool isValid = false;
     ConfigValue document; ///< If it has a valid file, `config` has the values and lines of this file.
-    std::optional<ConfigFile> file; ///< Nothing if it disagrees with `config`, because only `config` counts then.
+    std::optional<ConfigFile> file; ///< Nothing if programs get `config` instead, because the two disagree.
+    /// The stored `config` if it disagrees with the file, although a forged checksum makes programs get the file.
+    std::optional<ConfigValue> otherValues;
     SourceEntry outline; ///< Of a valid file.
 };
 

@@ -36,6 +36,8 @@ ParsedVersion parseForComparing(const ResourcePath &path, const QByteArray &text
     if (const std::optional<ConfigFile> &file = version.file) {
         const bool hasLastEnd = file->text.empty() || file->text.ends_with('\n');
         ConfigValue description{ConfigValue::Type::Object};
+        if (version.otherValues)
+            description.set("config", *version.otherValues);
         description.set("encoding", ConfigValue::string(std::string(encodingName(file->encoding))));
         description.set("format", ConfigValue::string(std::string(formatName(file->format))));
         description.set("last_line_end", {ConfigValue::Type::Boolean, hasLastEnd ? "true" : "false"});

@@ -21,7 +21,7 @@ struct MaskedText {
 /// Two versions of a resource, prepared for comparing.
 ///
 /// Their documents lack the members that nodes add. If a version has a file, its `config_file` only says how the lines
-/// are stored: `format`, `encoding`, `line_ends` and `last_line_end`.
+/// are stored: `format`, `encoding`, `line_ends` and `last_line_end`. Its `config` has ParsedVersion::otherValues.
 class VersionPair
 {
 public:
