@@ -164,11 +164,6 @@
         <translation>Schema, mit dem Patch „%1“ in „for“: %2.</translation>
     </message>
     <message>
-        <source>Schema: %1. In this format, all values are strings.</source>
-        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
-        <translation>Schema: %1. In diesem Format sind alle Werte Strings.</translation>
-    </message>
-    <message>
         <source>Schema: %1.</source>
         <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
         <translation>Schema: %1.</translation>
@@ -182,6 +177,71 @@
         <source>Plain text</source>
         <extracomment>A format: any text.</extracomment>
         <translation>Reiner Text</translation>
+    </message>
+    <message>
+        <source>Nesoi reads YAML 1.2. Programs that read YAML 1.1, such as Spring and PyYAML, get another value. Write strings in quotes, and numbers as plain decimals.</source>
+        <translation>Nesoi liest YAML 1.2. Programme, die YAML 1.1 lesen, etwa Spring und PyYAML, erhalten einen anderen Wert. Schreiben Sie Zeichenketten in Anführungszeichen und Zahlen als einfache Dezimalzahlen.</translation>
+    </message>
+    <message>
+        <source>Nesoi and YAML 1.2 read %1, but programs that read YAML 1.1, such as Spring and PyYAML, get %2. Write strings in quotes, and numbers as plain decimals.</source>
+        <extracomment>%1, %2: two values, such as 10 and 8.</extracomment>
+        <translation>Nesoi und YAML 1.2 lesen %1, aber Programme, die YAML 1.1 lesen, etwa Spring und PyYAML, erhalten %2. Schreiben Sie Zeichenketten in Anführungszeichen und Zahlen als einfache Dezimalzahlen.</translation>
+    </message>
+    <message>
+        <source>A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. Put the value in quotes.</source>
+        <translation>Ein Wort, das mit „!“ beginnt, ist ein Tag. Deshalb liest Nesoi null, und PyYAML lehnt die Datei ab. Setzen Sie den Wert in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores the empty one. Remove the line.</source>
+        <translation>Dieses „---“ fügt ein leeres Dokument hinzu. Nesoi liest eine Liste von Dokumenten, aber Spring ignoriert das leere. Entfernen Sie die Zeile.</translation>
+    </message>
+    <message>
+        <source>Spring can limit the document that begins here to a profile, but Nesoi always reads it. Use a separate application for each profile.</source>
+        <translation>Spring kann das hier beginnende Dokument auf ein Profil beschränken, aber Nesoi liest es immer. Verwenden Sie für jedes Profil eine eigene Anwendung.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads one key with dots, so the schema&apos;s rules for that path do not apply. Spring reads nested keys. Write them nested.</source>
+        <translation>Nesoi liest einen einzigen Schlüssel mit Punkten, deshalb greifen die Regeln des Schemas für diesen Pfad nicht. Spring liest verschachtelte Schlüssel. Schreiben Sie sie verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Nesoi cuts the comment from this value, but systemd and Python&apos;s configparser keep it. Move the comment to a line of its own.</source>
+        <translation>Nesoi schneidet den Kommentar von diesem Wert ab, aber systemd und der configparser von Python behalten ihn. Setzen Sie den Kommentar in eine eigene Zeile.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the “#” in this value, but the dotenv of Node.js ends the value there. Put the value in quotes.</source>
+        <translation>Nesoi behält das „#“ in diesem Wert, aber für dotenv von Node.js endet der Wert dort. Setzen Sie den Wert in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backticks around this value, but the dotenv of Node.js removes them. Use quotes instead.</source>
+        <translation>Nesoi behält die Backticks um diesen Wert, aber dotenv von Node.js entfernt sie. Verwenden Sie stattdessen Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads only this value of the key. Other programs also read the one in line %L1, or refuse the file.</source>
+        <translation>Nesoi liest nur diesen Wert des Schlüssels. Andere Programme lesen auch den in Zeile %L1 oder lehnen die Datei ab.</translation>
+    </message>
+    <message>
+        <source>Nesoi merges this section with the one in line %L1. Other programs keep them apart, or refuse the file.</source>
+        <translation>Nesoi führt diesen Abschnitt mit dem in Zeile %L1 zusammen. Andere Programme halten sie getrennt oder lehnen die Datei ab.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backslash at the end of this line, but systemd continues the value in the next line. Write the value in one line.</source>
+        <translation>Nesoi behält den Backslash am Ende dieser Zeile, aber systemd setzt den Wert in der nächsten Zeile fort. Schreiben Sie den Wert in eine Zeile.</translation>
+    </message>
+    <message>
+        <source>This line has a no-break space (U+00A0). It looks like a space, but Nesoi reads it as a part of the key or the value. Replace it with a space.</source>
+        <translation>Diese Zeile enthält ein geschütztes Leerzeichen (U+00A0). Es sieht aus wie ein Leerzeichen, aber Nesoi liest es als Teil des Schlüssels oder des Werts. Ersetzen Sie es durch ein Leerzeichen.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads this file as Unicode, but Java programs may read it as Latin-1. Write the characters outside of ASCII as \uXXXX.</source>
+        <translation>Nesoi liest diese Datei als Unicode, aber Java-Programme lesen sie möglicherweise als Latin-1. Schreiben Sie die Zeichen außerhalb von ASCII als \uXXXX.</translation>
+    </message>
+    <message>
+        <source>Nesoi skips the byte order mark of this file, but Java, Python&apos;s configparser and shells read it as text. Store the file without it.</source>
+        <translation>Nesoi überspringt die Byte-Order-Mark dieser Datei, aber Java, der configparser von Python und Shells lesen sie als Text. Speichern Sie die Datei ohne sie.</translation>
+    </message>
+    <message>
+        <source>Further places of this kind: %L1.</source>
+        <translation>Weitere Stellen dieser Art: %L1.</translation>
     </message>
 </context>
 <context>
@@ -658,10 +718,6 @@
         <translation>Datei</translation>
     </message>
     <message>
-        <source>A file and its values must match. Choose either all of their changes or none.</source>
-        <translation>Eine Datei und ihre Werte müssen übereinstimmen. Wählen Sie alle ihre Änderungen aus oder keine.</translation>
-    </message>
-    <message>
         <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>Mit dieser Auswahl ist Zeile %L1 der Datei ungültig. Wählen Sie die Änderungen um diese Zeile gemeinsam aus.</translation>
     </message>
@@ -674,8 +730,42 @@
         <translation>Zeile %L1</translation>
     </message>
     <message>
-        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
-        <translation>Mit dieser Auswahl gerät Zeile %L1 der Datei in einen anderen Abschnitt. Wählen Sie die Änderungen um diese Zeile gemeinsam aus.</translation>
+        <source>%1 (differs from the file)</source>
+        <extracomment>%1: a key such as &quot;config.pool.max&quot;.</extracomment>
+        <translation>%1 (weicht von der Datei ab)</translation>
+    </message>
+    <message>
+        <source>This choice makes the file invalid. Choose adjacent changes together.</source>
+        <translation>Mit dieser Auswahl ist die Datei ungültig. Wählen Sie benachbarte Änderungen gemeinsam aus.</translation>
+    </message>
+    <message>
+        <source>The format of the file cannot hold the chosen value of “%1”. Leave out that change, or choose the change of the file, too.</source>
+        <translation>Das Format der Datei kann den gewählten Wert von „%1“ nicht darstellen. Lassen Sie diese Änderung weg, oder wählen Sie auch die Änderung der Datei aus.</translation>
+    </message>
+    <message>
+        <source>This choice has a character that the file&apos;s encoding, Latin-1, cannot represent. Leave out that change, or choose the change of the encoding, too.</source>
+        <translation>Diese Auswahl enthält ein Zeichen, das es in der Kodierung der Datei, Latin-1, nicht gibt. Lassen Sie diese Änderung weg, oder wählen Sie auch die Änderung der Kodierung aus.</translation>
+    </message>
+    <message>
+        <source>The file sets “%1” several times, so it is not clear which line to change. Leave out that change, and edit the file.</source>
+        <translation>Die Datei setzt „%1“ mehrmals, deshalb ist unklar, welche Zeile zu ändern ist. Lassen Sie diese Änderung weg, und bearbeiten Sie die Datei.</translation>
+    </message>
+    <message>
+        <source>A YAML anchor shares the value of “%1” with other keys. Choose their changes together.</source>
+        <translation>Ein YAML-Anker teilt den Wert von „%1“ mit anderen Schlüsseln. Wählen Sie deren Änderungen gemeinsam aus.</translation>
+    </message>
+    <message>
+        <source>This choice adds or removes only a part of a document of the file. Choose the changes around its line “---” together.</source>
+        <translation>Diese Auswahl fügt ein Dokument der Datei nur teilweise hinzu oder entfernt es nur teilweise. Wählen Sie die Änderungen um seine Zeile „---“ gemeinsam aus.</translation>
+    </message>
+    <message>
+        <source>The layout of the file leaves no place for the chosen value of “%1”. Choose all changes of the file, or edit it.</source>
+        <translation>Das Layout der Datei lässt keinen Platz für den gewählten Wert von „%1“. Wählen Sie alle Änderungen der Datei aus, oder bearbeiten Sie sie.</translation>
+    </message>
+    <message>
+        <source>Comments, order and layout</source>
+        <extracomment>A change of a file that changes no value.</extracomment>
+        <translation>Kommentare, Reihenfolge und Layout</translation>
     </message>
 </context>
 <context>
@@ -3017,6 +3107,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 (%Ln weitere Fehler)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 (Warnings: %2)</source>
+        <extracomment>%1: the description of one warning. %2: the number of all.</extracomment>
+        <translation>%1 (Warnungen: %2)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -3941,6 +4036,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
         <translation>S&amp;toppen</translation>
     </message>
+    <message>
+        <source>The node has accepted the change with warnings</source>
+        <translation>Der Knoten hat die Änderung mit Warnungen angenommen</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4075,6 +4174,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Its earlier content is no longer known.</source>
         <translation>Ihr früherer Inhalt ist nicht mehr bekannt.</translation>
+    </message>
+    <message>
+        <source>Line %L1: %2</source>
+        <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
+        <translation>Zeile %L1: %2</translation>
     </message>
 </context>
 <context>

@@ -164,11 +164,6 @@
         <translation>Schema, with the patch “%1” in “for”: %2.</translation>
     </message>
     <message>
-        <source>Schema: %1. In this format, all values are strings.</source>
-        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
-        <translation>Schema: %1. In this format, all values are strings.</translation>
-    </message>
-    <message>
         <source>Schema: %1.</source>
         <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
         <translation>Schema: %1.</translation>
@@ -182,6 +177,71 @@
         <source>Plain text</source>
         <extracomment>A format: any text.</extracomment>
         <translation>Plain text</translation>
+    </message>
+    <message>
+        <source>Nesoi reads YAML 1.2. Programs that read YAML 1.1, such as Spring and PyYAML, get another value. Write strings in quotes, and numbers as plain decimals.</source>
+        <translation>Nesoi reads YAML 1.2. Programs that read YAML 1.1, such as Spring and PyYAML, get another value. Write strings in quotes, and numbers as plain decimals.</translation>
+    </message>
+    <message>
+        <source>Nesoi and YAML 1.2 read %1, but programs that read YAML 1.1, such as Spring and PyYAML, get %2. Write strings in quotes, and numbers as plain decimals.</source>
+        <extracomment>%1, %2: two values, such as 10 and 8.</extracomment>
+        <translation>Nesoi and YAML 1.2 read %1, but programs that read YAML 1.1, such as Spring and PyYAML, get %2. Write strings in quotes, and numbers as plain decimals.</translation>
+    </message>
+    <message>
+        <source>A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. Put the value in quotes.</source>
+        <translation>A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. Put the value in quotes.</translation>
+    </message>
+    <message>
+        <source>This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores the empty one. Remove the line.</source>
+        <translation>This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores the empty one. Remove the line.</translation>
+    </message>
+    <message>
+        <source>Spring can limit the document that begins here to a profile, but Nesoi always reads it. Use a separate application for each profile.</source>
+        <translation>Spring can limit the document that begins here to a profile, but Nesoi always reads it. Use a separate application for each profile.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads one key with dots, so the schema&apos;s rules for that path do not apply. Spring reads nested keys. Write them nested.</source>
+        <translation>Nesoi reads one key with dots, so the schema&apos;s rules for that path do not apply. Spring reads nested keys. Write them nested.</translation>
+    </message>
+    <message>
+        <source>Nesoi cuts the comment from this value, but systemd and Python&apos;s configparser keep it. Move the comment to a line of its own.</source>
+        <translation>Nesoi cuts the comment from this value, but systemd and Python&apos;s configparser keep it. Move the comment to a line of its own.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the “#” in this value, but the dotenv of Node.js ends the value there. Put the value in quotes.</source>
+        <translation>Nesoi keeps the “#” in this value, but the dotenv of Node.js ends the value there. Put the value in quotes.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backticks around this value, but the dotenv of Node.js removes them. Use quotes instead.</source>
+        <translation>Nesoi keeps the backticks around this value, but the dotenv of Node.js removes them. Use quotes instead.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads only this value of the key. Other programs also read the one in line %L1, or refuse the file.</source>
+        <translation>Nesoi reads only this value of the key. Other programs also read the one in line %L1, or refuse the file.</translation>
+    </message>
+    <message>
+        <source>Nesoi merges this section with the one in line %L1. Other programs keep them apart, or refuse the file.</source>
+        <translation>Nesoi merges this section with the one in line %L1. Other programs keep them apart, or refuse the file.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backslash at the end of this line, but systemd continues the value in the next line. Write the value in one line.</source>
+        <translation>Nesoi keeps the backslash at the end of this line, but systemd continues the value in the next line. Write the value in one line.</translation>
+    </message>
+    <message>
+        <source>This line has a no-break space (U+00A0). It looks like a space, but Nesoi reads it as a part of the key or the value. Replace it with a space.</source>
+        <translation>This line has a no-break space (U+00A0). It looks like a space, but Nesoi reads it as a part of the key or the value. Replace it with a space.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads this file as Unicode, but Java programs may read it as Latin-1. Write the characters outside of ASCII as \uXXXX.</source>
+        <translation>Nesoi reads this file as Unicode, but Java programs may read it as Latin-1. Write the characters outside of ASCII as \uXXXX.</translation>
+    </message>
+    <message>
+        <source>Nesoi skips the byte order mark of this file, but Java, Python&apos;s configparser and shells read it as text. Store the file without it.</source>
+        <translation>Nesoi skips the byte order mark of this file, but Java, Python&apos;s configparser and shells read it as text. Store the file without it.</translation>
+    </message>
+    <message>
+        <source>Further places of this kind: %L1.</source>
+        <translation>Further places of this kind: %L1.</translation>
     </message>
 </context>
 <context>
@@ -658,10 +718,6 @@
         <translation>File</translation>
     </message>
     <message>
-        <source>A file and its values must match. Choose either all of their changes or none.</source>
-        <translation>A file and its values must match. Choose either all of their changes or none.</translation>
-    </message>
-    <message>
         <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</translation>
     </message>
@@ -674,8 +730,42 @@
         <translation>Line %L1</translation>
     </message>
     <message>
-        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
-        <translation>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</translation>
+        <source>%1 (differs from the file)</source>
+        <extracomment>%1: a key such as &quot;config.pool.max&quot;.</extracomment>
+        <translation>%1 (differs from the file)</translation>
+    </message>
+    <message>
+        <source>This choice makes the file invalid. Choose adjacent changes together.</source>
+        <translation>This choice makes the file invalid. Choose adjacent changes together.</translation>
+    </message>
+    <message>
+        <source>The format of the file cannot hold the chosen value of “%1”. Leave out that change, or choose the change of the file, too.</source>
+        <translation>The format of the file cannot hold the chosen value of “%1”. Leave out that change, or choose the change of the file, too.</translation>
+    </message>
+    <message>
+        <source>This choice has a character that the file&apos;s encoding, Latin-1, cannot represent. Leave out that change, or choose the change of the encoding, too.</source>
+        <translation>This choice has a character that the file&apos;s encoding, Latin-1, cannot represent. Leave out that change, or choose the change of the encoding, too.</translation>
+    </message>
+    <message>
+        <source>The file sets “%1” several times, so it is not clear which line to change. Leave out that change, and edit the file.</source>
+        <translation>The file sets “%1” several times, so it is not clear which line to change. Leave out that change, and edit the file.</translation>
+    </message>
+    <message>
+        <source>A YAML anchor shares the value of “%1” with other keys. Choose their changes together.</source>
+        <translation>A YAML anchor shares the value of “%1” with other keys. Choose their changes together.</translation>
+    </message>
+    <message>
+        <source>This choice adds or removes only a part of a document of the file. Choose the changes around its line “---” together.</source>
+        <translation>This choice adds or removes only a part of a document of the file. Choose the changes around its line “---” together.</translation>
+    </message>
+    <message>
+        <source>The layout of the file leaves no place for the chosen value of “%1”. Choose all changes of the file, or edit it.</source>
+        <translation>The layout of the file leaves no place for the chosen value of “%1”. Choose all changes of the file, or edit it.</translation>
+    </message>
+    <message>
+        <source>Comments, order and layout</source>
+        <extracomment>A change of a file that changes no value.</extracomment>
+        <translation>Comments, order and layout</translation>
     </message>
 </context>
 <context>
@@ -3017,6 +3107,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 (%Ln more errors)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 (Warnings: %2)</source>
+        <extracomment>%1: the description of one warning. %2: the number of all.</extracomment>
+        <translation>%1 (Warnings: %2)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -3941,6 +4036,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
         <translation>S&amp;top</translation>
     </message>
+    <message>
+        <source>The node has accepted the change with warnings</source>
+        <translation>The node has accepted the change with warnings</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4075,6 +4174,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Its earlier content is no longer known.</source>
         <translation>Its earlier content is no longer known.</translation>
+    </message>
+    <message>
+        <source>Line %L1: %2</source>
+        <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
+        <translation>Line %L1: %2</translation>
     </message>
 </context>
 <context>

@@ -164,11 +164,6 @@
         <translation>Esquema, con el parche «%1» de «for»: %2.</translation>
     </message>
     <message>
-        <source>Schema: %1. In this format, all values are strings.</source>
-        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
-        <translation>Esquema: %1. En este formato, todos los valores son cadenas.</translation>
-    </message>
-    <message>
         <source>Schema: %1.</source>
         <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
         <translation>Esquema: %1.</translation>
@@ -182,6 +177,71 @@
         <source>Plain text</source>
         <extracomment>A format: any text.</extracomment>
         <translation>Texto plano</translation>
+    </message>
+    <message>
+        <source>Nesoi reads YAML 1.2. Programs that read YAML 1.1, such as Spring and PyYAML, get another value. Write strings in quotes, and numbers as plain decimals.</source>
+        <translation>Nesoi lee YAML 1.2. Los programas que leen YAML 1.1, como Spring y PyYAML, obtienen otro valor. Escriba las cadenas entre comillas y los números como decimales simples.</translation>
+    </message>
+    <message>
+        <source>Nesoi and YAML 1.2 read %1, but programs that read YAML 1.1, such as Spring and PyYAML, get %2. Write strings in quotes, and numbers as plain decimals.</source>
+        <extracomment>%1, %2: two values, such as 10 and 8.</extracomment>
+        <translation>Nesoi y YAML 1.2 leen %1, pero los programas que leen YAML 1.1, como Spring y PyYAML, obtienen %2. Escriba las cadenas entre comillas y los números como decimales simples.</translation>
+    </message>
+    <message>
+        <source>A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. Put the value in quotes.</source>
+        <translation>Una palabra que empieza por «!» es una etiqueta, así que Nesoi lee null y PyYAML rechaza el archivo. Ponga el valor entre comillas.</translation>
+    </message>
+    <message>
+        <source>This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores the empty one. Remove the line.</source>
+        <translation>Este «---» añade un documento vacío. Nesoi lee una lista de documentos, pero Spring ignora el vacío. Quite la línea.</translation>
+    </message>
+    <message>
+        <source>Spring can limit the document that begins here to a profile, but Nesoi always reads it. Use a separate application for each profile.</source>
+        <translation>Spring puede limitar a un perfil el documento que empieza aquí, pero Nesoi siempre lo lee. Use una aplicación distinta para cada perfil.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads one key with dots, so the schema&apos;s rules for that path do not apply. Spring reads nested keys. Write them nested.</source>
+        <translation>Nesoi lee una sola clave con puntos, así que no se aplican las reglas del esquema para esa ruta. Spring lee claves anidadas. Escríbalas anidadas.</translation>
+    </message>
+    <message>
+        <source>Nesoi cuts the comment from this value, but systemd and Python&apos;s configparser keep it. Move the comment to a line of its own.</source>
+        <translation>Nesoi quita el comentario de este valor, pero systemd y el configparser de Python lo conservan. Ponga el comentario en una línea aparte.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the “#” in this value, but the dotenv of Node.js ends the value there. Put the value in quotes.</source>
+        <translation>Nesoi conserva el «#» en este valor, pero el dotenv de Node.js termina el valor ahí. Ponga el valor entre comillas.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backticks around this value, but the dotenv of Node.js removes them. Use quotes instead.</source>
+        <translation>Nesoi conserva los acentos graves que rodean este valor, pero el dotenv de Node.js los quita. Use comillas en su lugar.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads only this value of the key. Other programs also read the one in line %L1, or refuse the file.</source>
+        <translation>Nesoi solo lee este valor de la clave. Otros programas leen también el de la línea %L1 o rechazan el archivo.</translation>
+    </message>
+    <message>
+        <source>Nesoi merges this section with the one in line %L1. Other programs keep them apart, or refuse the file.</source>
+        <translation>Nesoi combina esta sección con la de la línea %L1. Otros programas las mantienen separadas o rechazan el archivo.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backslash at the end of this line, but systemd continues the value in the next line. Write the value in one line.</source>
+        <translation>Nesoi conserva la barra invertida al final de esta línea, pero systemd continúa el valor en la línea siguiente. Escriba el valor en una sola línea.</translation>
+    </message>
+    <message>
+        <source>This line has a no-break space (U+00A0). It looks like a space, but Nesoi reads it as a part of the key or the value. Replace it with a space.</source>
+        <translation>Esta línea tiene un espacio de no separación (U+00A0). Parece un espacio, pero Nesoi lo lee como parte de la clave o del valor. Sustitúyalo por un espacio.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads this file as Unicode, but Java programs may read it as Latin-1. Write the characters outside of ASCII as \uXXXX.</source>
+        <translation>Nesoi lee este archivo como Unicode, pero los programas Java pueden leerlo como Latin-1. Escriba los caracteres que no son ASCII como \uXXXX.</translation>
+    </message>
+    <message>
+        <source>Nesoi skips the byte order mark of this file, but Java, Python&apos;s configparser and shells read it as text. Store the file without it.</source>
+        <translation>Nesoi omite la marca de orden de bytes de este archivo, pero Java, el configparser de Python y los shells la leen como texto. Guarde el archivo sin ella.</translation>
+    </message>
+    <message>
+        <source>Further places of this kind: %L1.</source>
+        <translation>Otros lugares de este tipo: %L1.</translation>
     </message>
 </context>
 <context>
@@ -658,10 +718,6 @@
         <translation>Archivo</translation>
     </message>
     <message>
-        <source>A file and its values must match. Choose either all of their changes or none.</source>
-        <translation>Un archivo y sus valores deben coincidir. Elija todos sus cambios o ninguno.</translation>
-    </message>
-    <message>
         <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>Con esta selección, la línea %L1 del archivo no es válida. Elija juntos los cambios que la rodean.</translation>
     </message>
@@ -674,8 +730,42 @@
         <translation>Línea %L1</translation>
     </message>
     <message>
-        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
-        <translation>Con esta selección, la línea %L1 del archivo pasa a otra sección. Elija juntos los cambios que la rodean.</translation>
+        <source>%1 (differs from the file)</source>
+        <extracomment>%1: a key such as &quot;config.pool.max&quot;.</extracomment>
+        <translation>%1 (difiere del archivo)</translation>
+    </message>
+    <message>
+        <source>This choice makes the file invalid. Choose adjacent changes together.</source>
+        <translation>Con esta selección, el archivo no es válido. Elija juntos los cambios contiguos.</translation>
+    </message>
+    <message>
+        <source>The format of the file cannot hold the chosen value of “%1”. Leave out that change, or choose the change of the file, too.</source>
+        <translation>El formato del archivo no admite el valor elegido de «%1». Omita ese cambio o elija también el cambio del archivo.</translation>
+    </message>
+    <message>
+        <source>This choice has a character that the file&apos;s encoding, Latin-1, cannot represent. Leave out that change, or choose the change of the encoding, too.</source>
+        <translation>Esta selección tiene un carácter que no existe en la codificación del archivo, Latin-1. Omita ese cambio o elija también el cambio de la codificación.</translation>
+    </message>
+    <message>
+        <source>The file sets “%1” several times, so it is not clear which line to change. Leave out that change, and edit the file.</source>
+        <translation>El archivo define «%1» varias veces, así que no está claro qué línea hay que cambiar. Omita ese cambio y edite el archivo.</translation>
+    </message>
+    <message>
+        <source>A YAML anchor shares the value of “%1” with other keys. Choose their changes together.</source>
+        <translation>Un ancla de YAML comparte el valor de «%1» con otras claves. Elija juntos sus cambios.</translation>
+    </message>
+    <message>
+        <source>This choice adds or removes only a part of a document of the file. Choose the changes around its line “---” together.</source>
+        <translation>Esta selección añade o quita solo una parte de un documento del archivo. Elija juntos los cambios que rodean su línea «---».</translation>
+    </message>
+    <message>
+        <source>The layout of the file leaves no place for the chosen value of “%1”. Choose all changes of the file, or edit it.</source>
+        <translation>La disposición del archivo no deja sitio para el valor elegido de «%1». Elija todos los cambios del archivo o edítelo.</translation>
+    </message>
+    <message>
+        <source>Comments, order and layout</source>
+        <extracomment>A change of a file that changes no value.</extracomment>
+        <translation>Comentarios, orden y disposición</translation>
     </message>
 </context>
 <context>
@@ -3017,6 +3107,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 (%Ln errores más)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 (Warnings: %2)</source>
+        <extracomment>%1: the description of one warning. %2: the number of all.</extracomment>
+        <translation>%1 (advertencias: %2)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -3941,6 +4036,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
         <translation>&amp;Detener</translation>
     </message>
+    <message>
+        <source>The node has accepted the change with warnings</source>
+        <translation>El nodo ha aceptado el cambio con advertencias</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4075,6 +4174,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Its earlier content is no longer known.</source>
         <translation>Ya no se conoce su contenido anterior.</translation>
+    </message>
+    <message>
+        <source>Line %L1: %2</source>
+        <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
+        <translation>Línea %L1: %2</translation>
     </message>
 </context>
 <context>

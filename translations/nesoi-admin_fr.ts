@@ -164,11 +164,6 @@
         <translation>Schéma, avec le patch «&#xa0;%1&#xa0;» de «&#xa0;for&#xa0;»&#xa0;: %2.</translation>
     </message>
     <message>
-        <source>Schema: %1. In this format, all values are strings.</source>
-        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
-        <translation>Schéma&#xa0;: %1. Dans ce format, toutes les valeurs sont des chaînes.</translation>
-    </message>
-    <message>
         <source>Schema: %1.</source>
         <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
         <translation>Schéma&#xa0;: %1.</translation>
@@ -182,6 +177,71 @@
         <source>Plain text</source>
         <extracomment>A format: any text.</extracomment>
         <translation>Texte brut</translation>
+    </message>
+    <message>
+        <source>Nesoi reads YAML 1.2. Programs that read YAML 1.1, such as Spring and PyYAML, get another value. Write strings in quotes, and numbers as plain decimals.</source>
+        <translation>Nesoi lit le YAML 1.2. Les programmes qui lisent le YAML 1.1, comme Spring et PyYAML, obtiennent une autre valeur. Écrivez les chaînes entre guillemets et les nombres en simple notation décimale.</translation>
+    </message>
+    <message>
+        <source>Nesoi and YAML 1.2 read %1, but programs that read YAML 1.1, such as Spring and PyYAML, get %2. Write strings in quotes, and numbers as plain decimals.</source>
+        <extracomment>%1, %2: two values, such as 10 and 8.</extracomment>
+        <translation>Nesoi et YAML 1.2 lisent %1, mais les programmes qui lisent le YAML 1.1, comme Spring et PyYAML, obtiennent %2. Écrivez les chaînes entre guillemets et les nombres en simple notation décimale.</translation>
+    </message>
+    <message>
+        <source>A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. Put the value in quotes.</source>
+        <translation>Un mot qui commence par «&#xa0;!&#xa0;» est une balise&#xa0;: Nesoi lit donc null, et PyYAML refuse le fichier. Mettez la valeur entre guillemets.</translation>
+    </message>
+    <message>
+        <source>This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores the empty one. Remove the line.</source>
+        <translation>Ce «&#xa0;---&#xa0;» ajoute un document vide. Nesoi lit une liste de documents, mais Spring ignore celui qui est vide. Supprimez la ligne.</translation>
+    </message>
+    <message>
+        <source>Spring can limit the document that begins here to a profile, but Nesoi always reads it. Use a separate application for each profile.</source>
+        <translation>Spring peut limiter à un profil le document qui commence ici, mais Nesoi le lit toujours. Utilisez une application distincte pour chaque profil.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads one key with dots, so the schema&apos;s rules for that path do not apply. Spring reads nested keys. Write them nested.</source>
+        <translation>Nesoi lit une seule clé avec des points&#xa0;: les règles du schéma pour ce chemin ne s’appliquent donc pas. Spring lit des clés imbriquées. Écrivez-les imbriquées.</translation>
+    </message>
+    <message>
+        <source>Nesoi cuts the comment from this value, but systemd and Python&apos;s configparser keep it. Move the comment to a line of its own.</source>
+        <translation>Nesoi retire le commentaire de cette valeur, mais systemd et le configparser de Python le conservent. Placez le commentaire sur sa propre ligne.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the “#” in this value, but the dotenv of Node.js ends the value there. Put the value in quotes.</source>
+        <translation>Nesoi conserve le «&#xa0;#&#xa0;» dans cette valeur, mais le dotenv de Node.js arrête la valeur à cet endroit. Mettez la valeur entre guillemets.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backticks around this value, but the dotenv of Node.js removes them. Use quotes instead.</source>
+        <translation>Nesoi conserve les accents graves autour de cette valeur, mais le dotenv de Node.js les retire. Utilisez plutôt des guillemets.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads only this value of the key. Other programs also read the one in line %L1, or refuse the file.</source>
+        <translation>Nesoi ne lit que cette valeur de la clé. D’autres programmes lisent aussi celle de la ligne %L1 ou refusent le fichier.</translation>
+    </message>
+    <message>
+        <source>Nesoi merges this section with the one in line %L1. Other programs keep them apart, or refuse the file.</source>
+        <translation>Nesoi fusionne cette section avec celle de la ligne %L1. D’autres programmes les gardent séparées ou refusent le fichier.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backslash at the end of this line, but systemd continues the value in the next line. Write the value in one line.</source>
+        <translation>Nesoi conserve la barre oblique inverse à la fin de cette ligne, mais systemd poursuit la valeur à la ligne suivante. Écrivez la valeur sur une seule ligne.</translation>
+    </message>
+    <message>
+        <source>This line has a no-break space (U+00A0). It looks like a space, but Nesoi reads it as a part of the key or the value. Replace it with a space.</source>
+        <translation>Cette ligne contient une espace insécable (U+00A0). Elle ressemble à une espace, mais Nesoi la lit comme une partie de la clé ou de la valeur. Remplacez-la par une espace.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads this file as Unicode, but Java programs may read it as Latin-1. Write the characters outside of ASCII as \uXXXX.</source>
+        <translation>Nesoi lit ce fichier en Unicode, mais les programmes Java peuvent le lire en Latin-1. Écrivez les caractères hors ASCII sous la forme \uXXXX.</translation>
+    </message>
+    <message>
+        <source>Nesoi skips the byte order mark of this file, but Java, Python&apos;s configparser and shells read it as text. Store the file without it.</source>
+        <translation>Nesoi ignore l’indicateur d’ordre des octets de ce fichier, mais Java, le configparser de Python et les shells le lisent comme du texte. Enregistrez le fichier sans lui.</translation>
+    </message>
+    <message>
+        <source>Further places of this kind: %L1.</source>
+        <translation>Autres emplacements de ce type&#xa0;: %L1.</translation>
     </message>
 </context>
 <context>
@@ -658,10 +718,6 @@
         <translation>Fichier</translation>
     </message>
     <message>
-        <source>A file and its values must match. Choose either all of their changes or none.</source>
-        <translation>Un fichier et ses valeurs doivent concorder. Choisissez toutes leurs modifications, ou aucune.</translation>
-    </message>
-    <message>
         <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>Avec ce choix, la ligne %L1 du fichier n’est pas valide. Choisissez ensemble les modifications qui l’entourent.</translation>
     </message>
@@ -674,8 +730,42 @@
         <translation>Ligne %L1</translation>
     </message>
     <message>
-        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
-        <translation>Avec ce choix, la ligne %L1 du fichier passe dans une autre section. Choisissez ensemble les modifications qui l’entourent.</translation>
+        <source>%1 (differs from the file)</source>
+        <extracomment>%1: a key such as &quot;config.pool.max&quot;.</extracomment>
+        <translation>%1 (diffère du fichier)</translation>
+    </message>
+    <message>
+        <source>This choice makes the file invalid. Choose adjacent changes together.</source>
+        <translation>Avec ce choix, le fichier n’est pas valide. Choisissez ensemble les modifications voisines.</translation>
+    </message>
+    <message>
+        <source>The format of the file cannot hold the chosen value of “%1”. Leave out that change, or choose the change of the file, too.</source>
+        <translation>Le format du fichier ne peut pas contenir la valeur choisie de «&#xa0;%1&#xa0;». Omettez cette modification ou choisissez aussi celle du fichier.</translation>
+    </message>
+    <message>
+        <source>This choice has a character that the file&apos;s encoding, Latin-1, cannot represent. Leave out that change, or choose the change of the encoding, too.</source>
+        <translation>Ce choix contient un caractère absent de l’encodage du fichier, Latin-1. Omettez cette modification ou choisissez aussi celle de l’encodage.</translation>
+    </message>
+    <message>
+        <source>The file sets “%1” several times, so it is not clear which line to change. Leave out that change, and edit the file.</source>
+        <translation>Le fichier définit «&#xa0;%1&#xa0;» plusieurs fois&#xa0;: la ligne à modifier est donc ambiguë. Omettez cette modification et modifiez le fichier.</translation>
+    </message>
+    <message>
+        <source>A YAML anchor shares the value of “%1” with other keys. Choose their changes together.</source>
+        <translation>Une ancre YAML partage la valeur de «&#xa0;%1&#xa0;» avec d’autres clés. Choisissez ensemble leurs modifications.</translation>
+    </message>
+    <message>
+        <source>This choice adds or removes only a part of a document of the file. Choose the changes around its line “---” together.</source>
+        <translation>Ce choix n’ajoute ou ne supprime qu’une partie d’un document du fichier. Choisissez ensemble les modifications qui entourent sa ligne «&#xa0;---&#xa0;».</translation>
+    </message>
+    <message>
+        <source>The layout of the file leaves no place for the chosen value of “%1”. Choose all changes of the file, or edit it.</source>
+        <translation>La mise en forme du fichier ne laisse pas de place pour la valeur choisie de «&#xa0;%1&#xa0;». Choisissez toutes les modifications du fichier ou modifiez-le.</translation>
+    </message>
+    <message>
+        <source>Comments, order and layout</source>
+        <extracomment>A change of a file that changes no value.</extracomment>
+        <translation>Commentaires, ordre et mise en forme</translation>
     </message>
 </context>
 <context>
@@ -3017,6 +3107,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 (%Ln autres erreurs)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 (Warnings: %2)</source>
+        <extracomment>%1: the description of one warning. %2: the number of all.</extracomment>
+        <translation>%1 (avertissements&#xa0;: %2)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -3941,6 +4036,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
         <translation>Arrê&amp;ter</translation>
     </message>
+    <message>
+        <source>The node has accepted the change with warnings</source>
+        <translation>Le nœud a accepté la modification avec des avertissements</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4075,6 +4174,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Its earlier content is no longer known.</source>
         <translation>Son contenu antérieur n’est plus connu.</translation>
+    </message>
+    <message>
+        <source>Line %L1: %2</source>
+        <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
+        <translation>Ligne %L1&#xa0;: %2</translation>
     </message>
 </context>
 <context>

@@ -164,11 +164,6 @@
         <translation>スキーマ (「for」のパッチ「%1」の適用時): %2。</translation>
     </message>
     <message>
-        <source>Schema: %1. In this format, all values are strings.</source>
-        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
-        <translation>スキーマ: %1。この形式では、値はすべて文字列です。</translation>
-    </message>
-    <message>
         <source>Schema: %1.</source>
         <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
         <translation>スキーマ: %1。</translation>
@@ -182,6 +177,71 @@
         <source>Plain text</source>
         <extracomment>A format: any text.</extracomment>
         <translation>プレーンテキスト</translation>
+    </message>
+    <message>
+        <source>Nesoi reads YAML 1.2. Programs that read YAML 1.1, such as Spring and PyYAML, get another value. Write strings in quotes, and numbers as plain decimals.</source>
+        <translation>Nesoi は YAML 1.2 として読み込みます。Spring や PyYAML など YAML 1.1 を使うプログラムでは別の値になります。文字列は引用符で囲み、数値は通常の 10 進数で書いてください。</translation>
+    </message>
+    <message>
+        <source>Nesoi and YAML 1.2 read %1, but programs that read YAML 1.1, such as Spring and PyYAML, get %2. Write strings in quotes, and numbers as plain decimals.</source>
+        <extracomment>%1, %2: two values, such as 10 and 8.</extracomment>
+        <translation>Nesoi と YAML 1.2 では %1 ですが、Spring や PyYAML など YAML 1.1 を使うプログラムでは %2 になります。文字列は引用符で囲み、数値は通常の 10 進数で書いてください。</translation>
+    </message>
+    <message>
+        <source>A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. Put the value in quotes.</source>
+        <translation>「!」で始まる語はタグなので、Nesoi は null として読み込み、PyYAML はファイルを拒否します。値を引用符で囲んでください。</translation>
+    </message>
+    <message>
+        <source>This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores the empty one. Remove the line.</source>
+        <translation>この「---」は空のドキュメントを追加します。Nesoi はドキュメントのリストとして読み込みますが、Spring は空のものを無視します。この行を削除してください。</translation>
+    </message>
+    <message>
+        <source>Spring can limit the document that begins here to a profile, but Nesoi always reads it. Use a separate application for each profile.</source>
+        <translation>Spring はここから始まるドキュメントを特定のプロファイルに限定できますが、Nesoi は常に読み込みます。プロファイルごとに別のアプリケーションを使ってください。</translation>
+    </message>
+    <message>
+        <source>Nesoi reads one key with dots, so the schema&apos;s rules for that path do not apply. Spring reads nested keys. Write them nested.</source>
+        <translation>Nesoi はドットを含む 1 つのキーとして読み込むため、そのパスに対するスキーマの規則は適用されません。Spring は入れ子のキーとして読み込みます。入れ子で書いてください。</translation>
+    </message>
+    <message>
+        <source>Nesoi cuts the comment from this value, but systemd and Python&apos;s configparser keep it. Move the comment to a line of its own.</source>
+        <translation>Nesoi はこの値からコメントを取り除きますが、systemd と Python の configparser は値に含めます。コメントを別の行に移してください。</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the “#” in this value, but the dotenv of Node.js ends the value there. Put the value in quotes.</source>
+        <translation>Nesoi はこの値の「#」を残しますが、Node.js の dotenv はそこで値を終了します。値を引用符で囲んでください。</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backticks around this value, but the dotenv of Node.js removes them. Use quotes instead.</source>
+        <translation>Nesoi はこの値を囲むバッククォートを残しますが、Node.js の dotenv は取り除きます。代わりに引用符を使ってください。</translation>
+    </message>
+    <message>
+        <source>Nesoi reads only this value of the key. Other programs also read the one in line %L1, or refuse the file.</source>
+        <translation>Nesoi はこのキーのこの値だけを読み込みます。他のプログラムは %L1 行目の値も読み込むか、ファイルを拒否します。</translation>
+    </message>
+    <message>
+        <source>Nesoi merges this section with the one in line %L1. Other programs keep them apart, or refuse the file.</source>
+        <translation>Nesoi はこのセクションを %L1 行目のセクションと統合します。他のプログラムは別々に扱うか、ファイルを拒否します。</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backslash at the end of this line, but systemd continues the value in the next line. Write the value in one line.</source>
+        <translation>Nesoi は行末のバックスラッシュを残しますが、systemd は値を次の行に続けます。値を 1 行で書いてください。</translation>
+    </message>
+    <message>
+        <source>This line has a no-break space (U+00A0). It looks like a space, but Nesoi reads it as a part of the key or the value. Replace it with a space.</source>
+        <translation>この行にはノーブレークスペース (U+00A0) があります。空白に見えますが、Nesoi はキーまたは値の一部として読み込みます。通常の空白に置き換えてください。</translation>
+    </message>
+    <message>
+        <source>Nesoi reads this file as Unicode, but Java programs may read it as Latin-1. Write the characters outside of ASCII as \uXXXX.</source>
+        <translation>Nesoi はこのファイルを Unicode として読み込みますが、Java プログラムは Latin-1 として読み込むことがあります。ASCII 以外の文字は \uXXXX と書いてください。</translation>
+    </message>
+    <message>
+        <source>Nesoi skips the byte order mark of this file, but Java, Python&apos;s configparser and shells read it as text. Store the file without it.</source>
+        <translation>Nesoi はこのファイルのバイトオーダーマークを読み飛ばしますが、Java、Python の configparser、シェルはテキストとして読み込みます。これを付けずにファイルを保存してください。</translation>
+    </message>
+    <message>
+        <source>Further places of this kind: %L1.</source>
+        <translation>同じ種類の箇所がほかに %L1 件あります。</translation>
     </message>
 </context>
 <context>
@@ -650,10 +710,6 @@
         <translation>ファイル</translation>
     </message>
     <message>
-        <source>A file and its values must match. Choose either all of their changes or none.</source>
-        <translation>ファイルとその値は一致している必要があります。それらの変更をすべて選ぶか、すべて外してください。</translation>
-    </message>
-    <message>
         <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>この選択では、ファイルの %L1 行目が無効になります。前後の変更をまとめて選んでください。</translation>
     </message>
@@ -666,8 +722,42 @@
         <translation>%L1 行目</translation>
     </message>
     <message>
-        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
-        <translation>この選択では、ファイルの %L1 行目が別のセクションに入ります。前後の変更をまとめて選んでください。</translation>
+        <source>%1 (differs from the file)</source>
+        <extracomment>%1: a key such as &quot;config.pool.max&quot;.</extracomment>
+        <translation>%1 (ファイルと不一致)</translation>
+    </message>
+    <message>
+        <source>This choice makes the file invalid. Choose adjacent changes together.</source>
+        <translation>この選択では、ファイルが無効になります。隣り合う変更をまとめて選んでください。</translation>
+    </message>
+    <message>
+        <source>The format of the file cannot hold the chosen value of “%1”. Leave out that change, or choose the change of the file, too.</source>
+        <translation>ファイルの形式では「%1」の選択した値を表せません。その変更を除くか、ファイルの変更も選んでください。</translation>
+    </message>
+    <message>
+        <source>This choice has a character that the file&apos;s encoding, Latin-1, cannot represent. Leave out that change, or choose the change of the encoding, too.</source>
+        <translation>この選択には、ファイルの文字コード Latin-1 にない文字が含まれています。その変更を除くか、文字コードの変更も選んでください。</translation>
+    </message>
+    <message>
+        <source>The file sets “%1” several times, so it is not clear which line to change. Leave out that change, and edit the file.</source>
+        <translation>ファイルで「%1」が複数回設定されているため、どの行を変更するか決められません。その変更を除き、ファイルを編集してください。</translation>
+    </message>
+    <message>
+        <source>A YAML anchor shares the value of “%1” with other keys. Choose their changes together.</source>
+        <translation>YAML のアンカーにより、「%1」の値は他のキーと共有されています。それらの変更をまとめて選んでください。</translation>
+    </message>
+    <message>
+        <source>This choice adds or removes only a part of a document of the file. Choose the changes around its line “---” together.</source>
+        <translation>この選択では、ファイル内のドキュメントの一部だけが追加または削除されます。「---」の行の前後の変更をまとめて選んでください。</translation>
+    </message>
+    <message>
+        <source>The layout of the file leaves no place for the chosen value of “%1”. Choose all changes of the file, or edit it.</source>
+        <translation>ファイルのレイアウト上、「%1」の選択した値を書き込めません。ファイルの変更をすべて選ぶか、ファイルを編集してください。</translation>
+    </message>
+    <message>
+        <source>Comments, order and layout</source>
+        <extracomment>A change of a file that changes no value.</extracomment>
+        <translation>コメント、順序、レイアウト</translation>
     </message>
 </context>
 <context>
@@ -2981,6 +3071,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 (ほかにエラー %Ln 件)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 (Warnings: %2)</source>
+        <extracomment>%1: the description of one warning. %2: the number of all.</extracomment>
+        <translation>%1 (警告 %2 件)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -3875,6 +3970,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
         <translation>中止(&amp;T)</translation>
     </message>
+    <message>
+        <source>The node has accepted the change with warnings</source>
+        <translation>ノードは変更を受け付けましたが、警告があります</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4006,6 +4105,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Its earlier content is no longer known.</source>
         <translation>以前の内容はもうわかりません。</translation>
+    </message>
+    <message>
+        <source>Line %L1: %2</source>
+        <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
+        <translation>%L1 行目: %2</translation>
     </message>
 </context>
 <context>

@@ -164,11 +164,6 @@
         <translation>Schema, med patchen ”%1” i ”for”: %2.</translation>
     </message>
     <message>
-        <source>Schema: %1. In this format, all values are strings.</source>
-        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
-        <translation>Schema: %1. I det här formatet är alla värden strängar.</translation>
-    </message>
-    <message>
         <source>Schema: %1.</source>
         <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
         <translation>Schema: %1.</translation>
@@ -182,6 +177,71 @@
         <source>Plain text</source>
         <extracomment>A format: any text.</extracomment>
         <translation>Ren text</translation>
+    </message>
+    <message>
+        <source>Nesoi reads YAML 1.2. Programs that read YAML 1.1, such as Spring and PyYAML, get another value. Write strings in quotes, and numbers as plain decimals.</source>
+        <translation>Nesoi läser YAML 1.2. Program som läser YAML 1.1, till exempel Spring och PyYAML, får ett annat värde. Skriv strängar inom citattecken och tal som vanliga decimaltal.</translation>
+    </message>
+    <message>
+        <source>Nesoi and YAML 1.2 read %1, but programs that read YAML 1.1, such as Spring and PyYAML, get %2. Write strings in quotes, and numbers as plain decimals.</source>
+        <extracomment>%1, %2: two values, such as 10 and 8.</extracomment>
+        <translation>Nesoi och YAML 1.2 läser %1, men program som läser YAML 1.1, till exempel Spring och PyYAML, får %2. Skriv strängar inom citattecken och tal som vanliga decimaltal.</translation>
+    </message>
+    <message>
+        <source>A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. Put the value in quotes.</source>
+        <translation>Ett ord som börjar med ”!” är en tagg, så Nesoi läser null och PyYAML avvisar filen. Sätt värdet inom citattecken.</translation>
+    </message>
+    <message>
+        <source>This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores the empty one. Remove the line.</source>
+        <translation>Detta ”---” lägger till ett tomt dokument. Nesoi läser en lista med dokument, men Spring ignorerar det tomma. Ta bort raden.</translation>
+    </message>
+    <message>
+        <source>Spring can limit the document that begins here to a profile, but Nesoi always reads it. Use a separate application for each profile.</source>
+        <translation>Spring kan begränsa dokumentet som börjar här till en profil, men Nesoi läser det alltid. Använd en egen applikation för varje profil.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads one key with dots, so the schema&apos;s rules for that path do not apply. Spring reads nested keys. Write them nested.</source>
+        <translation>Nesoi läser en enda nyckel med punkter, så schemats regler för den sökvägen gäller inte. Spring läser nästlade nycklar. Skriv dem nästlade.</translation>
+    </message>
+    <message>
+        <source>Nesoi cuts the comment from this value, but systemd and Python&apos;s configparser keep it. Move the comment to a line of its own.</source>
+        <translation>Nesoi tar bort kommentaren från det här värdet, men systemd och Pythons configparser behåller den. Flytta kommentaren till en egen rad.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the “#” in this value, but the dotenv of Node.js ends the value there. Put the value in quotes.</source>
+        <translation>Nesoi behåller ”#” i det här värdet, men dotenv i Node.js avslutar värdet där. Sätt värdet inom citattecken.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backticks around this value, but the dotenv of Node.js removes them. Use quotes instead.</source>
+        <translation>Nesoi behåller de grava accenterna runt det här värdet, men dotenv i Node.js tar bort dem. Använd citattecken i stället.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads only this value of the key. Other programs also read the one in line %L1, or refuse the file.</source>
+        <translation>Nesoi läser bara det här värdet för nyckeln. Andra program läser även det på rad %L1 eller avvisar filen.</translation>
+    </message>
+    <message>
+        <source>Nesoi merges this section with the one in line %L1. Other programs keep them apart, or refuse the file.</source>
+        <translation>Nesoi slår ihop det här avsnittet med det på rad %L1. Andra program håller isär dem eller avvisar filen.</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backslash at the end of this line, but systemd continues the value in the next line. Write the value in one line.</source>
+        <translation>Nesoi behåller det omvända snedstrecket i slutet av raden, men systemd fortsätter värdet på nästa rad. Skriv värdet på en rad.</translation>
+    </message>
+    <message>
+        <source>This line has a no-break space (U+00A0). It looks like a space, but Nesoi reads it as a part of the key or the value. Replace it with a space.</source>
+        <translation>Raden har ett hårt mellanslag (U+00A0). Det ser ut som ett mellanslag, men Nesoi läser det som en del av nyckeln eller värdet. Byt ut det mot ett mellanslag.</translation>
+    </message>
+    <message>
+        <source>Nesoi reads this file as Unicode, but Java programs may read it as Latin-1. Write the characters outside of ASCII as \uXXXX.</source>
+        <translation>Nesoi läser filen som Unicode, men Java-program kan läsa den som Latin-1. Skriv tecken utanför ASCII som \uXXXX.</translation>
+    </message>
+    <message>
+        <source>Nesoi skips the byte order mark of this file, but Java, Python&apos;s configparser and shells read it as text. Store the file without it.</source>
+        <translation>Nesoi hoppar över filens byteordningsmärke, men Java, Pythons configparser och skal läser det som text. Spara filen utan det.</translation>
+    </message>
+    <message>
+        <source>Further places of this kind: %L1.</source>
+        <translation>Fler ställen av det här slaget: %L1.</translation>
     </message>
 </context>
 <context>
@@ -658,10 +718,6 @@
         <translation>Fil</translation>
     </message>
     <message>
-        <source>A file and its values must match. Choose either all of their changes or none.</source>
-        <translation>En fil och dess värden måste stämma överens. Välj alla deras ändringar eller ingen.</translation>
-    </message>
-    <message>
         <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>Med det här valet blir rad %L1 i filen ogiltig. Välj ändringarna runt den tillsammans.</translation>
     </message>
@@ -674,8 +730,42 @@
         <translation>Rad %L1</translation>
     </message>
     <message>
-        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
-        <translation>Med det här valet hamnar rad %L1 i filen i ett annat avsnitt. Välj ändringarna runt den tillsammans.</translation>
+        <source>%1 (differs from the file)</source>
+        <extracomment>%1: a key such as &quot;config.pool.max&quot;.</extracomment>
+        <translation>%1 (skiljer sig från filen)</translation>
+    </message>
+    <message>
+        <source>This choice makes the file invalid. Choose adjacent changes together.</source>
+        <translation>Med det här valet blir filen ogiltig. Välj intilliggande ändringar tillsammans.</translation>
+    </message>
+    <message>
+        <source>The format of the file cannot hold the chosen value of “%1”. Leave out that change, or choose the change of the file, too.</source>
+        <translation>Filens format kan inte innehålla det valda värdet för ”%1”. Utelämna den ändringen eller välj även ändringen av filen.</translation>
+    </message>
+    <message>
+        <source>This choice has a character that the file&apos;s encoding, Latin-1, cannot represent. Leave out that change, or choose the change of the encoding, too.</source>
+        <translation>Det här valet har ett tecken som saknas i filens teckenkodning, Latin-1. Utelämna den ändringen eller välj även ändringen av teckenkodningen.</translation>
+    </message>
+    <message>
+        <source>The file sets “%1” several times, so it is not clear which line to change. Leave out that change, and edit the file.</source>
+        <translation>Filen anger ”%1” flera gånger, så det är oklart vilken rad som ska ändras. Utelämna den ändringen och redigera filen.</translation>
+    </message>
+    <message>
+        <source>A YAML anchor shares the value of “%1” with other keys. Choose their changes together.</source>
+        <translation>Ett YAML-ankare delar värdet för ”%1” med andra nycklar. Välj deras ändringar tillsammans.</translation>
+    </message>
+    <message>
+        <source>This choice adds or removes only a part of a document of the file. Choose the changes around its line “---” together.</source>
+        <translation>Det här valet lägger till eller tar bort bara en del av ett dokument i filen. Välj ändringarna runt dess rad ”---” tillsammans.</translation>
+    </message>
+    <message>
+        <source>The layout of the file leaves no place for the chosen value of “%1”. Choose all changes of the file, or edit it.</source>
+        <translation>Filens layout lämnar ingen plats för det valda värdet för ”%1”. Välj alla ändringar i filen eller redigera den.</translation>
+    </message>
+    <message>
+        <source>Comments, order and layout</source>
+        <extracomment>A change of a file that changes no value.</extracomment>
+        <translation>Kommentarer, ordning och layout</translation>
     </message>
 </context>
 <context>
@@ -3017,6 +3107,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 (%Ln fel till)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 (Warnings: %2)</source>
+        <extracomment>%1: the description of one warning. %2: the number of all.</extracomment>
+        <translation>%1 (varningar: %2)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -3941,6 +4036,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
         <translation>S&amp;toppa</translation>
     </message>
+    <message>
+        <source>The node has accepted the change with warnings</source>
+        <translation>Noden har godtagit ändringen med varningar</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4075,6 +4174,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Its earlier content is no longer known.</source>
         <translation>Dess tidigare innehåll är inte längre känt.</translation>
+    </message>
+    <message>
+        <source>Line %L1: %2</source>
+        <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
+        <translation>Rad %L1: %2</translation>
     </message>
 </context>
 <context>

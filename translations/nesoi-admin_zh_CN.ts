@@ -164,11 +164,6 @@
         <translation>Schema（应用“for”中的补丁“%1”后）：%2。</translation>
     </message>
     <message>
-        <source>Schema: %1. In this format, all values are strings.</source>
-        <extracomment>%1: in English, such as &quot;port must be an integer&quot;.</extracomment>
-        <translation>Schema：%1。在此格式中，所有值都是字符串。</translation>
-    </message>
-    <message>
         <source>Schema: %1.</source>
         <extracomment>%1: in English, such as &quot;pool.max must be at most 100&quot;.</extracomment>
         <translation>Schema：%1。</translation>
@@ -182,6 +177,71 @@
         <source>Plain text</source>
         <extracomment>A format: any text.</extracomment>
         <translation>纯文本</translation>
+    </message>
+    <message>
+        <source>Nesoi reads YAML 1.2. Programs that read YAML 1.1, such as Spring and PyYAML, get another value. Write strings in quotes, and numbers as plain decimals.</source>
+        <translation>Nesoi 按 YAML 1.2 读取。Spring 和 PyYAML 等按 YAML 1.1 读取的程序会得到不同的值。请给字符串加引号，并用普通十进制书写数字。</translation>
+    </message>
+    <message>
+        <source>Nesoi and YAML 1.2 read %1, but programs that read YAML 1.1, such as Spring and PyYAML, get %2. Write strings in quotes, and numbers as plain decimals.</source>
+        <extracomment>%1, %2: two values, such as 10 and 8.</extracomment>
+        <translation>Nesoi 和 YAML 1.2 读作 %1，而 Spring 和 PyYAML 等按 YAML 1.1 读取的程序会得到 %2。请给字符串加引号，并用普通十进制书写数字。</translation>
+    </message>
+    <message>
+        <source>A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. Put the value in quotes.</source>
+        <translation>以“!”开头的词是标签，因此 Nesoi 读作 null，而 PyYAML 会拒绝该文件。请给值加引号。</translation>
+    </message>
+    <message>
+        <source>This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores the empty one. Remove the line.</source>
+        <translation>这个“---”会添加一个空文档。Nesoi 读作文档列表，而 Spring 会忽略空文档。请删除该行。</translation>
+    </message>
+    <message>
+        <source>Spring can limit the document that begins here to a profile, but Nesoi always reads it. Use a separate application for each profile.</source>
+        <translation>Spring 可以将从此处开始的文档限定于某个 profile，而 Nesoi 总是读取它。请为每个 profile 使用单独的应用。</translation>
+    </message>
+    <message>
+        <source>Nesoi reads one key with dots, so the schema&apos;s rules for that path do not apply. Spring reads nested keys. Write them nested.</source>
+        <translation>Nesoi 读作一个带点的键，因此 Schema 中该路径的规则不生效。Spring 则读作嵌套的键。请写成嵌套形式。</translation>
+    </message>
+    <message>
+        <source>Nesoi cuts the comment from this value, but systemd and Python&apos;s configparser keep it. Move the comment to a line of its own.</source>
+        <translation>Nesoi 会去掉此值后的注释，而 systemd 和 Python 的 configparser 会保留它。请将注释移到单独一行。</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the “#” in this value, but the dotenv of Node.js ends the value there. Put the value in quotes.</source>
+        <translation>Nesoi 会保留此值中的“#”，而 Node.js 的 dotenv 会在该处截断。请给值加引号。</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backticks around this value, but the dotenv of Node.js removes them. Use quotes instead.</source>
+        <translation>Nesoi 会保留此值两端的反引号，而 Node.js 的 dotenv 会去掉它们。请改用引号。</translation>
+    </message>
+    <message>
+        <source>Nesoi reads only this value of the key. Other programs also read the one in line %L1, or refuse the file.</source>
+        <translation>Nesoi 只读取该键的这个值。其他程序还会读取第 %L1 行的值，或拒绝该文件。</translation>
+    </message>
+    <message>
+        <source>Nesoi merges this section with the one in line %L1. Other programs keep them apart, or refuse the file.</source>
+        <translation>Nesoi 会将此节与第 %L1 行的节合并。其他程序会分开处理，或拒绝该文件。</translation>
+    </message>
+    <message>
+        <source>Nesoi keeps the backslash at the end of this line, but systemd continues the value in the next line. Write the value in one line.</source>
+        <translation>Nesoi 会保留此行末尾的反斜杠，而 systemd 会在下一行继续该值。请将值写在一行内。</translation>
+    </message>
+    <message>
+        <source>This line has a no-break space (U+00A0). It looks like a space, but Nesoi reads it as a part of the key or the value. Replace it with a space.</source>
+        <translation>此行含有不换行空格（U+00A0）。它看起来像空格，但 Nesoi 会将其读作键或值的一部分。请替换为普通空格。</translation>
+    </message>
+    <message>
+        <source>Nesoi reads this file as Unicode, but Java programs may read it as Latin-1. Write the characters outside of ASCII as \uXXXX.</source>
+        <translation>Nesoi 按 Unicode 读取此文件，而 Java 程序可能按 Latin-1 读取。请将非 ASCII 字符写成 \uXXXX。</translation>
+    </message>
+    <message>
+        <source>Nesoi skips the byte order mark of this file, but Java, Python&apos;s configparser and shells read it as text. Store the file without it.</source>
+        <translation>Nesoi 会跳过此文件的字节顺序标记，而 Java、Python 的 configparser 和 shell 会将其读作文本。请保存不带该标记的文件。</translation>
+    </message>
+    <message>
+        <source>Further places of this kind: %L1.</source>
+        <translation>另有 %L1 处同类情况。</translation>
     </message>
 </context>
 <context>
@@ -650,10 +710,6 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>A file and its values must match. Choose either all of their changes or none.</source>
-        <translation>文件与其值必须一致。它们的更改请全选或全不选。</translation>
-    </message>
-    <message>
         <source>This choice makes line %L1 of the file invalid. Choose the changes around that line together.</source>
         <translation>按此选择，文件的第 %L1 行无效。请一并选择它前后的更改。</translation>
     </message>
@@ -666,8 +722,42 @@
         <translation>第 %L1 行</translation>
     </message>
     <message>
-        <source>This choice moves line %L1 of the file into another section. Choose the changes around that line together.</source>
-        <translation>按此选择，文件的第 %L1 行会进入另一个节。请一并选择它前后的更改。</translation>
+        <source>%1 (differs from the file)</source>
+        <extracomment>%1: a key such as &quot;config.pool.max&quot;.</extracomment>
+        <translation>%1（与文件不一致）</translation>
+    </message>
+    <message>
+        <source>This choice makes the file invalid. Choose adjacent changes together.</source>
+        <translation>按此选择，文件无效。请一并选择相邻的更改。</translation>
+    </message>
+    <message>
+        <source>The format of the file cannot hold the chosen value of “%1”. Leave out that change, or choose the change of the file, too.</source>
+        <translation>文件的格式无法表示“%1”的所选值。请排除该更改，或同时选择对文件的更改。</translation>
+    </message>
+    <message>
+        <source>This choice has a character that the file&apos;s encoding, Latin-1, cannot represent. Leave out that change, or choose the change of the encoding, too.</source>
+        <translation>此选择含有文件编码 Latin-1 不支持的字符。请排除该更改，或同时选择对编码的更改。</translation>
+    </message>
+    <message>
+        <source>The file sets “%1” several times, so it is not clear which line to change. Leave out that change, and edit the file.</source>
+        <translation>文件多次设置了“%1”，无法确定要更改哪一行。请排除该更改，然后编辑文件。</translation>
+    </message>
+    <message>
+        <source>A YAML anchor shares the value of “%1” with other keys. Choose their changes together.</source>
+        <translation>YAML 锚点使“%1”的值与其他键共享。请一并选择它们的更改。</translation>
+    </message>
+    <message>
+        <source>This choice adds or removes only a part of a document of the file. Choose the changes around its line “---” together.</source>
+        <translation>此选择只添加或移除文件中某个文档的一部分。请一并选择其“---”行前后的更改。</translation>
+    </message>
+    <message>
+        <source>The layout of the file leaves no place for the chosen value of “%1”. Choose all changes of the file, or edit it.</source>
+        <translation>文件的布局中没有位置写入“%1”的所选值。请选择文件的全部更改，或编辑文件。</translation>
+    </message>
+    <message>
+        <source>Comments, order and layout</source>
+        <extracomment>A change of a file that changes no value.</extracomment>
+        <translation>注释、顺序和布局</translation>
     </message>
 </context>
 <context>
@@ -2981,6 +3071,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1（另有 %Ln 个错误）</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 (Warnings: %2)</source>
+        <extracomment>%1: the description of one warning. %2: the number of all.</extracomment>
+        <translation>%1（警告：%2 个）</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::LanguageMenu</name>
@@ -3875,6 +3970,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
         <translation>停止(&amp;T)</translation>
     </message>
+    <message>
+        <source>The node has accepted the change with warnings</source>
+        <translation>节点已接受更改，但有警告</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4006,6 +4105,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Its earlier content is no longer known.</source>
         <translation>它以前的内容已不再保留。</translation>
+    </message>
+    <message>
+        <source>Line %L1: %2</source>
+        <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
+        <translation>第 %L1 行：%2</translation>
     </message>
 </context>
 <context>
