@@ -174,7 +174,8 @@ class OpenNode(ApiTest):
             self.send(415, "PATCH", path, [])
             self.send(400, "PATCH", path, {}, {"Nesoi-Reason": "x" * 1001})
         self.send(200, "PUT", "/app/shop/config", b"{}")
-        self.send(409, "PATCH", "/app/shop", {"config": {"a": 1}})
+        self.send(200, "PATCH", "/app/shop", {"config": {"a": 1}})
+        self.send(409, "PATCH", "/app/shop", {"config": None})
 
     def test_files(self) -> None:
         self.write_and_read("/app/shop/config", b"[1] // one", b"[2]")
