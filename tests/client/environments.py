@@ -130,3 +130,6 @@ class FolderWarnings(LayersTest):
         schema = {"properties": {"pool": {"properties": {"max": {"maximum": 10}}}}}
         self.write({"base/shop.schema.json": schema, "base/shop.yaml": "a: 1\n", "prod/shop.yaml": "pool.max: 99"})
         self.assert_has(self.run_with(2, "diff", "base prod", "--strict"), "Warning: prod/shop.yaml: Line 1")
+        self.write({"base/shop.yaml": "- a\n"})
+        self.assert_has(self.run_with(2, "diff", "base", "--strict"), "Warning: base/shop.yaml: The schema's rules")
+        self.assertEqual(self.run_with(0, "apply", "base").count("did not apply"), 1)
