@@ -216,7 +216,7 @@ class Api(ReleaseTest):
         yield ask(422, "PUT", f"{path}/config?format=yaml", b"count: -1")
         yield ask(201, "PUT", f"{path}/config?format=yaml&copies=2", b"count: 1", {"Nesoi-Reason": "why"})
         yield ask(200, "POST", f"{path}/check", application("scratch", 1))
-        yield ask(409, "PATCH", path, {"config": {"count": 2}})
+        yield ask(409, "PATCH", path, {"config": None})
         yield ask(200, "PATCH", path, {"owner": "me"})
         yield ask(409, "POST", f"{path}/rollout", {"count": 2})
         report(node, "scratch", get_json(node, path)["updated_at"])
