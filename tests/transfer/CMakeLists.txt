@@ -3,7 +3,7 @@
 
 # Exports, imports and restores of real nodes, at sizes that do not fit into one response or request. Also
 # batches, merge patches, reasons and schemas.
-foreach(module batches exports imports merge_patches reasons restores schema_files schemas)
+foreach(module batches edited_files exports imports merge_patches reasons restores schema_files schemas)
     add_test(NAME transfer_${module} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run
         --nesoid $<TARGET_FILE:nesoid> ${module})
     set_tests_properties(transfer_${module} PROPERTIES TIMEOUT 900)
