@@ -26,12 +26,14 @@ namespace nesoi
 ///     /app/NAME                 Application
 ///     /app/NAME/schema          Schema
 ///     /app/NAME/rollout         Rollout
+///     /app/NAME/rollout/turns   Turns
 ///     /app/NAME/web-hooks       Hooks (collection)
 ///     /app/NAME/web-hooks/HOOK  Hook
 ///     /srv                      Services (collection of collections)
 ///     /srv/NAME                 Service (collection)
 ///     /srv/NAME/HOST            Host
 ///     /srv/NAME/HOST/maintenance  Maintenance
+///     /srv/NAME/HOST/report     Report
 ///     /maintenance              AllMaintenance (collection: those of all hosts)
 ///     /srv/NAME/web-hooks       Hooks (collection)
 ///     /srv/NAME/web-hooks/HOOK  Hook
