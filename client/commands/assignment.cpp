@@ -183,10 +183,9 @@ ConfigValue valueOfAssignment(const Assignment &assignment, const ConfigValue *c
 {
     if (assignment.isJson)
         return *parseStrictJson(assignment.value);
-    const bool hasOnlyStrings
-        = format == ConfigFormat::Properties || format == ConfigFormat::Env || format == ConfigFormat::Ini;
     const ValueType type = current != nullptr ? current->type : ValueType::Null;
-    return valueOfText(assignment.value, hasOnlyStrings && type == ValueType::Null ? ValueType::String : type);
+    return valueOfText(assignment.value,
+                       hasOnlyStringValues(format) && type == ValueType::Null ? ValueType::String : type);
 }
 
 /// Returns why a path does not fit the values. Its missing parts can be created.

@@ -213,8 +213,7 @@ std::string TemplateRenderer::hostPhrase() const
 ConfigValue templateValueOf(const Configuration &configuration)
 {
     ConfigValue value = configuration.values;
-    const ConfigFormat format = configuration.format;
-    if (format == ConfigFormat::Properties || format == ConfigFormat::Env || format == ConfigFormat::Ini)
+    if (hasOnlyStringValues(configuration.format))
         markFalseStrings(value);
     return value;
 }

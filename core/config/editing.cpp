@@ -6,6 +6,7 @@
 #include "config/difference.h"
 #include "config/encoding.h"
 #include "config/entryplan.h"
+#include "config/parsers.h"
 #include "config/rewriter.h"
 
 #include <algorithm>
@@ -17,11 +18,6 @@ namespace nesoi
 
 namespace
 {
-
-bool hasOnlyStringValues(ConfigFormat format)
-{
-    return format == ConfigFormat::Properties || format == ConfigFormat::Env || format == ConfigFormat::Ini;
-}
 
 /// Returns what the values of a format can be.
 std::string_view valuesOfFormat(ConfigFormat format)

@@ -24,6 +24,12 @@ enum class ConfigFormat : std::uint8_t { Json, Yaml, Toml, Properties, Env, Ini,
 /// Returns all names for a message: "json, yaml, … or text".
 [[nodiscard]] std::string formatNames();
 
+/// Returns whether all values of a format are strings, although it has keys.
+[[nodiscard]] constexpr bool hasOnlyStringValues(ConfigFormat format)
+{
+    return format == ConfigFormat::Properties || format == ConfigFormat::Env || format == ConfigFormat::Ini;
+}
+
 /// Returns the format that the name of a file suggests, or Text.
 [[nodiscard]] ConfigFormat formatOfFileName(std::string_view path);
 /// Returns the usual end of a file's name, such as ".yaml".

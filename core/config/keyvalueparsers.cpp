@@ -358,6 +358,20 @@ std::optional<SyntaxError> parseIniEntry(const EntryCollector &section, std::str
 
 } // namespace
 
+size_t endOfFirstPropertiesDocument(std::string_view text)
+{
+    char previousMark = 0; // Spring ignores a separator inside of a longer comment.
+    for (size_t begin = 0; begin < text.size();) {
+        const size_t end = std::min(text.find_first_of("\r\n", begin), text.size());
+        const std::string_view line = trimBlanks(text.substr(begin, end - begin));
+        if ((line == "#---" || line == "!---") && text[begin] == line[0] && previousMark != line[0])
+            return begin;
+        previousMark = line.empty() ? previousMark : line[0];
+        begin = end + 1;
+    }
+    return text.size();
+}
+
 ParsedConfig parsePropertiesFile(std::string_view text, const ParseLimits &, SourceEntry *outline)
 {
     ObjectBuilder object;

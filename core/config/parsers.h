@@ -26,6 +26,9 @@ using ParsedConfig = Result<ConfigValue, SyntaxError>;
 /// Returns the place after the string of TOML that begins at this quote.
 [[nodiscard]] std::size_t endOfTomlString(std::string_view text, std::size_t begin);
 
+/// Returns the place of the first `#---`, with which Spring begins another document of properties, or the text's size.
+[[nodiscard]] std::size_t endOfFirstPropertiesDocument(std::string_view text);
+
 /// Returns the first place from this one that is neither white space nor in a comment that begins with #.
 [[nodiscard]] std::size_t skipSpaceAndComments(std::string_view text, std::size_t place);
 
@@ -60,6 +63,16 @@ private:
 
 /// Returns the cause of the error for nesting beyond the limit.
 [[nodiscard]] std::string tooDeepCause(const ParseLimits &limits);
+
+[[nodiscard]] inline bool consistsOf(std::string_view text, std::string_view characters)
+{
+    return text.find_first_not_of(characters) == std::string_view::npos;
+}
+
+[[nodiscard]] inline bool hasAnyOf(std::string_view text, std::string_view characters)
+{
+    return text.find_first_of(characters) != std::string_view::npos;
+}
 
 /// Removes spaces and tabs at both ends.
 [[nodiscard]] std::string_view trimBlanks(std::string_view text);

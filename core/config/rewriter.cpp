@@ -4,6 +4,7 @@
 #include "config/rewriter.h"
 
 #include "config/difference.h"
+#include "config/parsers.h"
 #include "config/yamloutline.h"
 
 #include <algorithm>

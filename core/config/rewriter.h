@@ -94,7 +94,4 @@ private:
     std::optional<EditError> m_error;
 };
 
-/// Returns the place of the first `#---`, with which Spring begins another document of properties, or the text's size.
-[[nodiscard]] std::size_t endOfFirstPropertiesDocument(std::string_view text);
-
 } // namespace nesoi

@@ -76,17 +76,6 @@ SourceEntry withJoinedSections(SourceEntry file)
 
 } // namespace
 
-size_t endOfFirstPropertiesDocument(std::string_view text)
-{
-    const Splices lines(text);
-    for (size_t line = 0; line < text.size(); line = lines.nextLine(line)) {
-        const std::string_view mark = text.substr(line, 4);
-        if ((mark == "#---" || mark == "!---") && lines.blanksAfter(line + 4) == lines.lineEnd(line))
-            return line;
-    }
-    return text.size();
-}
-
 bool Rewriter::hasHeader(const SourceEntry &entry) const
 {
     return !isStatement(entry) && m_text.substr(entry.begin, 1) == "[" && entry.keyEnd > entry.begin;

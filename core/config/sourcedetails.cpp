@@ -18,23 +18,13 @@ namespace nesoi
 namespace
 {
 
-bool consistsOf(std::string_view text, std::string_view characters)
-{
-    return text.find_first_not_of(characters) == std::string_view::npos;
-}
-
-bool containsAnyOf(std::string_view text, std::string_view characters)
-{
-    return text.find_first_of(characters) != std::string_view::npos;
-}
-
 /// Returns whether a text has a character that some readers refuse, or count as a line break.
 bool hasOddCharacter(std::string_view text)
 {
     for (std::size_t i = 0; i < text.size(); ++i) {
         const std::string_view rest = text.substr(i, 3);
         const auto byte = static_cast<unsigned char>(text[i]);
-        if ((byte < ' ' && !containsAnyOf(rest.substr(0, 1), "\t\r\n")) || byte == 0x7F)
+        if ((byte < ' ' && !hasAnyOf(rest.substr(0, 1), "\t\r\n")) || byte == 0x7F)
             return true;
         if (byte >= 0xC2
             && ((rest >= "\u0080" && rest < "\u00A0") || rest == "\u2028" || rest == "\u2029" || rest == "\uFEFF"
@@ -61,20 +51,19 @@ bool isOrdinaryYamlString(std::string_view text, bool isInFlow)
         return false;
     if (text.front() == '"') {
         for (std::size_t at = text.find('\\'); at != std::string_view::npos; at = text.find('\\', at + 2)) {
-            if (!containsAnyOf(text.substr(at + 1, 1), "\\\"nrt"))
+            if (!hasAnyOf(text.substr(at + 1, 1), "\\\"nrt"))
                 return false;
         }
     }
-    if (containsAnyOf(text.substr(0, 1), "\"'"))
+    if (hasAnyOf(text.substr(0, 1), "\"'"))
         return true;
-    if (containsAnyOf(text, "\t") || containsAnyOf(text.substr(0, 1), "!&*?:[{")
-        || (isInFlow && containsAnyOf(text, ":?")))
+    if (hasAnyOf(text, "\t") || hasAnyOf(text.substr(0, 1), "!&*?:[{") || (isInFlow && hasAnyOf(text, ":?")))
         return false;
     std::string word(text.substr(0, 6));
     std::ranges::transform(word, word.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
     const std::initializer_list<std::string_view> special = {
         "y", "n", "yes", "no", "on", "off", "true", "false", "null", "~", "=", "<<", ".inf", "+.inf", "-.inf", ".nan"};
-    const bool mayBeNumberOrTime = containsAnyOf(text.substr(0, 1), "0123456789+-.")
+    const bool mayBeNumberOrTime = hasAnyOf(text.substr(0, 1), "0123456789+-.")
         && consistsOf(text, "0123456789abcdefABCDEFoxtTZ_.,:+- \r\n") && std::ranges::count(text, '.') < 2;
     return !mayBeNumberOrTime && std::ranges::find(special, word) == special.end();
 }
@@ -196,7 +185,7 @@ private:
         const bool isOrdinary = m_format == ConfigFormat::Json || value == "true" || value == "false" || value == "null"
             || isOrdinaryNumber(value)
             || (isYaml ? value == "~" || isOrdinaryYamlString(value, context.isInFlow)
-                       : containsAnyOf(value.substr(0, 1), "\"'"));
+                       : hasAnyOf(value.substr(0, 1), "\"'"));
         addPart(entry.valueBegin, entry.end, context, isOrdinary && isScalar);
     }
 
@@ -219,11 +208,10 @@ private:
             return addPart(begin, end, context, line == (isSection ? '[' + entry.key + ']' : entry.key));
 
         const std::string_view value = entry.valueIn(m_text);
-        const bool isQuoted
-            = value.size() >= 2 && containsAnyOf(value.substr(0, 1), "\"'") && value.back() == value.front();
+        const bool isQuoted = value.size() >= 2 && hasAnyOf(value.substr(0, 1), "\"'") && value.back() == value.front();
         const std::string_view content = isQuoted ? value.substr(1, value.size() - 2) : value;
-        const bool isVerbatim = !containsAnyOf(content, "\r\n") && !(isQuoted && containsAnyOf(content, "\\\"'"))
-            && !containsAnyOf(value.substr(0, 1), isQuoted ? "" : ";#\"'") && !containsAnyOf(entry.key, ":");
+        const bool isVerbatim = !hasAnyOf(content, "\r\n") && !(isQuoted && hasAnyOf(content, "\\\"'"))
+            && !hasAnyOf(value.substr(0, 1), isQuoted ? "" : ";#\"'") && !hasAnyOf(entry.key, ":");
         addPart(begin, end, context, isVerbatim);
         if (m_parts.back().meaning)
             return;
@@ -254,9 +242,9 @@ private:
             const std::string_view next = m_text.substr(begin, 1);
             if (consistsOf(next, punctuation())) {
                 ++m_position;
-                if (m_format == ConfigFormat::Json && containsAnyOf(next, "]}") && comma != std::string_view::npos)
+                if (m_format == ConfigFormat::Json && hasAnyOf(next, "]}") && comma != std::string_view::npos)
                     note(place, ",", comma, comma + 1);
-                comma = next == "," ? begin : containsAnyOf(next, "]}") ? std::string_view::npos : comma;
+                comma = next == "," ? begin : hasAnyOf(next, "]}") ? std::string_view::npos : comma;
                 continue;
             }
             const std::string_view gap = between(begin, end);
@@ -277,10 +265,10 @@ private:
             return;
         }
         const bool isProperties = m_format == ConfigFormat::Properties;
-        const bool isComment = containsAnyOf(text.substr(0, 1),
-                                             isProperties                        ? "#!"
-                                                 : m_format == ConfigFormat::Ini ? "#;"
-                                                                                 : "#");
+        const bool isComment = hasAnyOf(text.substr(0, 1),
+                                        isProperties                        ? "#!"
+                                            : m_format == ConfigFormat::Ini ? "#;"
+                                                                            : "#");
         if (isProperties && isComment && isDocumentSeparator(text)) {
             // It is an ordinary comment if it is indented, or next to another comment.
             const std::size_t line = beginOfLine(begin);
@@ -290,7 +278,7 @@ private:
             std::string meaning(between(line, m_position));
             for (const std::size_t neighbour : {previous, std::min(next, m_text.size())}) {
                 const std::string_view mark = trimBlanks(between(neighbour, endOfLine(neighbour))).substr(0, 1);
-                meaning.append("\n").append(containsAnyOf(mark, "#!") ? mark : "");
+                meaning.append("\n").append(hasAnyOf(mark, "#!") ? mark : "");
             }
             m_hasDocuments = true;
             return note(place, meaning, begin, m_position);
@@ -299,7 +287,7 @@ private:
             || text.starts_with("#include");
         const bool mayContinue = m_format == ConfigFormat::Ini && text.ends_with('\\');
         const bool isAttached
-            = m_format == ConfigFormat::Yaml && begin > 0 && !containsAnyOf(m_text.substr(begin - 1, 1), " \r\n");
+            = m_format == ConfigFormat::Yaml && begin > 0 && !hasAnyOf(m_text.substr(begin - 1, 1), " \r\n");
         if (!isComment || isDirective || mayContinue || isAttached || hasOddCharacter(text))
             note(place, text, begin, m_position);
     }

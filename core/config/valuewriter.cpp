@@ -4,6 +4,7 @@
 #include "config/valuewriter.h"
 
 #include "config/encoding.h"
+#include "config/parsers.h"
 
 #include <algorithm>
 #include <array>
@@ -17,16 +18,6 @@ namespace
 {
 
 constexpr std::string_view wordCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
-
-bool hasAnyOf(std::string_view text, std::string_view characters)
-{
-    return text.find_first_of(characters) != std::string_view::npos;
-}
-
-bool hasOnly(std::string_view text, std::string_view characters)
-{
-    return text.find_first_not_of(characters) == std::string_view::npos;
-}
 
 bool isAsciiByte(char c)
 {
@@ -53,9 +44,9 @@ bool isPlainYamlString(std::string_view text, bool isInFlow)
         return text.starts_with("./") || text.starts_with("../");
     if (!hasAnyOf(text.substr(0, 1), "0123456789"))
         return true;
-    const bool isVersion = hasOnly(text, "0123456789.:") && std::ranges::count(text, '.') > 1;
+    const bool isVersion = consistsOf(text, "0123456789.:") && std::ranges::count(text, '.') > 1;
     const bool hasBase = text.front() == '0' && hasAnyOf(text.substr(1, 1), "xXoObB");
-    return isVersion || !(hasBase || hasOnly(text, "0123456789_.:+-eE \ttTZ"));
+    return isVersion || !(hasBase || consistsOf(text, "0123456789_.:+-eE \ttTZ"));
 }
 
 /// Returns a number as YAML 1.1 needs it: with an exponent, it has a point, and the exponent has a sign.
@@ -211,7 +202,7 @@ std::string ValueWriter::key(std::string_view name, bool isInFlow) const
     if (m_format == ConfigFormat::Properties)
         return escaped(name, U" =:#!");
     if (m_format == ConfigFormat::Env || m_format == ConfigFormat::Ini
-        || (m_format == ConfigFormat::Toml && !name.empty() && hasOnly(name, wordCharacters)))
+        || (m_format == ConfigFormat::Toml && !name.empty() && consistsOf(name, wordCharacters)))
         return std::string(name);
     return string(ConfigValue::string(std::string(name)), isInFlow, {});
 }

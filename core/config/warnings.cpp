@@ -37,11 +37,6 @@ std::optional<ConfigValue> oldYamlBoolean(std::string_view text)
     return ConfigValue{ConfigValue::Type::Boolean, word < words.begin() + 6 ? "true" : "false"};
 }
 
-bool isMadeOf(std::string_view text, std::string_view characters)
-{
-    return text.find_first_not_of(characters) == std::string_view::npos;
-}
-
 /// Parses digits with underscores among them. Returns nothing if they are none, or too many.
 std::optional<std::uint64_t> parseOldYamlDigits(std::string_view text, int base)
 {
@@ -62,7 +57,7 @@ std::optional<std::uint64_t> parseOldYamlTime(std::string_view text)
         colon = text.find(':');
         const std::string_view part = text.substr(0, colon);
         const auto digit
-            = part.size() <= 2 && isMadeOf(part, "0123456789") ? parseOldYamlDigits(part, 10) : std::nullopt;
+            = part.size() <= 2 && consistsOf(part, "0123456789") ? parseOldYamlDigits(part, 10) : std::nullopt;
         number
             = digit && *digit < 60 && *number < UINT64_MAX / 61 ? std::optional(*number * 60 + *digit) : std::nullopt;
     }
@@ -83,9 +78,9 @@ std::optional<std::string> oldYamlNumber(std::string_view text)
     const std::size_t letter = std::min(text.find_first_of("eE", point), text.size());
     const std::string_view exponent = text.substr(letter);
     std::string fraction(text.substr(point, letter - point));
-    const bool hasExponent = exponent.size() > 2 && isMadeOf(exponent.substr(1, 1), "+-")
-        && isMadeOf(exponent.substr(2), "0123456789") && text.find(':') == std::string_view::npos;
-    if (!isMadeOf(fraction.substr(1), "0123456789_") || (!exponent.empty() && !hasExponent))
+    const bool hasExponent = exponent.size() > 2 && consistsOf(exponent.substr(1, 1), "+-")
+        && consistsOf(exponent.substr(2), "0123456789") && text.find(':') == std::string_view::npos;
+    if (!consistsOf(fraction.substr(1), "0123456789_") || (!exponent.empty() && !hasExponent))
         return std::nullopt;
     std::erase(fraction, '_');
     return asText(point == 0 ? 0 : parseOldYamlTime(text.substr(0, point)), fraction.append(exponent));
@@ -107,7 +102,7 @@ std::optional<ConfigValue> otherYamlReading(const ConfigValue &value)
     ConfigValue other
         = digits ? decimalOrString((text[0] == '-' ? "-" : "") + *digits) : ConfigValue::string(value.spelling);
     const bool isTooLong
-        = digits ? other.type != ConfigValue::Type::Number : number[0] != '0' && isMadeOf(number, "0123456789.");
+        = digits ? other.type != ConfigValue::Type::Number : number[0] != '0' && consistsOf(number, "0123456789.");
     return (isTooLong && firstDigit == 0) || haveSameValues(value, other) ? std::nullopt
                                                                           : std::optional(std::move(other));
 }
@@ -144,21 +139,6 @@ bool isSpringProfile(const ConfigValue &document)
         || (profiles && profiles->type != ConfigValue::Type::Object);
 }
 
-/// Returns the place of the line with which Spring begins another document of properties. between: has only comments.
-std::optional<std::size_t> findDocumentSeparator(std::string_view between)
-{
-    char previousMark = 0; // Spring ignores a separator inside of a longer comment.
-    for (std::size_t begin = 0; begin < between.size();) {
-        const std::size_t end = std::min(between.find_first_of("\r\n", begin), between.size());
-        const std::string_view line = trimBlanks(between.substr(begin, end - begin));
-        if ((line == "#---" || line == "!---") && between[begin] == line[0] && previousMark != line[0])
-            return begin;
-        previousMark = line.empty() ? previousMark : line[0];
-        begin = end + 1;
-    }
-    return std::nullopt;
-}
-
 bool hasNoBreakSpaceAtEdge(std::string_view text)
 {
     return text.starts_with(noBreakSpace) || text.ends_with(noBreakSpace);
@@ -181,8 +161,7 @@ public:
             checkDocuments();
             checkYamlValues(m_source.values);
             checkYamlKeys(m_source.outline);
-        } else if (m_file.format == ConfigFormat::Properties || m_file.format == ConfigFormat::Env
-                   || m_file.format == ConfigFormat::Ini) {
+        } else if (hasOnlyStringValues(m_file.format)) {
             if (encodingName(m_file.encoding).ends_with("-bom"))
                 add(Kind::ByteOrderMark, 1);
             checkSection(m_source.outline);
@@ -308,10 +287,10 @@ private:
     {
         if (m_file.format != ConfigFormat::Properties)
             return false;
-        const auto separator = findDocumentSeparator(m_text.substr(begin, end - begin));
-        if (separator && !m_counts.contains(Kind::Profiles))
-            add(Kind::Profiles, lineAt(begin + *separator));
-        return separator.has_value();
+        const std::size_t separator = begin + endOfFirstPropertiesDocument(m_text.substr(begin, end - begin));
+        if (separator < end && !m_counts.contains(Kind::Profiles))
+            add(Kind::Profiles, lineAt(separator));
+        return separator < end;
     }
 
     void checkEntry(const SourceEntry &entry)
@@ -328,7 +307,8 @@ private:
                 add(Kind::NotLatin1, lineAt(entry.begin));
             return;
         }
-        const bool isQuoted = value.size() > 1 && isMadeOf(value.substr(0, 1), "\"'") && value.back() == value.front();
+        const bool isQuoted
+            = value.size() > 1 && consistsOf(value.substr(0, 1), "\"'") && value.back() == value.front();
         if (isQuoted)
             return;
         const bool isEnv = m_file.format == ConfigFormat::Env;
@@ -341,7 +321,7 @@ private:
                 add(Kind::Backticks, lineAt(entry.begin));
         } else if (const auto comment = findCutComment(entry)) {
             add(Kind::CutComment, lineAt(*comment));
-        } else if (isEnv && value.find('#') != std::string_view::npos && !isMadeOf(value.substr(0, 1), "\"'")) {
+        } else if (isEnv && value.find('#') != std::string_view::npos && !consistsOf(value.substr(0, 1), "\"'")) {
             add(Kind::KeptComment, lineAt(entry.begin));
         } else if (firstLine.ends_with('\\') && !isWindowsFolder) {
             add(Kind::ContinuedLine, lineAt(entry.valueBegin));
@@ -353,14 +333,15 @@ private:
     {
         const std::string_view marks = m_file.format == ConfigFormat::Env ? "#" : ";#";
         const std::size_t next = m_text.find_first_not_of(" \t", entry.end);
-        if (next != std::string_view::npos && isMadeOf(m_text.substr(next, 1), marks))
+        if (next != std::string_view::npos && consistsOf(m_text.substr(next, 1), marks))
             return next;
         bool followsText = false;
         for (std::size_t i = entry.valueBegin; m_file.format == ConfigFormat::Ini && i < entry.end; ++i) {
             const char c = m_text[i];
             if (marks.find(c) != std::string_view::npos && i > entry.valueBegin && !followsText)
                 i = std::min(m_text.find_first_of("\r\n", i), entry.end); // All readers skip a line of comment.
-            else if (marks.find(c) != std::string_view::npos && followsText && isMadeOf(m_text.substr(i - 1, 1), " \t"))
+            else if (marks.find(c) != std::string_view::npos && followsText
+                     && consistsOf(m_text.substr(i - 1, 1), " \t"))
                 return i;
             else if (c != ' ' && c != '\t')
                 followsText = c != '\r' && c != '\n';

@@ -262,9 +262,7 @@ std::optional<Problem> findViolations(const JsonSchema &schema, const ResourcePa
         return Problem{422, "check-unfinished", subject + " cannot be read by this node: write it again."};
 
     const ConfigFormat format = formatOfApplication(*application);
-    ApplicationCheck check{schema, budget,
-                           format == ConfigFormat::Env || format == ConfigFormat::Properties
-                               || format == ConfigFormat::Ini};
+    ApplicationCheck check{schema, budget, hasOnlyStringValues(format)};
     check.run(*application);
     if (!check.violations.isEmpty()) {
         Problem problem = check.violations.toProblem(422, "schema-violation", subject + " violates the schema");

@@ -25,7 +25,7 @@ class RandomEdits
 public:
     RandomEdits(ConfigFormat format, Encoding encoding, std::uint32_t seed)
         : m_format(format)
-        , m_isFlat(format == ConfigFormat::Properties || format == ConfigFormat::Env || format == ConfigFormat::Ini)
+        , m_isFlat(hasOnlyStringValues(format))
         , m_hasEscapes(format != ConfigFormat::Env && format != ConfigFormat::Ini)
         , m_isLatin1(encoding == Encoding::Latin1)
         , m_random(seed)
