@@ -243,7 +243,7 @@ private Q_SLOTS:
         QCOMPARE(client.put("/app/z/web-hooks/h", hookBody("h", receiver.url("/ok?z"))).status, 201);
         QCOMPARE(client.get("/web-hooks").status, 200);
         FuturePeer peer;
-        QVERIFY(peer.send(node, {record("/app/a/schema", R"("$schema": "https://json-schema.org/v2",)")}));
+        QVERIFY(peer.send(node, {record("/app/a/schema", "\"$schema\": \"https://json-schema.org/v2\",")}));
         QTRY_COMPARE(client.get("/app/a/schema").status, 200);
 
         const RawResponse refusal = client.put("/app/a", applicationBody("a"));
