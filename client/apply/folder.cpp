@@ -194,9 +194,9 @@ void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool is
     }
     FolderFile merged{.path = file.path + " + " + later.path, .format = isSchema ? ConfigFormat::Json : file.format};
     if (file.isValid() && later.isValid()) {
-        Result<std::string, Error> bytes = isSchema ? mergeSchemas(file, later) : mergeConfigs(file, later);
+        const Result<std::string, Error> bytes = isSchema ? mergeSchemas(file, later) : mergeConfigs(file, later);
         if (bytes)
-            merged.bytes = *std::move(bytes);
+            merged.bytes = *bytes;
         parseFolderFile(folder, merged, bytes ? std::nullopt : std::optional(bytes.error()));
     }
     merged.sources = std::exchange(file.sources, {});

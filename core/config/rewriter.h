@@ -76,7 +76,7 @@ private:
     [[nodiscard]] std::size_t columnOf(const SourceEntry &entry) const;
 
     // rewritetable.cpp: TOML, properties, env and INI
-    void rewriteTable(const Change &change, bool isRoot);
+    void rewriteTable(const Change &given, bool isRoot);
     bool rewriteTableEntry(const Change &change);
     void rewriteStatement(const Change &change);
     void addStatements(const Change &table, const EntryPlan::Values &members, const SourceEntry *previous, bool isRoot);
