@@ -182,8 +182,11 @@ private:
         addPart(entry.tagBegin, entry.valueBegin, context, false);
         if (!isScalar && entry.form != Form::Alias)
             return;
-        const bool isOrdinary = m_format == ConfigFormat::Json || value == "true" || value == "false" || value == "null"
-            || isOrdinaryNumber(value)
+        // Among the values, a number with too many digits equals the string of these digits.
+        const bool isLongNumber
+            = hasAnyOf(value.substr(0, 1), "-0123456789") && decimalOrString(value).type == ConfigValue::Type::String;
+        const bool isOrdinary = (m_format == ConfigFormat::Json && !isLongNumber) || value == "true" || value == "false"
+            || value == "null" || isOrdinaryNumber(value)
             || (isYaml ? value == "~" || isOrdinaryYamlString(value, context.isInFlow)
                        : hasAnyOf(value.substr(0, 1), "\"'"));
         addPart(entry.valueBegin, entry.end, context, isOrdinary && isScalar);

@@ -68,6 +68,12 @@ class FileComparisonTest : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aLongNumberDiffersFromItsString()
+    {
+        QCOMPARE(compare(ConfigFormat::Json, "[12345678901234567890123]", "[\"12345678901234567890123\"]"),
+                 "-[12345678901234567890123] | +[\"12345678901234567890123\"]");
+    }
+
     void commentsAndLayoutAreNoChange();
     void ordinaryChangesAreShownOnlyByKey();
     void whatTheValuesDoNotTellIsShownAsLines();
