@@ -65,10 +65,35 @@ private:
                 else
                     addForElement(next, *schema, static_cast<std::size_t>(&child - value.children.data()));
             }
+            addForDottedKey(next, schemas, child.key);
             next.erase(nullptr);
             if (!next.empty())
                 visit(child, next);
         }
+    }
+
+    /// For Spring, `db.password` is the same setting as `password` below `db`. Adds the subschemas of that path.
+    void addForDottedKey(Subschemas &result, const Subschemas &start, std::string_view key)
+    {
+        const auto namesFirstPart = [key](const ConfigValue *schema) {
+            return schema->at("properties").find(key.substr(0, key.find('.'))) != nullptr;
+        };
+        if (key.find('.') == std::string_view::npos || std::ranges::none_of(start, namesFirstPart))
+            return;
+        const Subschemas *schemas = &start;
+        for (std::size_t begin = 0; begin < key.size() && !schemas->empty();) {
+            const std::size_t end = std::min(key.find('.', begin), key.size());
+            Subschemas next;
+            for (const ConfigValue *schema : *schemas) {
+                if (hidesValue(*schema))
+                    result.insert(schema);
+                addForMember(next, *schema, key.substr(begin, end - begin));
+            }
+            next.erase(nullptr);
+            schemas = &expanded(next);
+            begin = end + 1;
+        }
+        result.insert(schemas->begin(), schemas->end());
     }
 
     /// Returns these subschemas with all that they apply to the same value.

@@ -49,6 +49,13 @@ private Q_SLOTS:
             QCOMPARE(marked("[1, 2]", schema), "2");
     }
 
+    void aMarkCountsForADottedKey()
+    {
+        QCOMPARE(marked("{db.conn: 1, db.host: 2, keys.a.b: 3}",
+                        "properties: {db: {properties: {conn: {writeOnly: true}}}, keys: {writeOnly: true}}"),
+                 "1 3");
+    }
+
     void aMarkCountsInEachDocumentOfAFile()
     {
         QCOMPARE(marked("a: 1\nb: 2\n---\na: 3\n", "properties: {a: {writeOnly: true}}"), "1 3");
