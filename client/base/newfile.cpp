@@ -36,8 +36,11 @@ ConfigFormat formatOfNewFile(const std::string &file, std::string_view bytes, co
     const std::optional<EffectiveFile> present = effectiveFile(current);
     if (isNamelessFile(file))
         return present ? present->storedFormat : ConfigFormat::Json;
-    const bool fits = present && parseConfig(present->storedFormat, decodeText(bytes).text).ok();
-    return fits ? present->storedFormat : ConfigFormat::Text;
+    if (!present)
+        return ConfigFormat::Text;
+    // Almost any text is valid YAML: a single string.
+    const Result<ConfigValue, SyntaxError> values = parseConfig(present->storedFormat, decodeText(bytes).text);
+    return values && values->type != ConfigValue::Type::String ? present->storedFormat : ConfigFormat::Text;
 }
 
 std::string describeLostKeys(const std::string &file, std::string_view bytes, const ConfigValue &current)
