@@ -144,19 +144,28 @@ bool ValueWriter::canUseSpelling(const ConfigValue &value, bool isInFlow) const
         && (!isInFlow || hasAnyOf(scalar.substr(0, 1), "\"'") || (!scalar.empty() && !hasAnyOf(scalar, ",[]{}")));
 }
 
-std::string ValueWriter::envString(std::string_view text, char quote) const
+/// expands: the old value used `${NAME}`, so these stay in a form that shells and dotenv expand.
+std::string ValueWriter::envString(std::string_view text, char quote, bool expands) const
 {
-    const auto isPlain = [](const char &c) {
-        return !isAsciiByte(c) || hasAnyOf({&c, 1}, wordCharacters) || hasAnyOf({&c, 1}, "./:@,+=%");
-    };
-    if (quote == '\0' && std::ranges::all_of(text, isPlain) && !needsEscapes(text))
+    bool isPlain = quote == '\0' && !needsEscapes(text);
+    bool hasVariable = false;
+    std::string inQuotes = "\"";
+    for (size_t i = 0; i < text.size(); ++i) {
+        const bool isVariable = expands && text.substr(i, 2) == "${";
+        const size_t end = isVariable ? text.find_first_not_of(wordCharacters, i + 2) : std::string_view::npos;
+        const std::string_view c = text.substr(i, 1);
+        if (end != std::string_view::npos && text[end] == '}') {
+            inQuotes += text.substr(i, end + 1 - i);
+            hasVariable = true;
+            i = end;
+        } else {
+            isPlain = isPlain && (!isAsciiByte(text[i]) || hasAnyOf(c, wordCharacters) || hasAnyOf(c, "./:@,+=%"));
+            inQuotes.append(hasAnyOf(c, "\"\\$`\r") ? "\\" : "").append(c == "\r" ? "r" : c);
+        }
+    }
+    if (isPlain)
         return std::string(text);
-    if (quote != '"' && !hasAnyOf(text, "'\r"))
-        return '\'' + std::string(text) + '\'';
-    std::string out;
-    for (const char &c : text)
-        out.append(hasAnyOf({&c, 1}, "\"\\$`\r") ? "\\" : "").push_back(c == '\r' ? 'r' : c);
-    return '"' + out + '"';
+    return quote == '"' || hasVariable || hasAnyOf(text, "'\r") ? inQuotes + '"' : '\'' + std::string(text) + '\'';
 }
 
 /// Many readers of INI keep quotes, so a value gets them only if it had them or needs them.
@@ -177,7 +186,9 @@ std::string ValueWriter::string(const ConfigValue &value, bool isInFlow, std::st
     const std::string &text = value.text;
     const char quote = hasAnyOf(replaced.substr(0, 1), "\"'") ? replaced.front() : '\0';
     if (m_format == ConfigFormat::Env)
-        return envString(text, quote);
+        return envString(text, quote,
+                         quote != '\'' && replaced.find("${") != std::string_view::npos
+                             && replaced.find("\\${") == std::string_view::npos);
     if (m_format == ConfigFormat::Ini)
         return iniString(value, quote);
     if (m_format == ConfigFormat::Properties)

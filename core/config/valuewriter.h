@@ -56,7 +56,7 @@ private:
     [[nodiscard]] bool readsAs(const std::string &statement, const ConfigValue &value) const;
     [[nodiscard]] bool canUseSpelling(const ConfigValue &value, bool isInFlow) const;
     [[nodiscard]] std::string string(const ConfigValue &value, bool isInFlow, std::string_view replaced) const;
-    [[nodiscard]] std::string envString(std::string_view text, char quote) const;
+    [[nodiscard]] std::string envString(std::string_view text, char quote, bool expands) const;
     [[nodiscard]] std::string iniString(const ConfigValue &value, char quote) const;
 
     ConfigFormat m_format;

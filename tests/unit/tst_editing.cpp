@@ -99,6 +99,8 @@ void TestEditing::changesOnlyTheValues_data()
     add("properties", "before a profile", "a=1\n#---\nb=2\n", R"({"c":3})", "a=1\nc=3\n#---\nb=2\n");
     add("env", "quotes", "export A=\"1\" # one\nexport B=2\n", R"({"A":"$x","B":"a b","C":80})",
         "export A=\"\\$x\" # one\nexport B='a b'\nexport C=80\n");
+    add("env", "variables", "A=\"${H}/x\"\nB=${H}\nC=1\n", R"({"A":"${H}/$y","B":"${H}/y","C":"${H}"})",
+        "A=\"${H}/\\$y\"\nB=${H}/y\nC='${H}'\n");
     add("env", "repeated key", "A=1\nB=2\nA=3\nB=4\n", R"({"A":5,"B":null})", "A=1\nA=5\n");
     add("ini", "sections", "[a]\n  x=1 ; one\n[b]\ny = \"2\"\n[a]\n  z=3\n",
         R"({"r":1,"a":{"x":"p q","n":4},"b":{"y":5},"c":{"k":"v"}})",
