@@ -6,11 +6,13 @@
 #include "config/difference.h"
 #include "config/encoding.h"
 #include "config/entryplan.h"
+#include "config/filepatch.h"
 #include "config/parsers.h"
 #include "config/rewriter.h"
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace nesoi
@@ -129,12 +131,12 @@ size_t mostIndentation(const ConfigValue &value, size_t lead)
 }
 
 Result<EditedFile, EditError> rewriteFile(const ConfigFile &file, const ParsedSource &source, const ConfigValue &wanted,
-                                          const ParseLimits &limits, bool allowsBlockScalars)
+                                          const ParseLimits &limits, const WriterOptions &options)
 {
     using Cause = EditError::Cause;
     ConfigFile edited{file.format, file.encoding, wanted.text};
     if (file.format != ConfigFormat::Text) {
-        auto text = Rewriter(file, source.outline, allowsBlockScalars).rewrite(source.outline, source.values, wanted);
+        auto text = Rewriter(file, source.outline, options).rewrite(source.outline, source.values, wanted);
         if (!text)
             return editError(file.format, text.error().cause, text.error().key);
         edited.text = *std::move(text);
@@ -166,6 +168,14 @@ void forgetSpelling(ConfigValue &value)
     std::ranges::for_each(value.children, forgetSpelling);
 }
 
+void collectPlainKeys(const SourceEntry &entry, std::string_view text, std::set<std::string, std::less<>> &keys)
+{
+    if (!entry.key.empty() && text.substr(entry.begin, entry.keyEnd - entry.begin) == entry.key)
+        keys.insert(entry.key);
+    for (const SourceEntry &child : entry.children)
+        collectPlainKeys(child, text, keys);
+}
+
 /// Returns the documents of a file that are not empty.
 std::vector<ConfigValue *> documentsOf(ConfigValue &values, const SourceEntry &outline)
 {
@@ -180,7 +190,7 @@ std::vector<ConfigValue *> documentsOf(ConfigValue &values, const SourceEntry &o
 }
 
 Result<EditedFile, EditError> editSource(const ConfigFile &file, ParsedSource source, ConfigValue wanted,
-                                         const ParseLimits &limits)
+                                         const ParseLimits &limits, WriterOptions options = {})
 {
     if (const auto path = fitToFormat(file.format, wanted, 0); !path.empty()) {
         std::string key;
@@ -193,9 +203,11 @@ Result<EditedFile, EditError> editSource(const ConfigFile &file, ParsedSource so
     if (mostIndentation(wanted, widestLead(file, source.outline)) > 2 * maxFileDocumentBytes + 16 * file.text.size())
         return EditError{.detail
                          = "The file has too many values for the depth of its indentation. Store it as a whole."};
-    auto edited = rewriteFile(file, source, wanted, limits, true);
-    return edited || file.format != ConfigFormat::Yaml ? std::move(edited)
-                                                       : rewriteFile(file, source, wanted, limits, false);
+    auto edited = rewriteFile(file, source, wanted, limits, options);
+    if (edited || file.format != ConfigFormat::Yaml)
+        return edited;
+    options.allowsBlockScalars = false;
+    return rewriteFile(file, source, wanted, limits, options);
 }
 
 } // namespace
@@ -235,11 +247,16 @@ Result<ConfigFile, EditError> mergeFiles(const ConfigFile &base, const ConfigFil
         return base;
     ConfigValue wanted = source->values;
     const auto targets = documentsOf(wanted, source->outline);
-    applyMergePatch(!targets.empty()              ? *targets.front()
-                        : wanted.children.empty() ? wanted
-                                                  : wanted.children.front(),
-                    *patches.front());
-    auto edited = editSource(first, *std::move(source), std::move(wanted), {});
+    ConfigValue &target = !targets.empty() ? *targets.front()
+        : wanted.children.empty()          ? wanted
+                                           : wanted.children.front();
+    if (auto error
+        = applyFilePatch({base.format, target, source->outline}, {patch.format, *patches.front(), changes->outline}))
+        return *std::move(error);
+    WriterOptions options;
+    if (base.format == ConfigFormat::Yaml && patch.format == ConfigFormat::Yaml)
+        collectPlainKeys(changes->outline, patch.text, options.plainKeys);
+    auto edited = editSource(first, *std::move(source), std::move(wanted), {}, std::move(options));
     if (!edited)
         return edited.error();
     edited->file.text += base.text.substr(first.text.size());

@@ -33,11 +33,11 @@ std::string indentationUnit(ConfigFormat format, const SourceEntry &outline, con
 
 } // namespace
 
-Rewriter::Rewriter(const ConfigFile &file, const SourceEntry &outline, bool allowsBlockScalars)
+Rewriter::Rewriter(const ConfigFile &file, const SourceEntry &outline, const WriterOptions &options)
     : m_format(file.format)
     , m_text(file.text)
     , m_splices(m_text)
-    , m_writer(file, indentationUnit(m_format, outline, m_splices), allowsBlockScalars)
+    , m_writer(file, indentationUnit(m_format, outline, m_splices), options)
     , m_firstDocumentEnd(m_format == ConfigFormat::Properties ? endOfFirstPropertiesDocument(m_text) : m_text.size())
 {
 }

@@ -26,8 +26,8 @@ namespace nesoi
 class Rewriter
 {
 public:
-    /// The file must outlive this object.
-    Rewriter(const ConfigFile &file, const SourceEntry &outline, bool allowsBlockScalars);
+    /// The file and the options must outlive this object.
+    Rewriter(const ConfigFile &file, const SourceEntry &outline, const WriterOptions &options);
 
     /// An error has no detail yet.
     [[nodiscard]] Result<std::string, EditError> rewrite(const SourceEntry &outline, const ConfigValue &before,

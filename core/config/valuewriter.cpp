@@ -76,11 +76,11 @@ std::string tagOfSpelling(const ConfigValue &value)
 
 } // namespace
 
-ValueWriter::ValueWriter(const ConfigFile &file, std::string unit, bool allowsBlockScalars)
+ValueWriter::ValueWriter(const ConfigFile &file, std::string unit, const WriterOptions &options)
     : m_format(file.format)
     , m_lastCharacter(file.encoding == Encoding::Latin1 ? 0xFF : 0x10FFFF)
     , m_unit(std::move(unit))
-    , m_allowsBlockScalars(allowsBlockScalars)
+    , m_options(options)
 {
     // Java reads properties as Latin-1 or as UTF-8. ASCII is the same in both.
     if (m_format == ConfigFormat::Properties && std::ranges::all_of(file.text, isAsciiByte))
@@ -212,7 +212,9 @@ std::string ValueWriter::key(std::string_view name, bool isInFlow) const
 {
     if (m_format == ConfigFormat::Properties)
         return escaped(name, U" =:#!");
-    if (m_format == ConfigFormat::Env || m_format == ConfigFormat::Ini
+    const bool staysPlain
+        = m_options.plainKeys.contains(name) && !needsEscapes(name) && !(isInFlow && hasAnyOf(name, ",[]{}"));
+    if (staysPlain || m_format == ConfigFormat::Env || m_format == ConfigFormat::Ini
         || (m_format == ConfigFormat::Toml && !name.empty() && consistsOf(name, wordCharacters)))
         return std::string(name);
     return string(ConfigValue::string(std::string(name)), isInFlow, {});
@@ -291,7 +293,7 @@ ValueWriter::Block ValueWriter::block(const ConfigValue &value, size_t column, b
     const std::string_view model = value.spelling.empty()
         ? replaced
         : std::string_view(value.spelling).substr(std::min(tag.size(), value.spelling.size()));
-    if (!m_allowsBlockScalars || value.type != ConfigValue::Type::String || !hasAnyOf(model.substr(0, 1), "|>")
+    if (!m_options.allowsBlockScalars || value.type != ConfigValue::Type::String || !hasAnyOf(model.substr(0, 1), "|>")
         || body.empty() || hasAnyOf(body.substr(0, 1), " \t\n") || body.ends_with('\n') || needsEscapes(body, U"\t\n"))
         return {this->value(value, false, replaced)};
     std::string lines;

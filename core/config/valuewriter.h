@@ -7,20 +7,26 @@
 #include "config/value.h"
 
 #include <cstddef>
+#include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
 namespace nesoi
 {
 
+struct WriterOptions {
+    bool allowsBlockScalars = true; ///< YAML's `|`, which takes in deeply indented comments after it.
+    std::set<std::string, std::less<>> plainKeys{}; ///< Get no quotes, as in their source: `404` stays a number.
+};
+
 /// Writes keys and values for one file, so that the usual readers of its format agree on them. Lines end with '\n'.
 class ValueWriter
 {
 public:
-    /// unit: one level of indentation. allowsBlockScalars: YAML's `|`, which takes in deeply indented comments after
-    /// it.
-    ValueWriter(const ConfigFile &file, std::string unit, bool allowsBlockScalars);
+    /// unit: one level of indentation. options: must outlive this object.
+    ValueWriter(const ConfigFile &file, std::string unit, const WriterOptions &options);
 
     [[nodiscard]] std::string key(std::string_view name, bool isInFlow = false) const;
     /// Returns a value without lines of its own: a scalar, or a collection in brackets.
@@ -62,7 +68,7 @@ private:
     ConfigFormat m_format;
     char32_t m_lastCharacter; ///< Higher ones need an escape.
     std::string m_unit;
-    bool m_allowsBlockScalars;
+    const WriterOptions &m_options;
 };
 
 } // namespace nesoi

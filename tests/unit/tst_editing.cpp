@@ -49,6 +49,8 @@ private Q_SLOTS:
     void mergesFiles_data();
     void mergesFiles();
     void refusesAPatchWithProfiles();
+    void refusesAMisleadingPatch_data();
+    void refusesAMisleadingPatch();
     void keepsLatin1();
     void doesNotMultiplyIndentation();
 };
@@ -160,6 +162,9 @@ void TestEditing::mergesFiles_data()
     add("env", "expansion", "# base\nURL=x\nDEBUG=1\n", "URL=pg://${HOST}/x\nDEBUG\n", "# base\nURL=pg://${HOST}/x\n");
     add("toml", "date", "a = \"x\"\n", "a = 2026-01-02\nb = 0xFF\n", "a = 2026-01-02\nb = 0xFF\n");
     add("properties", "profiles", "a=1\n#---\nb=2\n", "b=3\n", "a=1\nb=3\n#---\nb=2\n");
+    add("yaml", "keys", "codes:\n  404: a\n", "codes:\n  500: b\n  '501': c\n",
+        "codes:\n  404: a\n  500: b\n  \"501\": c\n");
+    add("ini", "flags", "[d]\nold\nport=1\n", "[d]\nold\nport\nnew\n", "[d]\nold\nnew\n");
     add("text", "whole", "a\n", "b\n", "b\n");
 }
 
@@ -177,6 +182,28 @@ void TestEditing::refusesAPatchWithProfiles()
 {
     const auto merged = mergeFiles(fileOf("yaml", "a: 1\n"), fileOf("yaml", "a: 2\n---\na: 3\n"));
     QVERIFY(!merged && merged.error().cause == EditError::Cause::Documents);
+}
+
+void TestEditing::refusesAMisleadingPatch_data()
+{
+    addColumns();
+    add("yaml", "dotted key", "server:\n  port: 1\n", "server.port: 2\n", "server.port");
+    add("yaml", "nested key", "db.debug: true\n", "db:\n  debug: null\n", "db.debug");
+    add("yaml", "commented out", "server:\n  port: 1\n", "server:\n#  port: 2\n", "server");
+    add("yaml", "tag", "password: a\n", "password: !x7Tq\n", "password");
+    add("ini", "repeated in the patch", "[p]\ne=curl\n", "[p]\ne=gd\ne=intl\n", "p.e");
+    add("ini", "repeated in the base", "[p]\ne=curl\ne=gd\n", "[p]\ne=gd\n", "p.e");
+}
+
+void TestEditing::refusesAMisleadingPatch()
+{
+    QFETCH(QByteArray, format);
+    QFETCH(QByteArray, text);
+    QFETCH(QByteArray, patch);
+    QFETCH(QByteArray, expected);
+    const auto merged = mergeFiles(fileOf(format, text), fileOf(format, patch));
+    QVERIFY(!merged);
+    QCOMPARE(QByteArray::fromStdString(merged.error().key), expected);
 }
 
 void TestEditing::keepsLatin1()
