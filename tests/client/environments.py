@@ -109,7 +109,7 @@ class Environments(LayersTest):
 
 class FolderWarnings(LayersTest):
     def test_each_warning_is_printed_once_with_the_line_of_its_own_file(self):
-        self.write({"base/shop.yaml": "old: 1\ndb: x\nmin: 010\n", "prod/shop.yaml": "old: null\n\n\n\ndb: !x7Tq\n"})
+        self.write({"base/shop.yaml": "old: 1\ndb: x\nmin: 010\n", "prod/shop.yaml": "old: null\n\n\n\ndb: off\n"})
         for code, command in (1, "diff"), (0, "apply"), (0, "diff"):
             warnings = [line for line in self.run_with(code, command, "base prod").splitlines() if "Warning" in line]
             self.assertEqual(len(warnings), 2, warnings)

@@ -33,6 +33,9 @@ class Slips(RunTest):
                     log = self.shell(f"nesoi {command} {name}").stderr
                     self.assertEqual((self.stored(), "loses its keys" in log), (expected, bool(warning)))
                     self.assertIn(warning, log)
+        put_file(self.node, b"a: 1\n", "yaml")
+        self.assertIn("loses its keys", self.shell("nesoi put /app/shop/config web.conf").stderr)
+        self.assertEqual(self.stored(), ("text", "\ngzip on;\n"))  # YAML would fold it into one line.
         self.shell("nesoi put /app/new/config web.env.new")
         self.assertEqual(self.node.get("/app/new")["config"], "A=2\n")
 

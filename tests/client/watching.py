@@ -31,9 +31,10 @@ class Watching(ClientTest):
     def test_a_command_gets_files_and_deletions(self):
         client = self.start_client(self.node, "watch", CONFIG, "--", "sh", "-c", 'echo "$WATCH_EVENT<$(od -An -tx1)>"')
         client.await_output("changed< 31 0a>")
-        for text, shown in [("\x1b\r\n", "changed< 1b 0d 0a>"), ("", "changed<>")]:
-            self.call(self.node, "put", CONFIG, "--format", "text", text=text)
-            client.await_output(shown)
+        self.call(self.node, "put", CONFIG, "--format", "text", text="\x1b\r\n")
+        client.await_output("changed< 1b 0d 0a>")
+        self.call(self.node, "put", CONFIG, "/dev/null", "--format", "text")
+        client.await_output("changed<>")
         self.node.request("DELETE", SHOP)
         client.await_output("deleted<>")
 
