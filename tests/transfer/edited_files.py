@@ -104,11 +104,11 @@ class EditedFiles(TransferTest):
                    self.nested_patch, lambda files: map(json.loads, files))
 
     def test_yaml_with_pyyaml(self) -> None:
-        start = "# kept\nssl: off\nmode: 0644\nk0:\n  k1: 'x'\n  k2: |\n    y\n  on: 1_000\nk1: {k3: a}\nk2:\n- b\nk3: c"
+        start = "# kept\nssl: off\nm: 0644\nk0:\n  k1: 'x'\n  k2: |\n    y\n  on: 1_000\nk1: {k3: a}\nk2:\n- b\nk3: c"
         self.check("yaml", start, self.nested_patch, lambda files: map(yaml.safe_load, files))
 
     def test_toml_with_tomllib(self) -> None:
-        start = "# kept\nday = 2026-01-02\nk0.k1 = 'x'\nk1 = { k2.a = 1 }\n[k2]\nk3 = 1\n[[k3]]\na = 1\n[k4.k5]\nb = 2\n"
+        start = "# kept\nd = 2026-01-02\nk0.k1 = 'x'\nk1 = { k2.a = 1 }\n[k2]\nk3 = 1\n[[k3]]\na = 1\n[k4.k5]\nb = 2\n"
         self.check("toml", start, self.nested_patch, lambda files: (tomllib.loads(data.decode()) for data in files))
 
     def test_ini_with_configparser(self) -> None:

@@ -237,14 +237,13 @@ public:
         }
         m_result.m_valueCount = int(m_result.m_changes.size());
         compareLines();
-        m_result.m_hasLayout = m_layout.isSecret || (m_hasLayout && m_result.m_versions.version(Before).exists);
+        m_result.m_hasLayout
+            = m_layout.isSecret || (m_hasLayout && m_result.m_versions.version(VersionPair::Before).exists);
         if (m_result.m_hasLayout)
             m_result.m_changes.append(m_layout);
     }
 
 private:
-    using enum VersionPair::Side;
-
     void findRepeatedKeys(FileMap &file, const ConfigValue *values, const ConfigValue *section = nullptr)
     {
         for (size_t i = 0; values && i < values->children.size(); ++i) {
