@@ -9,6 +9,7 @@
 #include <fnmatch.h>
 
 #include <cstddef>
+#include <map>
 
 namespace nesoi
 {

@@ -7,6 +7,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
+#include <random>
 #include <utility>
 
 namespace nesoi
@@ -86,11 +88,36 @@ void ConfigValue::remove(std::string_view name)
         std::erase_if(children, [name](const ConfigValue &member) { return member.key == name; });
 }
 
+std::size_t ObjectBuilder::slotOf(std::string_view key) const
+{
+    // The author of a file must not be able to choose keys that collide.
+    static const std::uint64_t seed = (std::uint64_t(std::random_device()()) << 32U) | std::random_device()();
+    std::uint64_t hash = seed;
+    for (const char byte : key) {
+        hash = (hash ^ static_cast<unsigned char>(byte)) * 0x9E3779B97F4A7C15U;
+        hash ^= hash >> 32U;
+    }
+    std::size_t slot = hash % m_slots.size();
+    while (m_slots[slot] != 0 && m_object.children[m_slots[slot] - 1].key != key)
+        slot = (slot + 1) % m_slots.size();
+    return slot;
+}
+
 void ObjectBuilder::set(std::string key, ConfigValue value)
 {
-    const auto [place, isNew] = m_places.try_emplace(key, m_object.children.size());
+    std::vector<ConfigValue> &members = m_object.children;
+    if (members.size() * 2 >= m_slots.size()) {
+        m_slots.assign(std::max<std::size_t>(16, members.size() * 4), 0);
+        for (std::uint32_t place = 1; place <= members.size(); ++place)
+            m_slots[slotOf(members[place - 1].key)] = place;
+    }
+    std::uint32_t &place = m_slots[slotOf(key)];
+    if (place == 0) {
+        members.emplace_back();
+        place = static_cast<std::uint32_t>(members.size());
+    }
     value.key = std::move(key);
-    (isNew ? m_object.children.emplace_back() : m_object.children[place->second]) = std::move(value);
+    members[place - 1] = std::move(value);
 }
 
 std::string printCompact(const ConfigValue &value)

@@ -5,7 +5,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,18 +38,21 @@ struct ConfigValue {
     void remove(std::string_view name);
 };
 
-/// Builds an object of any size. It finds a member in logarithmic time.
+/// Builds an object of any size. It finds a member in constant time.
 class ObjectBuilder
 {
 public:
-    [[nodiscard]] bool contains(const std::string &key) const { return m_places.contains(key); }
+    [[nodiscard]] bool contains(std::string_view key) const { return !m_slots.empty() && m_slots[slotOf(key)] != 0; }
     /// Replaces a member in its place, or appends it.
     void set(std::string key, ConfigValue value);
     [[nodiscard]] ConfigValue finish() && { return std::move(m_object); }
 
 private:
+    [[nodiscard]] std::size_t slotOf(std::string_view key) const; ///< The one that has the key, or a free one.
+
     ConfigValue m_object{ConfigValue::Type::Object};
-    std::map<std::string, std::size_t> m_places;
+    /// A hash table of the members' places, counted from 1; 0: free. It has no copy of the keys, and is half empty.
+    std::vector<std::uint32_t> m_slots;
 };
 
 /// Returns JSON without white space.
