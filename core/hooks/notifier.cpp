@@ -38,7 +38,8 @@ ChangeSummary summaryOf(const Record &record, bool wasThere, ChangeSummary::Kind
 ChangeSummary summaryOfExpiry(const Record &host)
 {
     ChangeSummary summary = summaryOf(host, true, ChangeSummary::Kind::Expired);
-    summary.time = HybridTime::fromMicroseconds(host.time.toMicroseconds() + lifetimeOf(host.body()).ttl.value_or(0));
+    summary.time
+        = HybridTime::fromMicroseconds(host.updatedAt().toMicroseconds() + lifetimeOf(host.body()).ttl.value_or(0));
     return summary;
 }
 

@@ -252,7 +252,7 @@ bool StepWatch::bake(qint64 now)
         m_bakingSince = now;
         for (Host &host : m_hosts) {
             host.isBaking = host.isOnTrial();
-            host.bakedAt = host.isBaking ? host.record->time.toMicroseconds() + m_bake : 0;
+            host.bakedAt = host.isBaking ? host.record->updatedAt().toMicroseconds() + m_bake : 0;
         }
     }
     const qint64 end = m_bakingSince + m_bake;
@@ -266,7 +266,7 @@ bool StepWatch::hasOutlivedBake(const Host &host, qint64 bakeEnd)
     if (!host.ttl)
         return true;
     // A heartbeat may be an old one that has arrived late. Or its time is early because a clock was set back.
-    return host.heardAt > bakeEnd + (host.record->time.toMicroseconds() >= host.bakedAt ? 0 : *host.ttl);
+    return host.heardAt > bakeEnd + (host.record->updatedAt().toMicroseconds() >= host.bakedAt ? 0 : *host.ttl);
 }
 
 void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const

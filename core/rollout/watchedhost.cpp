@@ -37,7 +37,7 @@ void WatchedHost::read(const Store &store, const IsHostAlive &hasNotExpired, con
     else if (!before || before->changedAt != record->changedAt)
         attributes = HostReport::parse(*record, application);
     if (latest)
-        lastSign = std::max(lastSign, record ? record->time : latest->replaces);
+        lastSign = std::max(lastSign, record ? record->updatedAt() : latest->replaces);
     isAlive = record && hasNotExpired(path);
 
     const RecordPointer reported = takesTurns ? store.find(path.part(ResourceKind::Report)) : RecordPointer();

@@ -67,7 +67,8 @@ public:
     NodeId author;
     HybridTime changedAt; ///< The time of the last record that was more than a refresh of a host.
     /// changedAt of the record that this one replaced on the node that accepted it, so that lost updates can be found
-    /// later (Version). 0: there was none, this is a refresh, or it is unknown.
+    /// later (Version). 0: there was none, or it is unknown. A refresh replaces no version: it has 0, or updatedAt() if
+    /// keep-alives may follow it (store/keepalive.h).
     HybridTime replaces;
     /// Row number in this node's data file, set before the record is shared. Other nodes have other numbers.
     quint64 sequence = 0;
@@ -94,6 +95,8 @@ public:
     [[nodiscard]] bool isTombstone() const { return kind != Kind::Value; }
     /// Returns whether a host has merely repeated what it was.
     [[nodiscard]] bool isRefresh() const { return changedAt != time; }
+    /// The time that clients see. It is later than `time` after a keep-alive.
+    [[nodiscard]] HybridTime updatedAt() const { return isRefresh() && replaces > time ? replaces : time; }
     [[nodiscard]] RecordVersion version() const { return {time, author}; }
 
     /// The default one would be told a wrong size.

@@ -57,6 +57,7 @@ struct WriteRequest {
     bool buildsOnLatest = false; ///< The leader confirms the base of the derivation, as it does for a condition.
     int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
     bool isHeartbeat = false;
+    bool asksForKeepAlives = false; ///< If the write is a refresh, its record accepts them (store/keepalive.h).
     DecidedBy decidedBy = DecidedBy::None; ///< For the outcome of Batch::decide().
     QByteArray warning{}; ///< For the outcome, if the write succeeds.
 };

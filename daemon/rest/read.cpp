@@ -183,7 +183,8 @@ bool Read::isSeen(const Store &store) const
     if (!seen)
         return true;
     const RecordPointer current = store.findIncludingTombstone(path);
-    return current && current->version() >= *seen;
+    // A version without an author was made from `updated_at`.
+    return current && (seen->author == NodeId() ? current->updatedAt() >= seen->time : current->version() >= *seen);
 }
 
 bool Read::isUnchanged(const Response &response) const

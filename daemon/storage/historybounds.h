@@ -29,7 +29,8 @@ struct HistoryBounds {
 
     void noteStored(const Record &record)
     {
-        oldest = std::min(oldest, record.replaces == HybridTime() ? record.changedAt : record.replaces);
+        oldest = std::min(oldest,
+                          record.isRefresh() || record.replaces == HybridTime() ? record.changedAt : record.replaces);
     }
     void noteDropped(const Record &tombstone)
     {

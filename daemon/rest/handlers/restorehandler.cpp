@@ -209,7 +209,7 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
         other && m_node.store.holds(*other))
         m_toCheck.push_back(record);
     const std::optional<qint64> ttl = ttlOf(*record);
-    const bool isExpired = ttl && record->time.toMicroseconds() + *ttl < m_node.liveness.now();
+    const bool isExpired = ttl && record->updatedAt().toMicroseconds() + *ttl < m_node.liveness.now();
     const QByteArrayView change = isExpired ? "expired" : exists ? "replaced" : "created";
     if (!current || supersedes(*record, *current)) {
         const auto problem = list(*record, isSecretRevoked(m_node.store, *record) ? "revoked" : change);

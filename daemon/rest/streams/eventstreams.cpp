@@ -343,7 +343,7 @@ QByteArray eventText(const QByteArray &id, const LiveEvent &event, const QByteAr
     text.append(", \"path\": ").append(jsonString(record.pathText()));
     if (const QByteArray reason = reasonOf(record); !reason.isEmpty() && !isExpiry)
         text.append(", \"reason\": ").append(jsonString(reason));
-    text.append(", \"updated_at\": ").append(jsonString(record.time.toUpdatedAt()));
+    text.append(", \"updated_at\": ").append(jsonString(record.updatedAt().toUpdatedAt()));
     text.append(", \"uri\": ").append(jsonString(baseUrl + record.path().text()));
     return text.append("}\n\n");
 }
