@@ -55,7 +55,7 @@ void PartIndex::add(const RecordPointer &record)
     Part &part = m_parts[partOf(record->pathText())];
     part.records.push_back(record);
     if (record->isTombstone())
-        m_tombstones.emplace(m_grace.oldFrom(*record), record);
+        m_tombstones[m_grace.oldFrom(*record)].insert(record.get());
     if (!isOld(*record))
         addToSums(part, *record);
 }
@@ -70,8 +70,10 @@ void PartIndex::remove(const Record &record)
     if (!isOld(record))
         removeFromSums(part, record);
     if (record.isTombstone()) {
-        const auto [begin, end] = m_tombstones.equal_range(m_grace.oldFrom(record));
-        m_tombstones.erase(std::find_if(begin, end, [&](const auto &entry) { return entry.second.get() == &record; }));
+        const auto ofPeriod = m_tombstones.find(m_grace.oldFrom(record));
+        ofPeriod->second.erase(&record);
+        if (ofPeriod->second.empty())
+            m_tombstones.erase(ofPeriod);
     }
     *place = part.records.back(); // This comes last, because it may drop the last reference to the record.
     part.records.pop_back();
@@ -85,12 +87,13 @@ void PartIndex::setPeriod(qint64 period)
     const auto begin = m_tombstones.upper_bound(std::min(period, m_period));
     const auto end = m_tombstones.upper_bound(std::max(period, m_period));
     for (auto entry = begin; entry != end; ++entry) {
-        const Record &record = *entry->second;
-        Part &part = m_parts[partOf(record.pathText())];
-        if (isLater)
-            removeFromSums(part, record);
-        else
-            addToSums(part, record);
+        for (const Record *record : entry->second) {
+            Part &part = m_parts[partOf(record->pathText())];
+            if (isLater)
+                removeFromSums(part, *record);
+            else
+                addToSums(part, *record);
+        }
     }
     m_period = period;
 }

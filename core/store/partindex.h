@@ -10,6 +10,7 @@
 #include <array>
 #include <map>
 #include <span>
+#include <unordered_set>
 #include <vector>
 
 namespace nesoi
@@ -84,7 +85,8 @@ private:
     qint64 m_period = 0;
     Sums m_total;
     std::vector<Part> m_parts;
-    std::multimap<qint64, RecordPointer> m_tombstones; ///< By the period from which they are old.
+    /// By the period from which they are old. Their parts own them.
+    std::map<qint64, std::unordered_set<const Record *>> m_tombstones;
 };
 
 /// Returns the tombstones that a node may drop: comparisons no longer contain them, and the node has been running for
