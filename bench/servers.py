@@ -11,6 +11,7 @@ import http.client
 import json
 import os
 import random
+import resource
 import signal
 import socket
 import ssl
@@ -66,6 +67,10 @@ class Server:
     @property
     def host(self) -> str:
         return f"127.0.0.1:{self.port}"
+
+    @property
+    def is_started(self) -> bool:
+        return self._process is not None
 
     def command(self) -> list[str]:
         raise NotImplementedError
@@ -163,8 +168,15 @@ class Server:
         return answer.headers, body
 
     def cpu_seconds(self) -> float:
-        user, system = Path(f"/proc/{self._process.pid}/stat").read_text().rpartition(")")[2].split()[11:13]
-        return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
+        return time.clock_gettime(~self._process.pid << 3 | 2)  # Linux's clock_getcpuclockid(), which Python lacks
+
+    def written_bytes(self) -> int:
+        """What it has caused the disk to write, in whole pages."""
+        counters = dict(line.split(": ") for line in Path(f"/proc/{self._process.pid}/io").read_text().splitlines())
+        return int(counters["write_bytes"])
+
+    def limit_memory(self, limit: int) -> None:
+        resource.prlimit(self._process.pid, resource.RLIMIT_DATA, (limit, limit))
 
     def resident_bytes(self, kind: str = "VmRSS") -> int:
         for line in Path(f"/proc/{self._process.pid}/status").read_text().splitlines():
@@ -307,7 +319,7 @@ class EtcdV3(Etcd):
 
 
 class Consul(Server):
-    """A single server that stores on disk, with fsync. It contacts no other machine."""
+    """A server that stores on disk, with fsync. Alone unless told of others. It contacts no other machine."""
 
     key = "consul"
     title = "Consul"
@@ -316,17 +328,21 @@ class Consul(Server):
 
     def __init__(self, program: str, folder: Path):
         super().__init__(program, folder)
-        self._settings = folder.with_suffix(".json")
-        self._settings.write_text(json.dumps({
-            "server": True, "bootstrap": True, "node_name": "bench", "data_dir": str(folder),
-            "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "disable_update_check": True,
-            "ports": {"http": self.port, "server": free_port(), "serf_lan": free_port(), "serf_wan": -1, "dns": -1},
+        self._ports = {"http": self.port, "server": free_port(), "serf_lan": free_port(), "serf_wan": -1, "dns": -1}
+        self.members = [self]  # of its cluster
+
+    def command(self) -> list[str]:
+        settings = self.folder.with_suffix(".json")
+        settings.write_text(json.dumps({
+            "server": True, "bootstrap_expect": len(self.members), "data_dir": str(self.folder),
+            "node_name": "bench" + str(self.members.index(self) or ""),
+            "retry_join": [f"127.0.0.1:{member._ports['serf_lan']}" for member in self.members if member is not self],
+            "retry_interval": "1s",
+            "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "disable_update_check": True, "ports": self._ports,
             "connect": {"enabled": False},
             "limits": {"http_max_conns_per_client": 100_000},  # All clients have the same address.
             "performance": {"raft_multiplier": 1}}))  # By default, it waits 5 to 10 s before it elects itself.
-
-    def command(self) -> list[str]:
-        return [self.program, "agent", "-config-file", str(self._settings)]
+        return [self.program, "agent", "-config-file", str(settings)]
 
 
 class Redis(Server):
