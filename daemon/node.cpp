@@ -348,7 +348,8 @@ void Node::Private::join()
         Liveness::Reaper{.isLeader = [this] { return gossip->view()->isLeading(); },
                          .isHealthy = [this] { return !writer->storageError(); },
                          .write = [this](WriteRequest &&request) { std::ignore = writer->submit(std::move(request)); },
-                         .noteTime = [this] { writer->noteTime(); }},
+                         .noteTime = [this] { writer->noteTime(); },
+                         .store = [this](std::vector<RecordPointer> &&hosts) { writer->merge(std::move(hosts)); }},
         writer->savedRoster().expiredUntil(writer->notedTime()));
     const QByteArray ownUrl = scheme() + "://" + address.toText();
     const int dnsClients = options.dnsPort > 0 ? affordableDnsConnections() : 0;
@@ -442,6 +443,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .leaveFrom = options.leaveFrom,
                                                         .leave = std::move(leave),
                                                         .copies = options.copies,
+                                                        .acceptsKeepAlives = options.acceptsKeepAlives,
                                                         .changes = &changes,
                                                         .schemaChecker = schemaChecker.get(),
                                                         .consul = &consul,

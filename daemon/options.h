@@ -40,6 +40,7 @@ struct Options {
     QByteArray cluster{"nesoi"}; ///< Only nodes with the same name talk to each other. 1…64 of [0-9A-Za-z._-].
     int priority = 0; ///< To become the leader; the highest wins. −1000…1000.
     Copies copies{}; ///< For writes without ?copies, except heartbeats.
+    bool acceptsKeepAlives = true;
     int gossipIntervalMs = 500; ///< 50…60,000.
     int cutOffHoldSeconds = 600; ///< GossipSettings::holdMs. 0…86,400.
     int gossipMtu = 1400; ///< Maximum size of a datagram in bytes. 512…65,000.

@@ -417,6 +417,9 @@ const std::vector<Setting> &settings()
          u"Number of nodes, or majority, that must have a write on disk unless the request has ?copies. Does not "
          "apply to heartbeats of instances."_s,
          copiesValue()},
+        {"Cluster"_L1, "keep-alives"_L1, "MODE"_L1,
+         u"on, or off to make instances send each heartbeat as a PUT, which is written to disk."_s,
+         choice(&Options::acceptsKeepAlives, {{u"on"_s, true}, {u"off"_s, false}})},
         {"Cluster"_L1, "gossip-interval"_L1, "MS"_L1, u"Milliseconds between two rounds of gossip."_s,
          number(50, 60'000, of(&Options::gossipIntervalMs))},
         {"Cluster"_L1, "gossip-mtu"_L1, "BYTES"_L1, u"Maximum size of a gossip datagram."_s,

@@ -47,6 +47,8 @@ bool DatagramPacker::add(const RecordPointer &record)
     // Compat(0.1.0): Format 2 leaves out newer kinds of records.
     if (!carries(m_message.header.format, *record))
         return true;
+    if (m_message.header.format == WireFormat::V3 && isKeptAlive(*record) && record->updatedAt() > record->time)
+        return add(KeepAlive::of(*record));
     const qsizetype recordSize = encodedSize(*record, m_message.header.format);
     const bool isTooLarge = m_baseSize + recordSize > m_mtu;
     const auto part = static_cast<quint16>(PartIndex::partOf(record->pathText()));
@@ -62,6 +64,18 @@ bool DatagramPacker::add(const RecordPointer &record)
         m_message.records.push_back(record);
         ++m_records;
     }
+    return true;
+}
+
+bool DatagramPacker::add(KeepAlive &&keepAlive)
+{
+    constexpr qsizetype countSize = 2;
+    const qsizetype size = encodedSize(keepAlive);
+    if (!makeRoom(size + countSize))
+        return false;
+    m_size += size + (m_message.keepAlives.empty() ? countSize : 0);
+    m_message.keepAlives.push_back(std::move(keepAlive));
+    ++m_records;
     return true;
 }
 

@@ -23,6 +23,7 @@ public:
     bool add(const DigestEntry &entry); ///< In ascending order of ids.
     bool add(const MemberDetails &details);
     /// If the record fits into no datagram, adds its part instead. Ignores it if the format does not carry it.
+    /// A keep-alive goes without its body.
     bool add(const RecordPointer &record);
 
     [[nodiscard]] bool isEmpty() const { return m_full.empty() && m_size == m_baseSize; }
@@ -32,6 +33,7 @@ public:
     [[nodiscard]] std::vector<QByteArray> take();
 
 private:
+    bool add(KeepAlive &&keepAlive);
     [[nodiscard]] bool makeRoom(qsizetype size);
     void close();
 

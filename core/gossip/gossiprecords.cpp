@@ -112,12 +112,17 @@ std::vector<NodeId> GossipNode::Private::withFormat3Targets(std::vector<NodeId> 
 
 void GossipNode::Private::receiveRecords(const Message &message, KnownMember &sender)
 {
-    statistics.recordsReceived += message.records.size();
+    statistics.recordsReceived += message.records.size() + message.keepAlives.size();
     statistics.skippedRecords += message.skippedRecords;
     std::vector<RecordPointer> fresh;
     std::vector<RecordPointer> replies;
     for (const RecordPointer &record : message.records) {
         if (isNew(record, replies))
+            fresh.push_back(record);
+    }
+    for (const KeepAlive &keepAlive : message.keepAlives) {
+        // If this node lacks the refresh, a comparison brings the whole record.
+        if (const RecordPointer record = keepAlive.toRecord(store); record && isNew(record, replies))
             fresh.push_back(record);
     }
     spread(fresh, sender.id);
@@ -144,6 +149,8 @@ bool GossipNode::Private::isNew(const RecordPointer &record, std::vector<RecordP
             || deriveRevocations(store, {&record, 1}).empty())
             return false;
     }
+    if (current && repeatSameRefresh(*record, *current)) // It does not wait for the disk.
+        return true;
     const quint64 hash = fingerprintOf(*record, WireFormat::V3).low;
     if (recent[0].contains(hash) || recent[1].contains(hash))
         return false;

@@ -7,6 +7,7 @@
 #include "gossip/member.h"
 #include "gossip/networkaddress.h"
 #include "gossip/roster.h"
+#include "store/keepalive.h"
 #include "store/record.h"
 #include "store/wireformat.h"
 
@@ -90,6 +91,7 @@ struct Message {
     std::vector<RecordPointer> records{};
     std::vector<quint16> parts{}; ///< In a Push: new records that are too large for a datagram are in these parts.
     std::vector<RosterEntry> dead{}; ///< In a Push of format 3: dead members that the receiver does not know.
+    std::vector<KeepAlive> keepAlives{}; ///< In a Push of format 3.
     size_t skippedRecords = 0; ///< Records of a received datagram that this version cannot store.
 };
 

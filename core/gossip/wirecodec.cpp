@@ -27,6 +27,7 @@ constexpr qsizetype maxBodySize = 65'507; // Maximum size of a UDP datagram.
 constexpr qsizetype minEntrySize = 8 + 1 + 1 + 1 + 1;
 constexpr qsizetype minDetailsSize = 8 + 1 + 1 + 1 + 4 + 2 + 1 + 1 + 1;
 constexpr qsizetype minDeadMemberSize = 8 + 1 + 16 + 2 + 1 + 1;
+constexpr qsizetype minKeepAliveSize = 1 + 8 + 8 + 1;
 
 // Which bounds of a range follow.
 enum RangeForm : quint8 { NoRange = 0, AllIds = 1, SomeIds = 2 };
@@ -34,6 +35,7 @@ enum RangeForm : quint8 { NoRange = 0, AllIds = 1, SomeIds = 2 };
 // Which optional parts of a message follow.
 enum ExtraBits : quint8 { StateBit = 1, UrgentBit = 2, AnsweredBit = 4, EqualBit = 8, HoldsBit = 16 };
 constexpr quint8 deadBit = 32; // Only in format 3.
+constexpr quint8 keepAlivesBit = 64; // The same.
 
 // Bits of the flags of a record, beside its kind.
 constexpr quint8 kindBits = 3;
@@ -98,13 +100,22 @@ void putExtras(Encoder &out, const Message &message)
     const auto &[state, isEqual, holds] = std::tie(message.state, message.isEqual, message.holdsUntil);
     out.byte(static_cast<quint8>((state ? StateBit : 0) | (state && state->isUrgent ? UrgentBit : 0)
                                  | (isEqual ? AnsweredBit : 0) | (isEqual.value_or(false) ? EqualBit : 0)
-                                 | (holds ? HoldsBit : 0) | (message.dead.empty() ? 0 : deadBit)));
+                                 | (holds ? HoldsBit : 0) | (message.dead.empty() ? 0 : deadBit)
+                                 | (message.keepAlives.empty() ? 0 : keepAlivesBit)));
     if (state) {
         out.varint(static_cast<quint64>(state->period));
         out.fixed64(state->fingerprint);
     }
     if (holds)
         out.varint(static_cast<quint64>(*holds));
+}
+
+void put(Encoder &out, const KeepAlive &keepAlive)
+{
+    out.sized(keepAlive.host.text());
+    out.fixed64(keepAlive.refresh.time.ticks);
+    out.fixed64(keepAlive.refresh.author.value);
+    out.varint(keepAlive.elapsedUs);
 }
 
 void put(Encoder &out, const DigestEntry &entry)
@@ -262,6 +273,11 @@ quint8 getExtras(Decoder &in, Message &message)
     if ((bits & HoldsBit) != 0)
         message.holdsUntil = static_cast<MonotonicMs>(in.number());
     return bits;
+}
+
+KeepAlive getKeepAlive(Decoder &in)
+{
+    return {.host = decodePath(in), .refresh = {{in.fixed64()}, {in.fixed64()}}, .elapsedUs = in.number()};
 }
 
 DigestEntry getEntry(Decoder &in)
@@ -619,6 +635,8 @@ QByteArray encode(const Message &message, quint64 cluster)
     putAll(out, message.parts);
     if (!message.dead.empty())
         putAll(out, message.dead);
+    if (!message.keepAlives.empty())
+        putAll(out, message.keepAlives);
     return out.take();
 }
 
@@ -644,6 +662,8 @@ Result<Message, WireError> decode(QByteArrayView datagram, quint64 cluster)
     message.parts = in.list(sizeof(quint16), decodePartNumber);
     if ((extras & deadBit) != 0)
         message.dead = in.list(minDeadMemberSize, getDeadMember);
+    if ((extras & keepAlivesBit) != 0)
+        message.keepAlives = in.list(minKeepAliveSize, getKeepAlive);
     // Compat(0.1.0): In format 2, nothing may follow.
     if (in.failed() || (*format == WireFormat::V2 && !in.atEnd()) || !isRisingWithin(message.entries, message.range))
         return WireError::Malformed;
@@ -670,6 +690,11 @@ qsizetype encodedSize(const MemberDetails &details, WireFormat format)
     Encoder out;
     put(out, details, format);
     return out.take().size();
+}
+
+qsizetype encodedSize(const KeepAlive &keepAlive)
+{
+    return sizeWithLength(keepAlive.host.text().size()) + 8 + 8 + Encoder::varintSize(keepAlive.elapsedUs);
 }
 
 qsizetype encodedSize(const Record &record, WireFormat format)

@@ -126,6 +126,7 @@ enum class WireError : quint8 { Malformed, UnknownVersion, OtherCluster };
 [[nodiscard]] qsizetype encodedSize(const MessageHeader &header); ///< Size of a datagram without the items below.
 [[nodiscard]] qsizetype encodedSize(const DigestEntry &entry);
 [[nodiscard]] qsizetype encodedSize(const MemberDetails &details, WireFormat format);
+[[nodiscard]] qsizetype encodedSize(const KeepAlive &keepAlive);
 [[nodiscard]] qsizetype encodedSize(const Record &record, WireFormat format);
 
 } // namespace nesoi

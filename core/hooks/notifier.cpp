@@ -188,12 +188,15 @@ void Notifier::changed(const Change &change, bool isRevived, MonotonicMs now)
         summary.reason = reasonOf(record);
     const bool isMereRefresh = isRefresh(change) && !isRevived;
     const bool changesSubject = record.pathKind() != Kind::Schema && record.traits().isListed;
+    // A keep-alive has the row of an earlier heartbeat.
+    const bool hasOwnRow
+        = change.before != change.after && (!change.before || change.before->sequence != record.sequence);
     std::optional<ChatNote> chatNote;
     bool isNoteKnown = isMereRefresh; // A note may take long to make, and a refresh has none.
     for (const RecordPointer &stored : hooks) {
         const ParsedHook hook(*stored);
         // If the hook was registered after the change, its client may have seen it: hookChanged() decides.
-        if (stored->sequence > record.sequence && change.before != change.after && !isCollectingNotes(hook, m_queue))
+        if (stored->sequence > record.sequence && hasOwnRow && !isCollectingNotes(hook, m_queue))
             continue;
         if (hook.registration.chat) {
             if (!std::exchange(isNoteKnown, true))

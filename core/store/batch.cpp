@@ -5,6 +5,7 @@
 
 #include "resource/token.h"
 #include "store/expiryindex.h"
+#include "store/keepalive.h"
 #include "store/revocation.h"
 
 #include <algorithm>
@@ -53,6 +54,8 @@ bool saySame(const Document &document, QByteArrayView text)
 /// Returns whether a host was alive at this time, judging only by its record.
 bool isWithinTtl(const Record &host, HybridTime time)
 {
+    if (isKeptAlive(host) || isMarkedExpired(host)) // Its latest keep-alives may have been lost in a crash.
+        return isKeptAlive(host);
     const std::optional<qint64> ttl = lifetimeOf(host.body()).ttl;
     return !ttl || time.toMicroseconds() - host.time.toMicroseconds() <= *ttl;
 }
@@ -224,7 +227,8 @@ WriteOutcome Batch::draft(WriteRequest &request)
         return outcome;
     Record *record = makeRecord(request, outcome.replaced);
     // If the time does not come from the clock, the next write to this path may get it, too.
-    if (request.document.ticks != 0 || (outcome.replaced && record->time.ticks == outcome.replaced->time.ticks + 1))
+    if (request.document.ticks != 0
+        || (outcome.replaced && record->time.ticks == outcome.replaced->updatedAt().ticks + 1))
         record->author = {(record->author.value ^ (m_context.clock.tick(m_context.now).ticks << 1)) | 1};
     outcome.record = RecordPointer(record);
     return outcome;
@@ -288,7 +292,7 @@ qint64 Batch::growthBy(const WriteRequest &request, const RecordPointer &current
 Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current)
 {
     Document &document = request.document;
-    const auto afterCurrent = current ? HybridTime{current->time.ticks + 1} : HybridTime();
+    const auto afterCurrent = current ? HybridTime{current->updatedAt().ticks + 1} : HybridTime();
     const HybridTime replaces = current ? current->changedAt : HybridTime();
     if (request.operation == WriteRequest::Operation::Reap)
         return Record::create(document.path, afterCurrent, m_context.author, Record::Kind::ShortLivedTombstone, {}, {},
@@ -305,9 +309,11 @@ Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current)
         keepSecret(document.text, current->body());
     const bool isRefresh = repeatsHost(request, current) && isWithinTtl(*current, time);
     document.stamp(time.toUpdatedAt());
-    return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text,
-                          isRefresh ? current->changedAt : time, request.client, isRefresh ? HybridTime() : replaces,
-                          isRefresh ? QByteArray() : request.fields);
+    if (isRefresh)
+        return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text,
+                              current->changedAt, request.client, request.asksForKeepAlives ? time : HybridTime());
+    return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text, {}, request.client,
+                          replaces, request.fields);
 }
 
 RecordPointer Batch::current(const ResourcePath &path) const

@@ -4,9 +4,9 @@
 #include "store/expiryindex.h"
 
 #include "resource/canonicaljson.h"
+#include "store/keepalive.h"
 
 #include <algorithm>
-#include <limits>
 
 namespace nesoi
 {
@@ -42,13 +42,14 @@ bool ExpiryIndex::put(const RecordPointer &host, qint64 renewedAt, qint64 now)
     const ResourcePath path = host->path();
     auto known = m_hosts.find(path.text());
     const bool wasDead = known != m_hosts.end() && known->isDead;
-    const Lifetime life = host->isTombstone() ? Lifetime() : lifetimeOf(host->body());
+    const bool isSameText = known != m_hosts.end() && repeatSameRefresh(*host, *known->record);
+    const Lifetime life = isSameText ? Lifetime{known->ttl, known->reap} : lifetimeOf(host->body());
     if (!life.ttl) {
         remove(path);
         return wasDead && !host->isTombstone();
     }
     Host next{.record = host, .ttl = *life.ttl, .reap = life.reap, .renewedAt = renewedAt};
-    next.isDead = wasDead && next.diesAt() <= now;
+    next.isDead = wasDead && (next.diesAt() <= now || isMarkedExpired(*host));
     if (known != m_hosts.end())
         unschedule(path.text(), *known);
     else
@@ -67,9 +68,9 @@ void ExpiryIndex::remove(const ResourcePath &host)
     m_hosts.erase(known);
 }
 
-std::vector<RecordPointer> ExpiryIndex::expire(qint64 now)
+std::vector<RecordPointer> ExpiryIndex::expire(qint64 now, size_t max)
 {
-    std::vector<RecordPointer> died = recordsUpTo(m_deaths, now);
+    std::vector<RecordPointer> died = recordsUpTo(m_deaths, now, max);
     for (const RecordPointer &record : died) {
         const auto host = m_hosts.find(record->pathText().toByteArray());
         unschedule(host.key(), *host);
@@ -79,9 +80,9 @@ std::vector<RecordPointer> ExpiryIndex::expire(qint64 now)
     return died;
 }
 
-std::vector<RecordPointer> ExpiryIndex::toBeReaped(qint64 now) const
+std::vector<RecordPointer> ExpiryIndex::toBeReaped(qint64 now, size_t max) const
 {
-    return recordsUpTo(m_reaps, now);
+    return recordsUpTo(m_reaps, now, max);
 }
 
 std::optional<qint64> ExpiryIndex::next(qint64 now) const
@@ -96,14 +97,17 @@ std::optional<qint64> ExpiryIndex::next(qint64 now) const
 
 void ExpiryIndex::correct(const RenewedAt &renewedAt)
 {
-    for (auto host = m_hosts.begin(); host != m_hosts.end(); ++host) {
-        const qint64 corrected = renewedAt(*host->record);
-        if (corrected >= host->renewedAt)
-            continue;
-        unschedule(host.key(), *host);
-        host->renewedAt = corrected;
-        schedule(host.key(), *host);
-    }
+    for (auto host = m_hosts.begin(); host != m_hosts.end(); ++host)
+        advance(host.key(), *host, renewedAt(*host->record));
+}
+
+void ExpiryIndex::correct(const RecordPointer &host, qint64 renewedAt)
+{
+    const auto known = m_hosts.find(host->pathText().toByteArray());
+    if (known == m_hosts.end() || known->record->version() != host->version())
+        return;
+    known->record = host;
+    advance(known.key(), *known, renewedAt);
 }
 
 bool ExpiryIndex::isDead(const ResourcePath &host) const
@@ -112,30 +116,49 @@ bool ExpiryIndex::isDead(const ResourcePath &host) const
     return known != m_hosts.constEnd() && known->isDead;
 }
 
-std::vector<RecordPointer> ExpiryIndex::dead() const
+std::vector<RecordPointer> ExpiryIndex::dead(const QByteArray &prefix) const
 {
-    return recordsUpTo(m_dead, std::numeric_limits<qint64>::max());
+    std::vector<RecordPointer> records;
+    for (auto path = m_dead.lower_bound(prefix); path != m_dead.end() && path->startsWith(prefix); ++path)
+        records.push_back(m_hosts.constFind(*path)->record);
+    return records;
+}
+
+/// Makes a host's renewal earlier, but never later.
+void ExpiryIndex::advance(const QByteArray &path, Host &host, qint64 renewedAt)
+{
+    if (renewedAt >= host.renewedAt)
+        return;
+    unschedule(path, host);
+    host.renewedAt = renewedAt;
+    schedule(path, host);
 }
 
 void ExpiryIndex::schedule(const QByteArray &path, const Host &host)
 {
-    (host.isDead ? m_dead : m_deaths).emplace(host.diesAt(), path);
+    if (host.isDead)
+        m_dead.insert(path);
+    else
+        m_deaths.emplace(host.diesAt(), path);
     if (host.isDead && host.reap)
         m_reaps.emplace(host.diesAt() + *host.reap, path);
 }
 
 void ExpiryIndex::unschedule(const QByteArray &path, const Host &host)
 {
-    (host.isDead ? m_dead : m_deaths).erase({host.diesAt(), path});
+    if (host.isDead)
+        m_dead.erase(path);
+    else
+        m_deaths.erase({host.diesAt(), path});
     if (host.isDead && host.reap)
         m_reaps.erase({host.diesAt() + *host.reap, path});
 }
 
-std::vector<RecordPointer> ExpiryIndex::recordsUpTo(const Moments &moments, qint64 time) const
+std::vector<RecordPointer> ExpiryIndex::recordsUpTo(const Moments &moments, qint64 time, size_t max) const
 {
     std::vector<RecordPointer> records;
     for (const auto &[at, text] : moments) {
-        if (at > time)
+        if (at > time || records.size() == max)
             break;
         records.push_back(m_hosts.constFind(text)->record);
     }

@@ -8,6 +8,7 @@
 #include <QHash>
 
 #include <functional>
+#include <limits>
 #include <optional>
 #include <set>
 #include <utility>
@@ -38,10 +39,12 @@ public:
     bool put(const RecordPointer &host, qint64 renewedAt, qint64 now);
     void remove(const ResourcePath &host);
 
-    /// Returns the hosts that have died since the last call, in the order of their deaths.
-    [[nodiscard]] std::vector<RecordPointer> expire(qint64 now);
+    static constexpr size_t all = std::numeric_limits<size_t>::max();
+
+    /// Returns the hosts that have died since the last call, in the order of their deaths. Those beyond max stay alive.
+    [[nodiscard]] std::vector<RecordPointer> expire(qint64 now, size_t max = all);
     /// Returns the dead hosts that should be deleted by now. They stay in the index until they are removed.
-    [[nodiscard]] std::vector<RecordPointer> toBeReaped(qint64 now) const;
+    [[nodiscard]] std::vector<RecordPointer> toBeReaped(qint64 now, size_t max = all) const;
     /// Returns when the next host dies or should be deleted, or nothing if none will. The time is in the past if a host
     /// has died since the last expire().
     [[nodiscard]] std::optional<qint64> next(qint64 now) const;
@@ -50,10 +53,14 @@ public:
     /// this stay alive until the next expire().
     using RenewedAt = std::function<qint64(const Record &)>;
     void correct(const RenewedAt &renewedAt);
+    /// The same for one host, if it has this version.
+    void correct(const RecordPointer &host, qint64 renewedAt);
 
     /// Returns whether the host was dead at the last expire() or put().
     [[nodiscard]] bool isDead(const ResourcePath &host) const;
-    [[nodiscard]] std::vector<RecordPointer> dead() const; ///< In the order in which they died.
+    /// Returns the dead hosts whose paths have this prefix, ordered by the bytes of their paths.
+    [[nodiscard]] std::vector<RecordPointer> dead(const QByteArray &prefix = {}) const;
+    [[nodiscard]] qsizetype deadCount() const { return std::ssize(m_dead); }
     [[nodiscard]] qsizetype size() const { return m_hosts.size(); }
 
 private:
@@ -68,13 +75,14 @@ private:
     };
     using Moments = std::set<std::pair<qint64, QByteArray>>; ///< Each with the text of the host's path.
 
+    void advance(const QByteArray &path, Host &host, qint64 renewedAt);
     void schedule(const QByteArray &path, const Host &host);
     void unschedule(const QByteArray &path, const Host &host);
-    [[nodiscard]] std::vector<RecordPointer> recordsUpTo(const Moments &moments, qint64 time) const;
+    [[nodiscard]] std::vector<RecordPointer> recordsUpTo(const Moments &moments, qint64 time, size_t max) const;
 
     QHash<QByteArray, Host> m_hosts; ///< By the text of the path.
     Moments m_deaths; ///< When each live host dies.
-    Moments m_dead; ///< When each dead host died.
+    std::set<QByteArray> m_dead;
     Moments m_reaps; ///< When each dead host should be deleted.
 };
 

@@ -20,6 +20,7 @@ namespace
 {
 
 constexpr int ticksAnInterval = 10;
+constexpr int maxTickMs = 50; // Keep-alives wait for the next tick.
 constexpr int minLingerMs = 250; // A leader that has left still answers calls for this time.
 constexpr int maxLingerMs = 2000;
 constexpr int maintenanceMs = 1000;
@@ -75,7 +76,7 @@ void GossipLoop::start()
     m_transport->start();
     m_maintenance->start(maintenanceMs);
     m_tick->setTimerType(Qt::PreciseTimer);
-    m_tick->start(std::max(1, m_setup.settings.intervalMs / ticksAnInterval));
+    m_tick->start(std::clamp(m_setup.settings.intervalMs / ticksAnInterval, 1, maxTickMs));
     tick();
 }
 
@@ -125,7 +126,8 @@ void GossipLoop::leave()
     };
     // The others notice at their next tick that the leader has left. Without an answer, they would decide alone.
     if (m_gossip->leader() == m_id && m_gossip->hasPeers())
-        QTimer::singleShot(std::clamp(3 * m_tick->interval(), minLingerMs, maxLingerMs), this, close);
+        QTimer::singleShot(std::clamp(3 * m_setup.settings.intervalMs / ticksAnInterval, minLingerMs, maxLingerMs),
+                           this, close);
     else
         close();
 }
@@ -263,6 +265,7 @@ void GossipLoop::useSeeds()
 void GossipLoop::tick()
 {
     watchDisk();
+    m_writer.publishKeepAlives();
     m_gossip->tick(monotonicMilliseconds(), wallMicroseconds());
     setClusterClock();
     flush();

@@ -31,6 +31,10 @@ void ChangeFeed::committed(const Commit &commit)
 {
     if (std::ranges::all_of(commit.changes, isPassedOn))
         return passOn(commit);
+    for (const Change &change : commit.changes) {
+        if (change.kind == Change::Kind::Completed && change.after->pathKind() == ResourcePath::Kind::Host)
+            m_liveness.complete(change.after);
+    }
     Commit rest = commit;
     std::erase_if(rest.changes, [](const Change &change) { return !isPassedOn(change); });
     if (!rest.changes.empty())

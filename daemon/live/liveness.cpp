@@ -3,6 +3,8 @@
 
 #include "live/liveness.h"
 
+#include "store/keepalive.h"
+
 #include <algorithm>
 #include <chrono>
 #include <limits>
@@ -22,7 +24,11 @@ constexpr qint64 maxHorizonPollUs = 100'000;
 /// A host dies by the steady clock, but the data file has the cluster's time. That is rounded, and it is corrected
 /// while the host ages. So the noted time of a death can be this much before the end of the host's ttl.
 constexpr qint64 notedTimeErrorUs = 100'000;
+/// Readers wait while hosts expire, and clients' writes while hosts are deleted.
+constexpr size_t expireAtOnce = 1000;
+constexpr qint64 expirePauseUs = 1000;
 constexpr size_t reapAtOnce = 1000;
+constexpr qint64 reapPauseUs = 100'000;
 
 bool concernsHost(const Change &change)
 {
@@ -55,8 +61,11 @@ Liveness::Liveness(const Store &store, Clocks clocks, Reaper reaper, qint64 note
 {
     for (const ServiceSummary &service : m_store.services({}).services) {
         const auto path = ResourcePath::services().member(service.name);
-        for (const RecordPointer &host : m_store.members(*path, {}).records)
-            m_index.put(host, renewedAt(*host), steadyNow());
+        for (const RecordPointer &host : m_store.members(*path, {}).records) {
+            // The clock may be behind until other members correct it.
+            const qint64 minAge = isMarkedExpired(*host) ? lifetimeOf(host->body()).ttl.value_or(0) : 0;
+            m_index.put(host, std::min(renewedAt(*host), steadyNow() - minAge), steadyNow());
+        }
     }
     std::ignore = m_index.expire(steadyNow()); // They were reported before the restart.
 }
@@ -91,6 +100,18 @@ std::vector<RecordPointer> Liveness::dead() const
     return m_index.dead();
 }
 
+std::vector<RecordPointer> Liveness::dead(const ResourcePath &service) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_index.dead(service.text() + '/');
+}
+
+qsizetype Liveness::deadCount() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_index.deadCount();
+}
+
 qsizetype Liveness::watched() const
 {
     const std::lock_guard lock(m_mutex);
@@ -100,9 +121,11 @@ qsizetype Liveness::watched() const
 /// Under m_mutex. Returns when a host was refreshed, by the steady clock.
 qint64 Liveness::renewedAt(const Record &host) const
 {
-    const qint64 writtenAt = host.time.toMicroseconds();
+    const qint64 writtenAt = host.updatedAt().toMicroseconds();
     const qint64 strict = steadyNow() - std::max<qint64>(now() - writtenAt, 0);
-    if (strict >= m_upSince)
+    if (isKeptAlive(host))
+        return std::max(strict, m_startedAt);
+    if (strict >= m_upSince || isMarkedExpired(host))
         return strict;
     const std::optional<qint64> ttl = lifetimeOf(host.body()).ttl;
     // At the time when the cluster went down, or this node was cut off.
@@ -126,7 +149,7 @@ std::optional<Commit> Liveness::update(const Commit &commit)
         const bool wasDead = m_index.isDead(change.after->path());
         if (m_index.put(change.after, renewedAt(*change.after), steadyNow()))
             extended.revived.push_back(change.after);
-        else if (wasDead)
+        else if (wasDead && !(isMarkedExpired(*change.after) && isRefresh(change)))
             extended.expired.push_back(change.after);
     }
     std::erase_if(extended.expired, [this](const RecordPointer &host) {
@@ -143,9 +166,35 @@ std::optional<Commit> Liveness::update(const Commit &commit)
     lock.unlock();
     if (isSooner)
         m_wake();
-    if (!extended.expired.empty())
-        m_reaper.noteTime();
+    storeDeaths(extended.expired);
     return extended;
+}
+
+void Liveness::complete(const RecordPointer &host)
+{
+    std::unique_lock lock(m_mutex);
+    const bool wasAlive = !m_index.isDead(host->path());
+    m_index.correct(host, renewedAt(*host));
+    lock.unlock();
+    if (wasAlive)
+        m_wake();
+}
+
+/// Ensures that these hosts are still dead after a restart.
+void Liveness::storeDeaths(const std::vector<RecordPointer> &hosts) const
+{
+    if (hosts.empty())
+        return;
+    const qint64 startedAt = now() - (steadyNow() - m_startedAt);
+    std::vector<RecordPointer> marked;
+    for (const RecordPointer &host : hosts) {
+        if (isKeptAlive(*host))
+            marked.push_back(markExpired(*host, startedAt));
+    }
+    if (marked.size() < hosts.size())
+        m_reaper.noteTime();
+    if (!marked.empty())
+        m_reaper.store(std::move(marked));
 }
 
 // ---- Looking
@@ -178,6 +227,10 @@ std::optional<std::chrono::microseconds> Liveness::timeToNext()
         next = now + std::clamp((now - next) / 2, minHorizonPollUs, maxHorizonPollUs);
     if (m_horizon.isHeld)
         next = std::min(next, now + maxHorizonPollUs);
+    if (m_hasMoreToReap)
+        next = std::min(next, now + reapPauseUs);
+    if (m_hasMoreToExpire)
+        next = now + expirePauseUs;
     m_nextCheck = std::clamp(next, std::min(m_recoversAt, now + checkIntervalUs), now + checkIntervalUs);
     const std::chrono::microseconds time(std::max<qint64>(m_nextCheck - now, 0));
     const bool advances = waitsForHorizon && !m_horizon.isHeld && now >= m_recoversAt;
@@ -193,7 +246,8 @@ std::vector<RecordPointer> Liveness::expire()
     m_horizon = m_clocks.horizon();
     if (!m_horizon.isHeld) // Members that are cut off, too, have missed the same heartbeats.
         correctUpSince();
-    std::vector<RecordPointer> expired = m_index.expire(std::min(steadyNow(), m_horizon.untilUs));
+    std::vector<RecordPointer> expired = m_index.expire(std::min(steadyNow(), m_horizon.untilUs), expireAtOnce);
+    m_hasMoreToExpire = expired.size() == expireAtOnce;
     // If a host was just written or dropped, its commit follows.
     std::erase_if(expired, [this](const RecordPointer &record) {
         const bool isCurrent = isCurrentIn(m_store, *record);
@@ -202,8 +256,7 @@ std::vector<RecordPointer> Liveness::expire()
         return !isCurrent;
     });
     lock.unlock();
-    if (!expired.empty())
-        m_reaper.noteTime();
+    storeDeaths(expired);
     return expired;
 }
 
@@ -222,9 +275,11 @@ void Liveness::reap()
     std::vector<RecordPointer> due;
     {
         const std::lock_guard lock(m_mutex);
-        if (m_horizon.isHeld)
+        m_hasMoreToReap = false;
+        if (m_horizon.isHeld || m_hasMoreToExpire)
             return;
-        due = m_index.toBeReaped(std::min(steadyNow(), m_horizon.untilUs));
+        due = m_index.toBeReaped(std::min(steadyNow(), m_horizon.untilUs), reapAtOnce);
+        m_hasMoreToReap = due.size() == reapAtOnce;
         std::erase_if(due, [this](const RecordPointer &record) {
             const ResourcePath path = record->path();
             const bool isGone = !m_store.find(path);
@@ -235,7 +290,6 @@ void Liveness::reap()
     }
     if (due.empty() || !m_reaper.isLeader())
         return;
-    due.resize(std::min(due.size(), reapAtOnce));
     for (const RecordPointer &record : due) { // Not under a lock, because the thread that writes may wait for it.
         WriteRequest request{.operation = WriteRequest::Operation::Reap, .document = {record->path(), QByteArray()}};
         request.precondition.ifMatch = EntityTagList::parse(entityTag(*record));

@@ -26,6 +26,9 @@ namespace nesoi
 /// A host cannot refresh itself while no node is up. So one that was alive when the registry went down counts as
 /// refreshed when the first node came up again (Clocks::upSince). Hosts that were dead by then stay dead.
 ///
+/// Keep-alives are not on disk. So a host that isKeptAlive() counts as refreshed at the start of this node at the
+/// earliest, and its death is stored (markExpired()).
+///
 /// A host dies only when the ExpiryHorizon has passed the end of its ttl.
 ///
 /// Threads: any, after start(). It has no thread and no timer: ChangeFeed calls the functions that change it.
@@ -50,6 +53,8 @@ public:
         std::function<void(WriteRequest &&)> write;
         /// Hosts have died. Writer::noteTime() ensures that they are still dead after a restart.
         std::function<void()> noteTime;
+        /// The same for hosts that were kept alive: Writer::merge().
+        std::function<void(std::vector<RecordPointer> &&)> store{};
     };
     /// After this node has missed refreshes, it declares no host dead for this time. Meanwhile it receives them from
     /// other members or from the hosts.
@@ -63,7 +68,10 @@ public:
 
     /// Processes a commit. Returns it with the hosts that it has revived or switched, or nothing if it changes no host.
     [[nodiscard]] std::optional<Commit> update(const Commit &commit);
-    [[nodiscard]] std::vector<RecordPointer> expire(); ///< Returns the hosts that have died since the last call.
+    /// Processes a host that has got its fields (Change::Kind::Completed). They may say that it has expired.
+    void complete(const RecordPointer &host);
+    /// Returns the hosts that have died since the last call. If there are very many, the next calls return the rest.
+    [[nodiscard]] std::vector<RecordPointer> expire();
     void reap(); ///< Deletes the hosts that are due, if this node leads. The next call repeats failed deletions.
     /// Returns the time until the next host dies or should be deleted, at most a second; nothing if there are no hosts
     /// with a ttl.
@@ -85,10 +93,13 @@ public:
     /// The cluster's time, in microseconds since 1970.
     [[nodiscard]] qint64 now() const { return m_clocks.cluster(); }
     [[nodiscard]] std::vector<RecordPointer> dead() const; ///< All dead hosts.
+    [[nodiscard]] std::vector<RecordPointer> dead(const ResourcePath &service) const;
+    [[nodiscard]] qsizetype deadCount() const;
     [[nodiscard]] qsizetype watched() const; ///< Hosts that have a ttl.
 
 private:
     void correctUpSince();
+    void storeDeaths(const std::vector<RecordPointer> &hosts) const;
     [[nodiscard]] qint64 steadyNow() const { return m_clocks.steady(); }
     [[nodiscard]] qint64 renewedAt(const Record &host) const;
 
@@ -96,12 +107,15 @@ private:
     const Clocks m_clocks;
     const Reaper m_reaper;
     const qint64 m_notedTime;
+    const qint64 m_startedAt = steadyNow();
     std::function<void()> m_wake;
     mutable std::mutex m_mutex; ///< Guards what follows.
     ExpiryIndex m_index; ///< By the steady clock.
     qint64 m_upSince; ///< The earliest Clocks::upSince() so far.
     ExpiryHorizon m_horizon; ///< At the last expire().
     qint64 m_nextCheck = 0; ///< The time that timeToNext() has named.
+    bool m_hasMoreToExpire = false;
+    bool m_hasMoreToReap = false;
     qint64 m_recoversAt = 0; ///< Before this time no host is declared dead.
 };
 

@@ -83,6 +83,7 @@ struct NodeContext {
     const QList<Network> &leaveFrom; ///< Options::leaveFrom.
     std::function<void()> leave; ///< Makes the node stop as after SIGTERM. Returns at once.
     Copies copies{}; ///< Options::copies.
+    bool acceptsKeepAlives = true; ///< Options::acceptsKeepAlives.
     const ChangeCounter *changes = nullptr; ///< Compat(preview): For `behind` and its metrics.
     SchemaChecker *schemaChecker = nullptr;
     ConsulCache *consul = nullptr;

@@ -121,6 +121,24 @@ std::optional<NamedWord> readPreference(Scanner &scanner)
     return preference;
 }
 
+/// Returns the word of the first preference with this name.
+std::optional<QByteArray> findPreference(QByteArrayView prefer, QByteArrayView name)
+{
+    Scanner scanner(prefer);
+    while (!scanner.atEnd()) {
+        if (scanner.take(',')) // Empty elements of a list are allowed (RFC 9110, 5.6.1.2).
+            continue;
+        const auto preference = readPreference(scanner);
+        if (!preference)
+            return std::nullopt;
+        if (preference->name.compare(name, Qt::CaseInsensitive) == 0)
+            return preference->word;
+        if (!scanner.atEnd() && !scanner.take(','))
+            return std::nullopt;
+    }
+    return std::nullopt;
+}
+
 std::optional<std::chrono::seconds> readSeconds(const QByteArray &digits)
 {
     if (digits.isEmpty() || !std::ranges::all_of(digits, [](char c) { return c >= '0' && c <= '9'; }))
@@ -228,19 +246,13 @@ std::optional<Response> answerConditions(const Precondition &conditions, const Q
 
 std::optional<std::chrono::seconds> waitPreference(QByteArrayView prefer)
 {
-    Scanner scanner(prefer);
-    while (!scanner.atEnd()) {
-        if (scanner.take(',')) // Empty elements of a list are allowed (RFC 9110, 5.6.1.2).
-            continue;
-        const auto preference = readPreference(scanner);
-        if (!preference)
-            return std::nullopt;
-        if (preference->name.compare("wait", Qt::CaseInsensitive) == 0)
-            return readSeconds(preference->word);
-        if (!scanner.atEnd() && !scanner.take(','))
-            return std::nullopt;
-    }
-    return std::nullopt;
+    const std::optional<QByteArray> seconds = findPreference(prefer, "wait");
+    return seconds ? readSeconds(*seconds) : std::nullopt;
+}
+
+bool hasPreference(QByteArrayView prefer, QByteArrayView name)
+{
+    return findPreference(prefer, name).has_value();
 }
 
 } // namespace nesoi

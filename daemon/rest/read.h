@@ -88,5 +88,7 @@ inline constexpr std::chrono::seconds maxWait{300};
 /// Parses "wait=SECONDS" in a Prefer field (RFC 7240). Returns nothing if it is missing or invalid, because unknown
 /// preferences are ignored and never an error. If there are several, the first one counts.
 [[nodiscard]] std::optional<std::chrono::seconds> waitPreference(QByteArrayView prefer);
+/// Returns whether a Prefer field has a preference with this name.
+[[nodiscard]] bool hasPreference(QByteArrayView prefer, QByteArrayView name);
 
 } // namespace nesoi

@@ -29,6 +29,7 @@ constexpr auto routeTable = [] {
     constexpr qint64 large = 16 * 1024 * 1024; // For a PUT, the handler applies --max-body to the compact JSON.
     // QHttpServer tries the rows of a method in this order, so the frequent ones come first.
     return std::to_array<Route>({
+        {Post, "/srv/{name}/{host}/keep-alive", Access::Resource, postKeepAlive},
         {Get, "/app/{name}", Access::Resource, getResource},
         {Put, "/app/{name}", Access::Resource, putRecord, large},
         {Put, "/srv/{name}/{host}", Access::Resource, putRecord, large},

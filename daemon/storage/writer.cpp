@@ -6,6 +6,7 @@
 #include "logging.h"
 #include "storage/diskhealth.h"
 #include "storage/logmaintenance.h"
+#include "store/keepalive.h"
 
 #include <pthread.h>
 
@@ -109,7 +110,7 @@ struct Writer::Private {
     [[nodiscard]] std::vector<WriteReply> writeBatch(std::span<WriteRequest> requests, std::span<Merge> merges = {});
     [[nodiscard]] Batch::Context batchContext();
     [[nodiscard]] bool commit(Batch &batch);
-    void applyToStore(const Batch &batch);
+    void applyToStore(std::span<Record *const> records, std::span<const RecordPointer> derived);
     void count(const Batch &batch);
     void publish(size_t answered, qint64 bytes = 0);
     void add(Merge &&merge);
@@ -129,8 +130,12 @@ struct Writer::Private {
     qint64 notedTime = log->notedTime();
     bool acceptsTokens = false;
 
-    std::vector<CommitListener *> listeners;
     std::thread thread;
+
+    std::mutex listenerMutex; // Locked from changing the Store until all listeners know of it.
+    std::vector<CommitListener *> listeners;
+    std::mutex storeMutex; // Locked while the Store changes, but never while waiting for the disk or for listeners.
+    KeepAliveBuffer keepAlives{store};
 
     std::mutex writeMutex; // Locked while writing a batch and during maintenance. Guards what follows, and the log.
     HybridClock clock;
@@ -240,6 +245,10 @@ void Writer::stop()
         d->thread.join();
     else
         d->run(); // Never started: waiting writes are written here.
+    {
+        const std::lock_guard lock(d->listenerMutex);
+        d->listeners.clear(); // Keep-alives of other nodes may still arrive.
+    }
     const std::lock_guard lock(d->writeMutex);
     d->maintenance.finish();
     if (const auto error = d->log->checkpoint())
@@ -283,6 +292,23 @@ std::optional<WriteOutcome> Writer::submit(WriteRequest &&request, SubmitMode mo
     return std::move(replies.front().outcome);
 }
 
+Result<RecordPointer, Problem> Writer::keepAlive(const ResourcePath &host, const RecordVersion &known)
+{
+    if (auto problem = refusal())
+        return *std::move(problem);
+    const std::lock_guard lock(d->storeMutex);
+    return d->keepAlives.accept(host, known, d->clusterClock.now());
+}
+
+void Writer::publishKeepAlives()
+{
+    std::unique_lock lock(d->storeMutex);
+    if (d->keepAlives.isEmpty())
+        return;
+    lock.unlock();
+    d->applyToStore({}, {});
+}
+
 std::optional<Problem> Writer::refusal() const
 {
     if (const auto error = d->disk.error())
@@ -297,7 +323,12 @@ void Writer::addToBatch(Batch::Job job, std::function<void(bool isOnDisk)> done)
 
 void Writer::merge(std::vector<RecordPointer> &&records, std::function<void(bool isOnDisk)> done)
 {
-    d->add(Merge{.records = std::move(records), .done = std::move(done)});
+    std::erase_if(records, [this](const RecordPointer &record) {
+        const std::lock_guard lock(d->storeMutex);
+        return d->keepAlives.merge(record);
+    });
+    if (!records.empty() || done)
+        d->add(Merge{.records = std::move(records), .done = std::move(done)});
 }
 
 void Writer::addHistory(std::vector<RecordPointer> &&records, std::function<void(bool isOnDisk)> done)
@@ -560,20 +591,28 @@ bool Writer::Private::commit(Batch &batch)
         batch.fail(storageProblem(*error));
         return false;
     }
-    applyToStore(batch);
+    applyToStore(batch.records(), batch.derived());
     count(batch);
     return true;
 }
 
-/// Applies the records to the Store and calls the listeners. The records are already on disk.
-void Writer::Private::applyToStore(const Batch &batch)
+/// Applies the records to the Store and calls the listeners, also for earlier keep-alives. The records are on disk.
+void Writer::Private::applyToStore(std::span<Record *const> records, std::span<const RecordPointer> derived)
 {
-    Commit committed{.derived = batch.derived()};
-    committed.changes.reserve(batch.records().size());
-    for (Record *record : batch.records()) {
-        committed.changes.push_back(store.apply(RecordPointer(record)));
-        log->noteChange(committed.changes.back().after, committed.changes.back());
+    const std::lock_guard listenerLock(listenerMutex);
+    std::unique_lock storeLock(storeMutex);
+    Commit committed = keepAlives.take();
+    committed.derived.insert(committed.derived.end(), derived.begin(), derived.end());
+    committed.changes.reserve(committed.changes.size() + records.size());
+    for (Record *record : records) {
+        const RecordPointer written(record);
+        log->noteChange(written, committed.changes.emplace_back(store.apply(written)));
     }
+    storeLock.unlock();
+    // A keep-alive may have overtaken a record of the same refresh.
+    std::erase_if(committed.changes, [](const Change &change) { return change.kind == Change::Kind::Stale; });
+    if (committed.changes.empty())
+        return;
     for (CommitListener *listener : listeners)
         listener->committed(committed);
 }

@@ -45,7 +45,7 @@ protected:
 /// time, by the Writer's own thread, which runs from start() to stop(), or by the thread that calls submit().
 ///
 /// Invariants:
-///  1. An outcome without a problem is on disk, and every later read of the Store sees it.
+///  1. A WriteOutcome without a problem is on disk, and every later read of the Store sees it.
 ///  2. A write of a batch sees those before it: preconditions hold at its place in the order.
 ///  3. If writing a batch fails, nothing of it becomes visible, and each of its writes is answered with the reason
 ///     (503). The Writer then tests once a second whether the disk accepts writes again.
@@ -86,6 +86,11 @@ public:
     /// mere refresh of a host with a ttl may wait (RefreshBatcher), so that it is written together with others.
     [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&request, SubmitMode mode = SubmitMode::Queued);
 
+    /// KeepAliveBuffer::accept(), on the calling thread. It never waits for the disk, but is refused like refusal().
+    [[nodiscard]] Result<RecordPointer, Problem> keepAlive(const ResourcePath &host, const RecordVersion &known);
+    /// Tells the listeners of the keep-alives that no commit has told them of. Call it many times a second.
+    void publishKeepAlives();
+
     /// Returns why a write must not be sent to other nodes now: the disk hangs or fails, or the node is stopping.
     [[nodiscard]] std::optional<Problem> refusal() const;
     /// Runs a job on a later batch, in the order of the calls. done: called once, like that of merge().
@@ -93,7 +98,7 @@ public:
 
     /// Writes other nodes' records that are newer than the local ones. done: called once with whether all of them are
     /// on disk; on the Writer's thread, or after stop() on the caller's. If too many are waiting, records without done
-    /// are dropped: a later comparison brings them again.
+    /// are dropped: a later comparison brings them again. Keep-alives stay in memory, and are visible at once.
     void merge(std::vector<RecordPointer> &&records, std::function<void(bool isOnDisk)> done = {});
 
     /// Stores old versions as history (SqliteLog::addHistory()). This changes no current record, and no listener is

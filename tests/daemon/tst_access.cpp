@@ -170,6 +170,8 @@ std::map<QByteArray, Expectation> expectations()
     noVersion.methods["GET"] = readers(404);
     Expectation noTurns = resource("/app/there/rollout/turns", 405, 405, 405);
     noTurns.methods["GET"] = readers(404);
+    Expectation keepAlive = resource("/srv/there/host/keep-alive", 405, 400, 405);
+    keepAlive.methods["GET"] = readers(405);
     const auto ofRollout = [](const char *path, int get) { // Neither it nor its application exists.
         Expectation expectation = resource(path, 405, 404, 405);
         expectation.methods["GET"] = readers(get);
@@ -200,6 +202,7 @@ std::map<QByteArray, Expectation> expectations()
         {"/srv/{name}/{host}", resource("/srv/there/host", 200, 405, 204, 200)},
         {"/srv/{name}/{host}/maintenance", resource("/srv/there/host/maintenance", 200, 405, 204)},
         {"/srv/{name}/{host}/report", resource("/srv/there/host/report", 200, 405, 405)},
+        {"/srv/{name}/{host}/keep-alive", keepAlive},
         {"/maintenance", resource("/maintenance", 405, 405, 405)},
         {"/{subject}/web-hooks", resource("/app/there/web-hooks", 405, 201, 405)},
         {"/{subject}/web-hooks/{hook}", resource("/app/there/web-hooks/hook", 200, 405, 204)},

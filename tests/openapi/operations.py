@@ -292,6 +292,21 @@ class OpenNode(ApiTest):
         self.assert_both_refuse("PUT", "/srv/shop/web1", {"name": "web1"}, HOST | {"endpoints": {"http": 80}},
                                 HOST | {"ttl": 0}, HOST | {"reap": 315360001}, HOST | {"master": "yes"})
 
+    def test_keep_alives(self) -> None:
+        path, prefer = "/srv/shop/web1", {"Prefer": "keep-alive"}
+        self.send(404, "POST", f"{path}/keep-alive", fields={"If-Match": OTHER_TAG})
+        created = self.send(201, "PUT", path, HOST, prefer)
+        self.assertNotIn("Preference-Applied", created.fields)
+        self.send(409, "POST", f"{path}/keep-alive", fields={"If-Match": created.fields["ETag"]})
+        known = {"If-Match": self.send(200, "PUT", path, HOST, prefer).fields["ETag"]}
+        kept = self.send(204, "POST", f"{path}/keep-alive", fields=known)
+        host = self.send(200, "GET", path)
+        self.assertEqual((host.fields["ETag"], json.loads(host.body)["updated_at"]),
+                         (kept.fields["ETag"], kept.fields["Nesoi-Updated-At"]))
+        self.send(412, "POST", f"{path}/keep-alive", fields={"If-Match": OTHER_TAG})
+        self.assertEqual(self.send_unchecked("POST", f"{path}/keep-alive").status, 400)
+        self.assertEqual(self.send_unchecked("POST", f"{path}/keep-alive", b"{}", known).status, 400)
+
     def test_consul(self) -> None:
         self.send(201, "PUT", "/app/shop", APPLICATION)
         self.send(200, "GET", "/v1/health/service/shop?tag=a&passing=1&dc=dc1&index=1&wait=1s&pretty=1")

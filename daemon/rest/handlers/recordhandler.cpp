@@ -5,6 +5,7 @@
 #include "rest/handlers/handlers.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/writeentrance.h"
 #include "store/version.h"
 
 #include <algorithm>
@@ -68,6 +69,23 @@ std::optional<Response> putMaintenance(const ApiCall &call)
     return Response::of({404, "not-found",
                          "There is no host " + host.text() + " to take out of service: see the list of hosts at "
                              + host.collection().text() + '.'});
+}
+
+std::optional<Response> postKeepAlive(const ApiCall &call)
+{
+    const auto known = parseRecordTag(call.request.field("If-Match").value_or(QByteArray()));
+    if (!known)
+        return Response::of({400, "bad-condition", "A keep-alive needs If-Match with the ETag of the last heartbeat."});
+    if (!call.request.body.isEmpty())
+        return Response::of({400, "bad-request", "A keep-alive has no body: change the host with PUT."});
+    if (const auto problem = refuseKeepAlives(call.node))
+        return Response::of(*problem);
+    const auto record = call.node.writes.keepAlive(*call.resource, *known);
+    if (!record)
+        return Response::refusal(record.error());
+    return Response{.status = 204,
+                    .entityTag = entityTag(**record),
+                    .fields = {{"Nesoi-Updated-At", (*record)->updatedAt().toUpdatedAt()}}};
 }
 
 std::optional<Response> deleteRecord(const ApiCall &call)

@@ -12,6 +12,8 @@
 #include "rest/writes/copies.h"
 #include "rest/writes/writeentrance.h"
 #include "store/batch.h"
+#include "store/expiryindex.h"
+#include "store/keepalive.h"
 #include "store/recordfields.h"
 
 #include <utility>
@@ -44,6 +46,8 @@ Response resultOf(const WriteOutcome &outcome)
                       .entityTag = entityTag(record)};
     if (outcome.created)
         response.addField("Location", record.path().text());
+    if (isKeptAlive(record))
+        response.addField("Preference-Applied", "keep-alive");
     if (!outcome.warning.isEmpty())
         response.addField("Nesoi-Warning", outcome.warning);
     return response;
@@ -55,6 +59,14 @@ std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath
 {
     const int level = path.traits().level;
     return level > 0 ? checkLevel(node.gossip.view()->members, level, path.text()) : std::nullopt;
+}
+
+std::optional<Problem> refuseKeepAlives(const NodeContext &node)
+{
+    constexpr int keepAliveLevel = 2;
+    if (!node.acceptsKeepAlives)
+        return Problem{409, "needs-put", "This node runs with --keep-alives off: send the host with PUT."};
+    return checkLevel(node.gossip.view()->members, keepAliveLevel, "A keep-alive");
 }
 
 Result<QByteArray, Problem> parseRecordFields(const Request &request)
@@ -110,6 +122,9 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
                        .fields = *std::move(fields)};
     write.warning = takeWarningHeader(call.node.store, write.document, newSchema);
     write.isHeartbeat = isHeartbeat(write, call.node.store);
+    write.asksForKeepAlives = write.isHeartbeat
+        && hasPreference(call.request.field("Prefer").value_or(QByteArray()), "keep-alive")
+        && lifetimeOf(write.document.text).ttl && !refuseKeepAlives(call.node);
     const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat);
     if (!copies)
         return copies.error();

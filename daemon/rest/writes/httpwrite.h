@@ -15,6 +15,8 @@ namespace nesoi
 
 /// Returns why clients cannot write a path yet: some member does not know its kind.
 [[nodiscard]] std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath &path);
+/// Returns why this node accepts no keep-alives now.
+[[nodiscard]] std::optional<Problem> refuseKeepAlives(const NodeContext &node);
 /// Returns Record::fields() for the writes of a request: its Nesoi-Reason.
 [[nodiscard]] Result<QByteArray, Problem> parseRecordFields(const Request &request);
 /// Returns the header Nesoi-Warning for a write of any document, or an empty text. It frees Document::parsedFile.

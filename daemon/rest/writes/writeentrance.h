@@ -44,6 +44,12 @@ public:
     /// Returns the outcome if it is already known. Otherwise returns nothing, and WriteRequest::listener receives it.
     [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&write, Mode mode);
 
+    /// See Writer::keepAlive(). It changes no text, so no rule applies.
+    [[nodiscard]] Result<RecordPointer, Problem> keepAlive(const ResourcePath &host, const RecordVersion &known)
+    {
+        return m_writer.keepAlive(host, known);
+    }
+
     // The parts of a backup that keep their own versions:
     void restoreRecords(std::vector<RecordPointer> &&records, Done done); ///< See Writer::merge().
     void restoreHistory(std::vector<RecordPointer> &&records, Done done); ///< See Writer::addHistory().
