@@ -201,7 +201,7 @@ void HttpTransfer::setBodyOptions()
         curl_easy_setopt(m_handle, CURLOPT_READDATA, this);
         curl_easy_setopt(m_handle, CURLOPT_SEEKFUNCTION, &HttpTransfer::seekUpload);
         curl_easy_setopt(m_handle, CURLOPT_SEEKDATA, this);
-    } else if (!m_request.body.empty() || m_request.method == "PUT") {
+    } else if (!m_request.body.empty() || m_request.method == "PUT" || m_request.method == "POST") {
         curl_easy_setopt(m_handle, CURLOPT_POSTFIELDS, m_request.body.data());
         curl_easy_setopt(m_handle, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(m_request.body.size()));
     } else {
@@ -278,6 +278,8 @@ void HttpTransfer::readHead()
     m_response.etag = field("ETag");
     m_response.warning = field("Nesoi-Warning");
     m_response.copies = field("Nesoi-Copies");
+    m_response.updatedAt = field("Nesoi-Updated-At");
+    m_response.allowsKeepAlives = std::string(field("Preference-Applied")) == "keep-alive";
     m_response.isCutOff = std::string(field("Nesoi-Cut-Off")) == "true";
     m_response.isStale = std::string(field("Nesoi-Stale")) == "true";
     m_response.lacksHistory = std::string(field("Nesoi-History")) == "incomplete";

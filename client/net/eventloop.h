@@ -128,6 +128,8 @@ struct HttpResponse {
     std::string etag;
     std::string warning; ///< The field Nesoi-Warning
     std::string copies; ///< The field Nesoi-Copies
+    std::string updatedAt; ///< The field Nesoi-Updated-At
+    bool allowsKeepAlives = false; ///< The field Preference-Applied says so.
     std::string hint; ///< A sentence that the client adds to a refusal
     std::string localAddress; ///< The address of this machine on the connection
     bool isCutOff = false; ///< The field Nesoi-Cut-Off: the node sees no majority of its cluster.

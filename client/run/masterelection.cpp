@@ -49,6 +49,7 @@ MasterElection::MasterElection(EventLoop &loop, Nodes &nodes, Registration &regi
 {
     m_registration.setObserver({
         .attributes = [this] { return attributes(); },
+        .allowsKeepAlive = [this] { return m_rule.self().state == MasterRule::State::Standby; },
         .responded
         = [this](const HttpResponse &response, Clock::time_point sentAt) { processHeartbeat(response, sentAt); },
     });

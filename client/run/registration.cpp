@@ -180,6 +180,7 @@ void Registration::check()
 void Registration::processCheck(const std::optional<std::string> &failure)
 {
     const bool isHealthy = !failure;
+    const bool isFirst = isHealthy && !m_mayBeRegistered;
     if (isHealthy)
         sendHeartbeat();
     const bool isStarting = !m_mayBeRegistered && Clock::now() - m_startedAt < 3 * m_interval;
@@ -187,6 +188,8 @@ void Registration::processCheck(const std::optional<std::string> &failure)
         logProblem(*failure);
     // While the program starts, checks come more often, so that it is available soon.
     Clock::duration interval = isStarting ? std::min(m_interval, 500ms) : m_interval;
+    if (isFirst && !isStarting) // Instances that have started together must not send their heartbeats together.
+        interval -= interval * (std::random_device()() % 1000) / 2000;
     if (m_checkObserver)
         interval = std::min(interval, m_checkObserver(isHealthy));
     m_checkTimer.start(std::max<Clock::duration>(m_checkedAt + interval - Clock::now(), 0s));
@@ -215,26 +218,49 @@ void Registration::sendHeartbeat()
     }
     if (!m_etag.empty())
         request.fields.push_back("If-Match: " + m_etag);
-    request.method = "PUT";
-    request.url = m_path;
-    request.body = document();
     request.isRepeatable = true;
     m_mayBeRegistered = true;
-    m_request.send(std::move(request), [this, sentAt = Clock::now()](const HttpResponse &response) {
+    const std::string text = document();
+    if (!m_observer || m_observer->allowsKeepAlive()) {
+        if (text == m_keptText && !m_etag.empty())
+            return sendKeepAlive(std::move(request));
+        request.fields.emplace_back("Prefer: keep-alive");
+    }
+    request.method = "PUT";
+    request.url = m_path;
+    request.body = text;
+    m_request.send(std::move(request), [this, text, sentAt = Clock::now()](const HttpResponse &response) {
+        m_keptText = response.allowsKeepAlives ? text : std::string();
         if (m_observer)
             m_observer->responded(response, sentAt);
-        if (m_isHeartbeatDue)
-            checkSoon();
         processHeartbeat(response);
+    });
+}
+
+/// If a node refuses the keep-alive, a PUT follows, whose response says what is wrong.
+void Registration::sendKeepAlive(HttpRequest request)
+{
+    request.method = "POST";
+    request.url = m_path + "/keep-alive";
+    m_request.send(std::move(request), [this](const HttpResponse &response) {
+        if (response.status == 204 || response.status == 0 || response.status == 503) {
+            processHeartbeat(response);
+            return;
+        }
+        m_keptText.clear();
+        m_removed ? sendDeletion() : sendHeartbeat();
     });
 }
 
 void Registration::processHeartbeat(const HttpResponse &response)
 {
-    if (response.status == 200 || response.status == 201) {
+    if (m_isHeartbeatDue)
+        checkSoon();
+    const bool isAccepted = response.status == 200 || response.status == 201 || response.status == 204;
+    if (isAccepted) {
         m_wasOverwritten &= m_etag.empty();
         m_etag = response.etag;
-        m_writtenAt = stringMember(entryOf(response), "updated_at");
+        m_writtenAt = response.status == 204 ? response.updatedAt : stringMember(entryOf(response), "updated_at");
     } else if (response.status != 412) {
         m_writtenAt.clear();
     }
@@ -247,11 +273,11 @@ void Registration::processHeartbeat(const HttpResponse &response)
         finishRemoval({});
     else if (response.status == 412 && !m_etag.empty())
         requestEntry();
-    else if (response.status != 200 && response.status != 201)
+    else if (!isAccepted)
         logProblem("The host " + m_path + " cannot be registered: " + problemOf(response));
     else if (response.status == 201 || !m_problem.empty())
         log("The host " + m_path + " is registered.");
-    if (response.status == 200 || response.status == 201)
+    if (isAccepted)
         m_problem.clear();
 }
 

@@ -36,7 +36,8 @@ struct HostOptions {
 /// Adds attributes to the heartbeats, and gets their responses.
 struct HeartbeatObserver {
     std::function<JsonMembers()> attributes; ///< Called for each heartbeat
-    std::function<void(const HttpResponse &, Clock::time_point sentAt)> responded;
+    std::function<bool()> allowsKeepAlive; ///< If not, the heartbeat is a PUT, which a crash of its node cannot lose.
+    std::function<void(const HttpResponse &, Clock::time_point sentAt)> responded; ///< Only for a PUT
 };
 
 /// Gets the result of each check, and returns an upper limit for the time until the next one.
@@ -91,6 +92,7 @@ private:
     void check();
     void processCheck(const std::optional<std::string> &failure);
     void sendHeartbeat();
+    void sendKeepAlive(HttpRequest request);
     void processHeartbeat(const HttpResponse &response);
     void requestEntry();
     void processEntry(const HttpResponse &response);
@@ -121,6 +123,7 @@ private:
     bool m_mayBeRegistered = false; ///< A node may have the host.
     bool m_isHeartbeatDue = false; ///< A check has succeeded while a request was in flight.
     std::string m_etag; ///< Condition for the next write; empty: it replaces every entry
+    std::string m_keptText; ///< The document for which the nodes accept keep-alives; empty: none
     std::string m_writtenAt; ///< `updated_at` of the last heartbeat; empty if its response is missing
     bool m_wasOverwritten = false; ///< The last heartbeat has replaced the entry of another writer.
     std::string m_otherWrittenAt; ///< `updated_at` of the entry while another instance has the host

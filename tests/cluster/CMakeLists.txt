@@ -28,6 +28,9 @@ foreach(scenario
     a_node_that_is_cut_off_keeps_its_hosts
     a_node_that_stays_cut_off_expires_hosts_and_warns_when_it_stops
     a_dead_member_counts_until_it_is_removed_or_replaced
+    keep_alives_need_no_disk_and_a_crash_neither_expires_nor_revives_hosts
+    a_host_that_dies_with_all_nodes_expires_and_stays_expired
+    keep_alives_in_a_partition_do_not_bring_a_deleted_host_back
     an_edit_in_a_partition_does_not_bring_a_secret_back
     clients_can_neither_see_nor_undo_a_revocation
     counters_through_three_nodes_are_exact
