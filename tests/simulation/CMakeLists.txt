@@ -12,6 +12,7 @@ add_library(nesoi-simulation STATIC
     hostrefreshers.cpp
     instancechecker.cpp
     joinchecker.cpp
+    keepalivechecker.cpp
     liveclients.cpp
     longpollclient.cpp
     majoritychecker.cpp

@@ -31,7 +31,7 @@ QByteArray dataOf(const SimulatedLive::Visible &visible)
     const bool isExpiry = visible.kind == LiveEvent::Kind::Expired;
     return "{\"by\": " + jsonString(isExpiry ? QByteArray("nesoi") : record.client())
         + ", \"etag\": " + (record.isTombstone() ? "null" : jsonString(entityTag(record))) + ", \"path\": "
-        + jsonString(record.path().text()) + ", \"updated_at\": " + jsonString(record.time.toUpdatedAt())
+        + jsonString(record.path().text()) + ", \"updated_at\": " + jsonString(record.updatedAt().toUpdatedAt())
         + ", \"uri\": " + jsonString("http://node" + record.path().text()) + '}';
 }
 

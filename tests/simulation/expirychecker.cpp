@@ -4,6 +4,7 @@
 #include "expirychecker.h"
 
 #include "simulatednode.h"
+#include "store/keepalive.h"
 
 #include <algorithm>
 #include <utility>
@@ -77,6 +78,7 @@ void ExpiryChecker::checkTime(const SimulatedNode &node, const Record &record, b
 
 void ExpiryChecker::check(const SimulatedNode &node)
 {
+    m_keepAlives.check(node);
     const VirtualTime now = m_timeline.now();
     const qint64 latest = node.gossip().expiryHorizon().untilUs;
     const qint64 horizon = std::min(latest, std::exchange(m_horizons[node.number()], latest));
@@ -94,7 +96,8 @@ void ExpiryChecker::check(const SimulatedNode &node)
                 continue;
             VirtualTime refreshedAt = node.live().heardAt(record->path());
             if (areAgesRight(*host)) // Hosts cannot refresh themselves while no node is up.
-                refreshedAt = std::min(refreshedAt, std::max(host->writtenAt, upSince));
+                refreshedAt = std::min(refreshedAt,
+                                       std::max(host->writtenAt, isKeptAlive(*record) ? node.startedAt() : upSince));
             const VirtualTime due = refreshedAt + *host->lifetime.ttl;
             if (now > due + accuracy && (m_isFlawless || horizon > node.toSteady(due + accuracy)))
                 m_writeChecker.violated(node.name() + " considers " + WriteChecker::toText(*record) + " alive, "

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "cutoffchecker.h"
+#include "keepalivechecker.h"
 #include "store/expiryindex.h"
 #include "timeline.h"
 #include "writechecker.h"
@@ -35,6 +36,7 @@ public:
     /// Without faults, the wait for a majority excuses no late death.
     void setFlawless(bool isFlawless) { m_isFlawless = isFlawless; }
     [[nodiscard]] CutOffChecker &cutOffs() { return m_cutOffs; }
+    [[nodiscard]] KeepAliveChecker &keepAlives() { return m_keepAlives; }
 
     void written(const Record &record);
     void died(const SimulatedNode &node, const Record &host); ///< A node has reported a death.
@@ -55,6 +57,7 @@ private:
     const Timeline &m_timeline;
     WriteChecker &m_writeChecker;
     CutOffChecker m_cutOffs{m_timeline, m_writeChecker};
+    KeepAliveChecker m_keepAlives{m_timeline, m_writeChecker};
     Clocks m_clocks = Clocks::Right;
     bool m_isFlawless = false;
     std::map<quint64, Host> m_hosts; ///< Hosts with a ttl, by the fingerprint of their record.

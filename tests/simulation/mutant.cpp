@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 36> mutantNames{{
+const std::array<MutantName, 39> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -29,6 +29,9 @@ const std::array<MutantName, 36> mutantNames{{
     {"expire-cut-off", Mutant::ExpireCutOff},
     {"expire-unconfirmed", Mutant::ExpireUnconfirmed},
     {"expire-at-healing", Mutant::ExpireAtHealing},
+    {"keep-alive-as-write", Mutant::KeepAliveAsWrite},
+    {"trust-stored-times", Mutant::TrustStoredTimes},
+    {"forget-deaths", Mutant::ForgetDeaths},
     {"no-revocation", Mutant::NoRevocation},
     {"leader-agrees", Mutant::LeaderAgrees},
     {"forget-verdicts", Mutant::ForgetVerdicts},

@@ -34,6 +34,9 @@ enum class Mutant : quint8 {
     ExpireCutOff, ///< A node that is cut off expires hosts.
     ExpireUnconfirmed, ///< Expires hosts until it has detected that it is cut off.
     ExpireAtHealing, ///< Expires hosts as soon as it sees a majority again.
+    KeepAliveAsWrite, ///< A keep-alive has the time of its request, like a PUT.
+    TrustStoredTimes, ///< After a restart, a node forgets that hosts were kept alive.
+    ForgetDeaths, ///< Does not store that a host which was kept alive has expired.
     NoRevocation, ///< The newest write of a token wins, also with a secret that was deleted.
     LeaderAgrees, ///< The leader accepts a conditional write although it has a later version.
     ForgetVerdicts, ///< The leader decides a repeated call again.
@@ -56,7 +59,7 @@ struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 36> mutantNames;
+extern const std::array<MutantName, 39> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

@@ -261,7 +261,10 @@ void SimulatedInstance::sendHeartbeat()
     if (!m_process.refusedVersion.isEmpty() && !has(Mutant::MuteFailure))
         body += ", " + refusedAttribute();
     noteClock();
-    m_node->write(m_host, body + '}');
+    if (m_isOld)
+        m_node->write(m_host, body + '}');
+    else
+        m_node->heartbeat(m_host, body + '}', m_heartbeats);
     m_isRegistered = true;
     m_nextHeartbeat = now() + instanceTtl / 3;
 }
@@ -294,7 +297,7 @@ QByteArray SimulatedInstance::refusedAttribute() const
 void SimulatedInstance::noteClock()
 {
     const RecordPointer last = m_node->store().findIncludingTombstone(m_host);
-    const qint64 ahead = std::max(m_node->clusterMicroseconds(), last ? last->time.toMicroseconds() : 0) - now();
+    const qint64 ahead = std::max(m_node->clusterMicroseconds(), last ? last->updatedAt().toMicroseconds() : 0) - now();
     m_clockAhead = m_clockAhead.value_or(ahead);
     if (std::abs(ahead - *m_clockAhead) > second / 2)
         m_rollouts.config(m_process.running.config).hasMetWrongClock = true;

@@ -85,6 +85,7 @@ private:
     Process m_process;
     std::optional<qint64> m_clockAhead; ///< Of its first heartbeat with the running version.
     VirtualTime m_nextHeartbeat = 0;
+    HeartbeatState m_heartbeats;
     VirtualTime m_nextStop = 0;
     VirtualTime m_nextStart = 0;
     bool m_isRegistered = false;

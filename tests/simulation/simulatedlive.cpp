@@ -5,6 +5,7 @@
 
 #include "rest/handlers/readhandler.h"
 #include "simulatednode.h"
+#include "store/keepalive.h"
 
 #include <algorithm>
 #include <utility>
@@ -53,6 +54,10 @@ void SimulatedLive::committed(const Commit &commit)
 {
     m_isFromOthers = std::ranges::none_of(
         commit.changes, [this](const Change &change) { return change.after->author == m_node.author(); });
+    for (const Change &change : commit.changes) {
+        if (isMarkedExpired(*change.after)) // Listeners may not get it, but it is news of the host.
+            m_heardAt[change.after->path().text()] = m_world.timeline.now();
+    }
     m_feed.committed(commit);
     m_isFromOthers = false;
 }
@@ -66,6 +71,7 @@ void SimulatedLive::drain()
 void SimulatedLive::Tap::committed(const Commit &commit)
 {
     const VirtualTime now = live.m_world.timeline.now();
+    live.m_world.deaths.keepAlives().committed(live.m_node, commit);
     for (const Change &change : commit.changes) {
         if (!change.after->traits().isKnown)
             live.m_world.writeChecker.violated(live.m_node.name() + " announces " + change.after->path().text());
@@ -120,7 +126,8 @@ Liveness::Reaper SimulatedLive::reaper()
                         m_world.deaths.reaped(m_node, *host);
                     m_node.submit(std::move(request));
                 },
-            .noteTime = [] {}}; // SimulatedNode notes the time every second.
+            .noteTime = [] {}, // SimulatedNode notes the time every second.
+            .store = [this](std::vector<RecordPointer> &&hosts) { m_node.storeDeaths(std::move(hosts)); }};
 }
 
 void SimulatedLive::processExpirations()

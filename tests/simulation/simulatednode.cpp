@@ -184,6 +184,7 @@ void SimulatedNode::replaceDataFile(DataFile file)
 void SimulatedNode::load()
 {
     m_store.emplace(m_world.grace);
+    m_keepAlives.emplace(*m_store);
     m_hasData = true;
     m_generation = 0;
     m_notedTime = 0;
@@ -191,6 +192,13 @@ void SimulatedNode::load()
     m_periodEnds.clear();
     m_checkpoints = {};
     m_roster = {};
+    for (Row &row : m_file) {
+        if (m_world.mutant == Mutant::TrustStoredTimes && row.written && isKeptAlive(*row.written)) {
+            Record *plain = row.written->copy();
+            plain->replaces = {};
+            row.written = RecordPointer(plain);
+        }
+    }
     Commit ignored;
     for (size_t row = 0; row < m_file.size(); ++row)
         apply(row, ignored);
@@ -261,6 +269,67 @@ void SimulatedNode::write(const ResourcePath &path, const std::optional<QByteArr
     });
 }
 
+void SimulatedNode::heartbeat(const ResourcePath &host, const QByteArray &body, HeartbeatState &state)
+{
+    if (m_isLeaving)
+        return;
+    const bool isAllowed = !checkLevel(m_gossip->members(monotonicNow()), currentLevel, "A keep-alive");
+    if (isAllowed && state.put && state.body == body && keepAlive(host, state))
+        return;
+    state = {};
+    const auto put = std::make_shared<RecordPointer>();
+    const auto job = [=, this](Batch &batch) {
+        addWrite(batch, {.document = *parseDocument(host, body, {}, {}), .asksForKeepAlives = isAllowed});
+        *put = batch.current(host);
+    };
+    submit(job, [=, &state](bool isOnDisk) {
+        if (isOnDisk && isKeptAlive(**put))
+            state = {.put = *put, .body = body, .known = (*put)->version()};
+    });
+}
+
+/// Returns false if the client must send a PUT.
+bool SimulatedNode::keepAlive(const ResourcePath &host, HeartbeatState &state)
+{
+    if (!m_isHealthy)
+        return true; // The client tries again later.
+    const auto accepted = m_keepAlives->accept(host, state.known, clusterMicroseconds());
+    if (!accepted)
+        return false;
+    RecordPointer record = *accepted;
+    if (m_world.mutant == Mutant::KeepAliveAsWrite) {
+        record = RecordPointer(
+            Record::create(host, record->updatedAt(), record->author, record->kind, record->body(), record->changedAt));
+        merge({record});
+    }
+    trace([&] { return "keeps alive " + WriteChecker::toText(*record); });
+    state.known = record->version();
+    if (m_world.writeChecker.issued(record))
+        m_world.deaths.keepAlives().accepted(*record, state.put);
+    m_world.deaths.written(*record);
+    return true;
+}
+
+void SimulatedNode::publishKeepAlives()
+{
+    if (m_keepAlives->isEmpty())
+        return;
+    const Commit commit = m_keepAlives->take();
+    m_live->committed(commit);
+    if (m_world.committed)
+        m_world.committed(*this, commit);
+    m_gossip->push(commit.derived, monotonicNow());
+}
+
+void SimulatedNode::storeDeaths(std::vector<RecordPointer> hosts)
+{
+    if (m_level == oldLevel || m_world.mutant == Mutant::ForgetDeaths)
+        return;
+    for (const RecordPointer &host : hosts)
+        m_world.writeChecker.issued(host);
+    merge(std::move(hosts));
+}
+
 void SimulatedNode::submit(WriteRequest &&request)
 {
     submit([this, request](Batch &batch) { addWrite(batch, request); });
@@ -310,6 +379,9 @@ void SimulatedNode::merge(std::vector<RecordPointer> records, Done done)
     if (m_world.mutant == Mutant::FirstWriterWins)
         std::erase_if(records,
                       [this](const RecordPointer &r) { return m_store->findIncludingTombstone(r->path()) != nullptr; });
+    std::erase_if(records, [this](const RecordPointer &record) { return m_keepAlives->merge(record); });
+    if (records.empty() && !done)
+        return;
     const auto add = [records = std::move(records)](Batch &batch) {
         for (const RecordPointer &record : records)
             batch.add(record);
@@ -367,6 +439,7 @@ void SimulatedNode::append(Record *record)
 
 void SimulatedNode::commit(Batch &batch)
 {
+    publishKeepAlives();
     Commit commit;
     for (; m_synced < m_file.size(); ++m_synced) {
         apply(m_synced, commit);
@@ -452,6 +525,7 @@ void SimulatedNode::receive(int from, const QByteArray &datagram)
 
 void SimulatedNode::tick()
 {
+    publishKeepAlives();
     m_gossip->tick(monotonicNow(), wallMicroseconds());
     m_writes->forgetRoster();
     m_world.deaths.cutOffs().ticked(*this);

@@ -14,6 +14,7 @@
 #include "simulatedwrites.h"
 #include "store/batch.h"
 #include "store/hybridclock.h"
+#include "store/keepalive.h"
 #include "store/store.h"
 #include "timeline.h"
 #include "tracelog.h"
@@ -73,6 +74,13 @@ struct Row {
     std::shared_ptr<const Roster> roster{};
 };
 
+/// What a client remembers between its heartbeats.
+struct HeartbeatState {
+    RecordPointer put{}; ///< Its last PUT, if keep-alives may follow it.
+    QByteArray body{}; ///< Of that PUT.
+    RecordVersion known{};
+};
+
 /// One node: small replacements for nesoid's Writer and gossip thread, with the real Store, Batch and GossipNode. Its
 /// data file is a list of rows. A crash loses the unsynced ones.
 class SimulatedNode
@@ -91,7 +99,10 @@ public:
 
     /// A client's PUT (a body) or DELETE (none).
     void write(const ResourcePath &path, const std::optional<QByteArray> &body);
+    /// A heartbeat of `nesoi run`: a keep-alive if possible, otherwise a PUT. state: must outlive the node.
+    void heartbeat(const ResourcePath &host, const QByteArray &body, HeartbeatState &state);
     void submit(WriteRequest &&request);
+    void storeDeaths(std::vector<RecordPointer> hosts); ///< Liveness::Reaper::store.
     GossipNode::Removal remove(NodeId member);
     void advanceHorizon();
     /// Sets how many writes of a future node get a field.
@@ -178,6 +189,8 @@ private:
     // The Writer.
     [[nodiscard]] Batch::Context batchContext();
     void addWrite(Batch &batch, WriteRequest request);
+    [[nodiscard]] bool keepAlive(const ResourcePath &host, HeartbeatState &state);
+    void publishKeepAlives();
     void beginBatch();
     void append(Record *record);
     void commit(Batch &batch);
@@ -237,6 +250,7 @@ private:
     Roster m_roster;
     std::optional<Store> m_store; ///< Created again at each start.
 
+    std::optional<KeepAliveBuffer> m_keepAlives; ///< The same.
     NodeId m_author; ///< Of clients' writes.
     HybridClock m_clock;
     std::vector<std::pair<Batch::Job, Done>> m_inbox;

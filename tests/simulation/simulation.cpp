@@ -89,11 +89,17 @@ public:
             m_cluster.receivers().setBehavior(Receivers::Behavior::Honest);
         m_cluster.deaths().setClocks(clocksOf(m_scenario));
         m_cluster.deaths().setFlawless(!m_scenario.faults);
+        const Faults crashes = Faults(Fault::Crash) | Fault::Restart | Fault::Blackout | Fault::Leave;
+        if (!(m_scenario.faults & ~crashes) && !m_scenario.isMixed)
+            m_cluster.deaths().keepAlives().setSteadyHost(HostRefreshers::steadyHost());
         m_cluster.deaths().cutOffs().start([this] { return m_cluster.live(); });
         watch();
         watchClients();
         const VirtualTime end = m_scenario.minutes * minute;
-        m_cluster.timeline().after(end - HostRefreshers::maxLife, [this] { m_refreshers.stop(); });
+        m_cluster.timeline().after(end - HostRefreshers::maxLife, [this] {
+            m_refreshers.stop();
+            m_cluster.deaths().keepAlives().setSteadyHost(std::nullopt);
+        });
         m_cluster.timeline().after(end - 5 * second, [this] { m_racers.stop(); });
         // Faults after the last writes matter most, because no later write hides their effects.
         m_cluster.timeline().after(end - m_cluster.random().between(0, 15 * second), [this] { m_workload.stop(); });

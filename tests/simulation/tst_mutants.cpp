@@ -40,6 +40,9 @@ private Q_SLOTS:
         QTest::newRow("hosts expire without a majority") << Mutant::ExpireCutOff << QByteArray("partition");
         QTest::newRow("hosts expire before a cut is detected") << Mutant::ExpireUnconfirmed << QByteArray("partition");
         QTest::newRow("hosts expire when a cut ends") << Mutant::ExpireAtHealing << QByteArray("partition");
+        QTest::newRow("a keep-alive undoes a write") << Mutant::KeepAliveAsWrite << QByteArray("partition");
+        QTest::newRow("a crash expires live hosts") << Mutant::TrustStoredTimes << QByteArray("blackout");
+        QTest::newRow("a crash revives expired hosts") << Mutant::ForgetDeaths << QByteArray("blackout,restart");
         QTest::newRow("an edit brings a deleted secret back") << Mutant::NoRevocation << QByteArray("partition");
         QTest::newRow("the leader agrees to everything") << Mutant::LeaderAgrees << QByteArray("none");
         QTest::newRow("the leader forgets what it accepted") << Mutant::ForgetVerdicts << QByteArray("loss,duplicate");
