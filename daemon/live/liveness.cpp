@@ -191,8 +191,7 @@ void Liveness::storeDeaths(const std::vector<RecordPointer> &hosts) const
         if (isKeptAlive(*host))
             marked.push_back(markExpired(*host, startedAt));
     }
-    if (marked.size() < hosts.size())
-        m_reaper.noteTime();
+    m_reaper.noteTime();
     if (!marked.empty())
         m_reaper.store(std::move(marked));
 }
