@@ -24,6 +24,7 @@
 #include "live/eventbuffer.h"
 #include "live/expirythread.h"
 #include "live/liveness.h"
+#include "live/serviceindex.h"
 #include "rest/access/tokenindex.h"
 #include "rest/consul/consulcache.h"
 #include "rest/handlers/collectionhandler.h"
@@ -175,6 +176,7 @@ struct Node::Private {
     std::unique_ptr<CompareServer> compare;
     std::unique_ptr<HistoryService> history;
     std::unique_ptr<Liveness> liveness;
+    std::unique_ptr<ServiceIndex> services;
     std::unique_ptr<HookService> hooks;
     ConsulCache consul;
     EventBuffer events{QByteArray::number(QRandomGenerator::system()->generate64(), 36)};
@@ -364,7 +366,9 @@ void Node::Private::join()
                              .timeoutMs = options.hookTimeoutMs,
                              .policy = hookPolicy,
                              .maxConnections = affordableHookConnections(budget.limits.maxConnections + dnsClients)}});
-    feed = std::make_unique<ChangeFeed>(*liveness, std::vector<CommitListener *>{hooks.get(), &consul, &events});
+    services = std::make_unique<ServiceIndex>(store, *liveness);
+    feed = std::make_unique<ChangeFeed>(*liveness,
+                                        std::vector<CommitListener *>{services.get(), hooks.get(), &consul, &events});
     expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
     rollouts = std::make_unique<RolloutService>(store, *writer, *gossip, *liveness);
 }
@@ -434,6 +438,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .hooks = *hooks,
                                                         .rollouts = *rollouts,
                                                         .liveness = *liveness,
+                                                        .services = *services,
                                                         .events = events,
                                                         .hookPolicy = hookPolicy,
                                                         .tokens = *tokens,

@@ -41,6 +41,7 @@ class PeerSecurity;
 class RepresentationCache;
 class RolloutService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class SchemaChecker;
+class ServiceIndex; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class UnreadableLogger;
 class WriteEntrance; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 
@@ -74,6 +75,7 @@ struct NodeContext {
     HookService &hooks;
     const RolloutService &rollouts;
     Liveness &liveness;
+    const ServiceIndex &services;
     EventBuffer &events;
     const EndpointPolicy &hookPolicy; ///< Decides whether a web-hook may be registered with an address.
     const TokenIndex &tokens;

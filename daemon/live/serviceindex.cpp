@@ -1,0 +1,385 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "live/serviceindex.h"
+
+#include "resource/document.h"
+#include "store/sortedrecords.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <set>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr size_t maxChangedServices = 65'536;
+/// A service keeps this many changes, or half as many as it has hosts. Beyond that, all hosts cost little more.
+constexpr qsizetype minKeptHostChanges = 64;
+
+enum class ElectionRole : quint8 { Standby, Candidate, Master };
+
+/// Reads a host as `nesoi run --elect` does.
+ElectionRole electionRoleOf(const Record &host)
+{
+    if (!mayHaveRole(host))
+        return ElectionRole::Standby;
+    const QJsonValue election = QJsonDocument::fromJson(host.body().toByteArray()).object().value(u"election");
+    if (election[u"instance"].toString().isEmpty())
+        return isMaster(host.body()) ? ElectionRole::Master : ElectionRole::Standby;
+    if (!election[u"since"].toString().isEmpty())
+        return ElectionRole::Master;
+    return election[u"candidate"].toBool() ? ElectionRole::Candidate : ElectionRole::Standby;
+}
+
+QByteArrayView serviceNameOf(const Record &host)
+{
+    const QByteArrayView service = host.pathText().chopped(host.name().size() + 1);
+    return service.sliced(service.lastIndexOf('/') + 1);
+}
+
+QByteArrayView indexedNameOf(const Record &host)
+{
+    return host.name();
+}
+
+/// The firstPart() of a tag, without its quotes. Other texts become zeros, which no tag has.
+using TagDigits = std::array<char, 32>;
+
+TagDigits digitsOfTag(QByteArrayView firstPartOfTag)
+{
+    TagDigits digits{};
+    if (firstPartOfTag.size() == std::ssize(digits) + 2)
+        std::ranges::copy(firstPartOfTag.sliced(1).chopped(1), digits.begin());
+    return digits;
+}
+
+} // namespace
+
+bool mayHaveRole(const Record &host)
+{
+    return isMaster(host.body()) || host.body().contains("\"candidate\": true") || host.body().contains("\"since\": ");
+}
+
+struct ServiceIndex::Service {
+    enum State : quint8 { InService, InMaintenance, Dead };
+    using Names = std::set<QByteArray, std::less<>>;
+
+    struct Entry {
+        Stamp stamp = 0;
+        QByteArray host;
+        std::array<TagDigits, 2> tags{}; ///< After this change, by Scope.
+    };
+
+    /// Returns a null record if there is no such host.
+    [[nodiscard]] std::pair<RecordPointer, State> find(QByteArrayView name) const
+    {
+        for (const State state : {InService, InMaintenance, Dead}) {
+            if (RecordPointer host = hosts[state].find(name))
+                return {std::move(host), state};
+        }
+        return {{}, Dead};
+    }
+
+    [[nodiscard]] static Host describe(QByteArray name, RecordPointer host, State state)
+    {
+        return {std::move(name), std::move(host), state != Dead, state == InService};
+    }
+
+    [[nodiscard]] qsizetype size() const
+    {
+        return hosts[InService].size() + hosts[InMaintenance].size() + hosts[Dead].size();
+    }
+    [[nodiscard]] Stamp stamp() const { return log.empty() ? 0 : log.back().stamp; }
+    [[nodiscard]] Summary summary(Scope scope) const { return {stamp(), refreshes, hashes[size_t(scope)].entityTag()}; }
+
+    void addToHashes(const Record &host, State state)
+    {
+        hashes[size_t(Scope::All)].add(host.name(), host);
+        if (state == InService)
+            hashes[size_t(Scope::InService)].add(host.name(), host);
+    }
+
+    void removeFromHashes(const Record &host, State state)
+    {
+        hashes[size_t(Scope::All)].remove(host.name(), host);
+        if (state == InService)
+            hashes[size_t(Scope::InService)].remove(host.name(), host);
+    }
+
+    void noteTime(const RecordPointer &host)
+    {
+        if (!latest || host->updatedAt() > latest->updatedAt())
+            latest = host;
+    }
+
+    void insert(const RecordPointer &host, State state)
+    {
+        hosts[state].insert(host);
+        addToHashes(*host, state);
+        if (isMaster(host->body()))
+            claimants.insert(host->name().toByteArray());
+        if (const ElectionRole role = state == InService ? electionRoleOf(*host) : ElectionRole::Standby;
+            role != ElectionRole::Standby)
+            (role == ElectionRole::Master ? masters : candidates).insert(host->name().toByteArray());
+    }
+
+    void erase(const Record &host, State state)
+    {
+        hosts[state].erase(host.name());
+        removeFromHashes(host, state);
+        const QByteArray name = host.name().toByteArray();
+        for (Names *names : {&claimants, &masters, &candidates})
+            names->erase(name);
+    }
+
+    void addToLog(Stamp stamp, QByteArrayView host)
+    {
+        const auto digits = [this](Scope scope) { return digitsOfTag(firstPart(hashes[size_t(scope)].entityTag())); };
+        log.push_back({stamp, host.toByteArray(), {digits(Scope::All), digits(Scope::InService)}});
+        while (std::ssize(log) > std::max(minKeptHostChanges, size() / 2))
+            log.pop_front();
+    }
+
+    std::array<SortedRecords<indexedNameOf>, 3> hosts; ///< By State.
+    std::array<CollectionHash, 2> hashes; ///< By Scope.
+    Names claimants; ///< The hosts with `"master": true`.
+    Names masters; ///< The hosts in service with this ElectionRole.
+    Names candidates; ///< The same.
+    std::deque<Entry> log; ///< The last changes, the oldest one first.
+    RecordPointer latest; ///< HostChanges::latest.
+    quint64 refreshes = 0;
+};
+
+ServiceIndex::ServiceIndex(const Store &store, const Liveness &liveness)
+    : m_store(store)
+    , m_liveness(liveness)
+{
+    for (const RecordPointer &host : store.liveRecords(ResourceKind::Host))
+        change(host->path(), host);
+    // No reader can know the states on the way.
+    m_changed.clear();
+    for (const auto &[name, service] : m_services)
+        service->log = {service->log.back()};
+}
+
+ServiceIndex::~ServiceIndex() = default;
+
+// ---- Reading
+
+ServiceIndex::Stamp ServiceIndex::stamp() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_stamp;
+}
+
+ServiceIndex::Stamp ServiceIndex::stampOf(QByteArrayView service) const
+{
+    const std::lock_guard lock(m_mutex);
+    return find(service).stamp();
+}
+
+ServiceIndex::Summary ServiceIndex::summaryOf(QByteArrayView service, Scope scope) const
+{
+    const std::lock_guard lock(m_mutex);
+    return find(service).summary(scope);
+}
+
+ServiceIndex::HostChanges ServiceIndex::hostsSince(QByteArrayView service, Stamp since, Scope scope) const
+{
+    std::unique_lock lock(m_mutex);
+    const Service &found = find(service);
+    HostChanges changes{.summary = found.summary(scope),
+                        .isWhole = found.log.empty() || since < found.log.front().stamp,
+                        .latest = found.latest};
+    if (!changes.isWhole) {
+        std::set<QByteArray> names;
+        for (auto entry = found.log.rbegin(); entry->stamp > since; ++entry)
+            names.insert(entry->host);
+        for (const QByteArray &name : names) {
+            auto [host, state] = found.find(name);
+            changes.hosts.push_back(Service::describe(name, std::move(host), state));
+        }
+        return changes;
+    }
+    std::array<RecordQueue, 3> queues;
+    for (size_t state = 0; state < queues.size(); ++state)
+        found.hosts[state].appendTo(queues[state]);
+    lock.unlock();
+    for (const Service::State state : {Service::InService, Service::InMaintenance, Service::Dead}) {
+        const auto sorted = std::ssize(changes.hosts);
+        while (!queues[state].isEmpty()) {
+            const RecordPointer host = queues[state].takeFirst();
+            changes.hosts.push_back(Service::describe(host->name().toByteArray(), host, state));
+        }
+        std::ranges::inplace_merge(changes.hosts, changes.hosts.begin() + sorted, {}, &Host::name);
+    }
+    return changes;
+}
+
+ServiceIndex::ServiceChanges ServiceIndex::servicesSince(Stamp since) const
+{
+    std::unique_lock lock(m_mutex);
+    ServiceChanges changes{.stamp = m_stamp, .isWhole = m_stamp - since > m_changed.size()};
+    if (changes.isWhole) {
+        for (const auto &[name, service] : m_services)
+            changes.names.push_back(name);
+        return changes;
+    }
+    changes.names.assign(m_changed.end() - std::ptrdiff_t(m_stamp - since), m_changed.end());
+    lock.unlock();
+    std::ranges::sort(changes.names);
+    changes.names.erase(std::unique(changes.names.begin(), changes.names.end()), changes.names.end());
+    return changes;
+}
+
+ServiceIndex::Stamp ServiceIndex::findState(QByteArrayView service, Scope scope, QByteArrayView firstPartOfTag) const
+{
+    const TagDigits digits = digitsOfTag(firstPartOfTag);
+    const std::lock_guard lock(m_mutex);
+    const auto &log = find(service).log;
+    const auto entry = std::find_if(log.rbegin(), log.rend(),
+                                    [&](const Service::Entry &one) { return one.tags[size_t(scope)] == digits; });
+    return entry == log.rend() ? 0 : entry->stamp;
+}
+
+std::pair<RecordQueue, ServiceIndex::Summary> ServiceIndex::inService(QByteArrayView service) const
+{
+    RecordQueue hosts;
+    const std::lock_guard lock(m_mutex);
+    const Service &found = find(service);
+    found.hosts[Service::InService].appendTo(hosts);
+    return {hosts, found.summary(Scope::InService)};
+}
+
+RecordPointer ServiceIndex::masterOf(QByteArrayView service, Scope scope) const
+{
+    std::vector<RecordPointer> claimants;
+    std::unique_lock lock(m_mutex);
+    const Service &found = find(service);
+    for (const QByteArray &name : found.claimants) {
+        if (auto [host, state] = found.find(name); scope == Scope::All || state == Service::InService)
+            claimants.push_back(std::move(host));
+    }
+    lock.unlock();
+    return masterAmong(claimants);
+}
+
+bool ServiceIndex::hasSeveralMasters(QByteArrayView service) const
+{
+    const std::lock_guard lock(m_mutex);
+    return find(service).claimants.size() > 1;
+}
+
+/// An instance yields to the first candidate, and waits if there is any other one. One of the two may be its own host.
+std::vector<RecordPointer> ServiceIndex::electionOf(QByteArrayView service, QByteArrayView ownHost) const
+{
+    const std::lock_guard lock(m_mutex);
+    const Service &found = find(service);
+    Service::Names names = found.masters;
+    std::copy_n(found.candidates.begin(), std::min<size_t>(found.candidates.size(), 2),
+                std::inserter(names, names.end()));
+    names.insert(ownHost.toByteArray());
+    std::vector<RecordPointer> hosts;
+    for (const QByteArray &name : names) {
+        if (RecordPointer host = found.hosts[Service::InService].find(name))
+            hosts.push_back(std::move(host));
+    }
+    return hosts;
+}
+
+QByteArray ServiceIndex::namesTag() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_names.entityTag();
+}
+
+bool ServiceIndex::hasReceived(const Record &host) const
+{
+    const std::lock_guard lock(m_mutex);
+    const RecordPointer known = find(serviceNameOf(host)).find(host.name()).first;
+    return known ? known->version() >= host.version() : host.isTombstone();
+}
+
+/// Under m_mutex.
+const ServiceIndex::Service &ServiceIndex::find(QByteArrayView service) const
+{
+    static const Service empty;
+    const auto found = m_services.find(service);
+    return found == m_services.end() ? empty : *found->second;
+}
+
+// ---- Changing
+
+void ServiceIndex::committed(const Commit &commit)
+{
+    const std::lock_guard lock(m_mutex);
+    for (const Change &one : commit.changes) {
+        if (isRefresh(one))
+            refresh(one.after);
+        else if (one.isVisible() && one.after->pathKind() == ResourceKind::Host)
+            change(one.after->path(), one.after);
+        else if (one.isVisible() && one.after->pathKind() == ResourceKind::Maintenance)
+            change(one.after->path().collection(), {});
+    }
+    for (const RecordPointer &host : commit.revived)
+        change(host->path(), {});
+    for (const RecordPointer &host : commit.expired)
+        change(host->path(), {});
+}
+
+/// Under m_mutex.
+void ServiceIndex::refresh(const RecordPointer &host)
+{
+    const auto place = m_services.find(serviceNameOf(*host));
+    Service *service = place == m_services.end() ? nullptr : place->second.get();
+    const auto [before, state] = service ? service->find(host->name()) : std::pair(RecordPointer(), Service::Dead);
+    if (!before)
+        return change(host->path(), host);
+    service->removeFromHashes(*before, state);
+    service->addToHashes(*host, state);
+    service->hosts[state].insert(host);
+    service->noteTime(host);
+    ++service->refreshes;
+}
+
+/// Under m_mutex. written: the new record or tombstone of the host; null if it keeps its record.
+void ServiceIndex::change(const ResourcePath &path, const RecordPointer &written)
+{
+    const QByteArray name = path.collection().name().toByteArray();
+    const auto [before, stateBefore] = find(name).find(path.name());
+    const RecordPointer &host = written ? written : before;
+    const bool exists = host && !host->isTombstone();
+    if (!before && !exists)
+        return;
+    const auto [place, isNew] = m_services.try_emplace(name);
+    if (isNew) {
+        place->second = std::make_unique<Service>();
+        m_names.add(name);
+    }
+    Service &service = *place->second;
+    if (before)
+        service.erase(*before, stateBefore);
+    if (exists && !m_liveness.isAlive(path))
+        service.insert(host, Service::Dead);
+    else if (exists)
+        service.insert(host, m_store.maintenanceOf(path) ? Service::InMaintenance : Service::InService);
+    service.noteTime(host);
+    service.addToLog(++m_stamp, path.name());
+    m_changed.push_back(place->first);
+    if (m_changed.size() > maxChangedServices)
+        m_changed.pop_front();
+    if (service.size() == 0) {
+        m_names.remove(name);
+        m_services.erase(place);
+    }
+}
+
+} // namespace nesoi

@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "live/liveness.h"
+#include "storage/writer.h"
+#include "store/recordqueue.h"
+#include "store/store.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <deque>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Returns whether a host may be a master or a candidate in an election. If not, it certainly is neither.
+[[nodiscard]] bool mayHaveRole(const Record &host);
+
+/// The hosts of each service, whether they are in service, and what has changed lately. With it, a view of a service
+/// costs as much as the changes, however many hosts there are.
+///
+/// A change is that a host is written or deleted, expires or comes back, or that its Maintenance is written or deleted.
+/// A refresh is no change, but the index returns the refreshed records.
+///
+/// It must receive a commit before the EventBuffer does. Otherwise a long poll would find the old state.
+///
+/// Threads: any. Each result shows the state after one commit.
+class ServiceIndex final : public CommitListener
+{
+public:
+    /// Counts the changes of all services in this run of the node. A reader that knows nothing yet has 0.
+    using Stamp = quint64;
+
+    enum class Scope : quint8 { All, InService };
+
+    struct Host {
+        QByteArray name;
+        RecordPointer record{}; ///< Null if the host was deleted.
+        bool isAlive = false;
+        bool isInService = false; ///< It is alive and has no Maintenance.
+    };
+
+    /// What is known about a service without a look at its hosts.
+    struct Summary {
+        Stamp stamp = 0; ///< Of its last change; 0 if it has no hosts.
+        quint64 refreshes = 0; ///< Differs after each refresh, as long as the stamp is the same.
+        QByteArray entityTag{}; ///< selectionTag() of the hosts in the Scope that was asked for.
+    };
+
+    struct HostChanges {
+        Summary summary{};
+        /// The earlier stamp is too old or 0, or the service has been empty since. So `hosts` has all hosts, and the
+        /// reader must forget the others.
+        bool isWhole = false;
+        std::vector<Host> hosts{}; ///< Ordered by name.
+        /// The record of a host with the latest Record::updatedAt(), which may be a tombstone. Null if there is no
+        /// host.
+        RecordPointer latest{};
+    };
+
+    struct ServiceChanges {
+        Stamp stamp = 0; ///< stamp() at this moment.
+        bool isWhole = false; ///< As in HostChanges: `names` has all services.
+        std::vector<QByteArray> names{}; ///< In order. Includes the services that have lost their last host.
+    };
+
+    /// Reads the hosts in the store. No commit may be in flight.
+    ServiceIndex(const Store &store, const Liveness &liveness);
+    ~ServiceIndex();
+    Q_DISABLE_COPY_MOVE(ServiceIndex)
+
+    // In all functions, `service` is a name such as "shop".
+
+    [[nodiscard]] Stamp stamp() const; ///< Of the last change of any service; never 0.
+    [[nodiscard]] Stamp stampOf(QByteArrayView service) const; ///< Summary::stamp.
+    [[nodiscard]] Summary summaryOf(QByteArrayView service, Scope scope) const;
+    /// Returns the hosts that have changed after a stamp. scope: only for Summary::entityTag.
+    [[nodiscard]] HostChanges hostsSince(QByteArrayView service, Stamp since, Scope scope = Scope::InService) const;
+    /// Returns the services that have changed after a stamp().
+    [[nodiscard]] ServiceChanges servicesSince(Stamp since) const;
+
+    /// Returns the latest stamp at which the firstPart() of Summary::entityTag was this one, or 0 if none is known.
+    [[nodiscard]] Stamp findState(QByteArrayView service, Scope scope, QByteArrayView firstPartOfTag) const;
+    /// Returns the hosts in service, ordered by name, without a look at each of them.
+    [[nodiscard]] std::pair<RecordQueue, Summary> inService(QByteArrayView service) const;
+    /// Returns the masterAmong() the hosts in a scope, or null.
+    [[nodiscard]] RecordPointer masterOf(QByteArrayView service, Scope scope) const;
+    /// Returns whether several hosts have `"master": true`. Only then can a refresh make another one the master.
+    [[nodiscard]] bool hasSeveralMasters(QByteArrayView service) const;
+    /// Returns the hosts in service that an instance needs for an election, ordered by name: its own host, each master,
+    /// and the first two candidates.
+    [[nodiscard]] std::vector<RecordPointer> electionOf(QByteArrayView service, QByteArrayView ownHost) const;
+    /// Returns a tag that depends only on the names of the services.
+    [[nodiscard]] QByteArray namesTag() const;
+    /// Returns whether the commit of this host's record or tombstone has arrived. The Store has it a moment earlier.
+    [[nodiscard]] bool hasReceived(const Record &host) const;
+
+    void committed(const Commit &commit) override;
+
+private:
+    struct Service;
+
+    [[nodiscard]] const Service &find(QByteArrayView service) const;
+    void refresh(const RecordPointer &host);
+    void change(const ResourcePath &path, const RecordPointer &written);
+
+    const Store &m_store;
+    const Liveness &m_liveness;
+    mutable std::mutex m_mutex; ///< Guards what follows.
+    std::map<QByteArray, std::unique_ptr<Service>, std::less<>> m_services; ///< By name. Each has hosts.
+    CollectionHash m_names;
+    Stamp m_stamp = 1;
+    std::deque<QByteArray> m_changed; ///< The service of each of the last changes. The last one is that of m_stamp.
+};
+
+} // namespace nesoi
